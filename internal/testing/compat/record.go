@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -44,10 +45,11 @@ func Record(name string) error {
 	if files[moduleFile], files[commandsFile], err = recordModule(t.root, next); err != nil {
 		return err
 	}
-	var errs [3]error
+	var errs [4]error
 	files[apiFile], errs[0] = t.newAPI()
 	files[messagesFile], errs[1] = jsonLines(storedMessages())
 	files[linksFile], errs[2] = jsonLines(storedLinks())
+	files[templatesFile], errs[3] = t.templates()
 	if err := errors.Join(errs[:]...); err != nil {
 		return err
 	}
@@ -60,6 +62,16 @@ func Record(name string) error {
 		}
 	}
 	return nil
+}
+
+// templates returns an archive of the built-in templates.
+func (t *tree) templates() ([]byte, error) {
+	archive, err := pack(t.path("templates"))
+	if err != nil {
+		return nil, err
+	}
+	archive.Files = slices.DeleteFunc(archive.Files, func(f txtar.File) bool { return filepath.Ext(f.Name) != ".tmpl" })
+	return txtar.Format(archive), nil
 }
 
 // newAPI lists the exported names that no record has.
@@ -117,8 +129,12 @@ func recordModule(root string, next *txtar.Archive) (module, commands []byte, er
 		cmd.Run() // the exit code has all there is to know
 		return cmd.ProcessState.ExitCode()
 	})
-	if flags, err := tool.untried(script); err != nil || len(flags) > 0 {
-		return nil, nil, fmt.Errorf("the script in %s does not use %v (%w)", nextFile, flags, err)
+	flags, err := tool.untried(script)
+	if err != nil {
+		return nil, nil, err
+	}
+	if len(flags) > 0 {
+		return nil, nil, fmt.Errorf("the script in %s does not use %q", nextFile, flags)
 	}
 	var items []string
 	for _, line := range script {

@@ -19,11 +19,12 @@ type Release struct {
 
 // The files of a record.
 const (
-	apiFile      = "api.txt"        // exported names that no earlier release has
-	moduleFile   = "module.txtar"   // a user's module: schemas, generated packages, programs, stored files
-	commandsFile = "commands.txt"   // facts about command lines
-	messagesFile = "messages.jsonl" // messages as encoding/json wrote them
-	linksFile    = "links.jsonl"    // links to the page that decodes bytes
+	apiFile       = "api.txt"         // exported names that no earlier release has
+	moduleFile    = "module.txtar"    // a user's module: schemas, generated packages, programs, stored files
+	commandsFile  = "commands.txt"    // facts about command lines
+	messagesFile  = "messages.jsonl"  // messages as encoding/json wrote them
+	linksFile     = "links.jsonl"     // links to the page that decodes bytes
+	templatesFile = "templates.txtar" // the built-in templates, which users copy as overrides
 )
 
 func (r Release) path(file string) string { return r.tree.path(recordsFolder, r.Name, file) }
