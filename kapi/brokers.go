@@ -1,8 +1,6 @@
 package kapi
 
 import (
-	"sync"
-
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kframe"
 	"github.com/kgen-go/kgen/kwire"
@@ -17,9 +15,11 @@ type Broker struct {
 
 // Brokers selects the addresses of all brokers in responses, including those of
 // controllers. It skips coordinators that are not known.
-func Brokers() *kframe.Selection[Broker] { return brokers() }
+func Brokers() *kframe.Selection[Broker] { return brokers.get(selectBrokers) }
 
-var brokers = sync.OnceValue(func() *kframe.Selection[Broker] {
+var brokers lazy[*kframe.Selection[Broker]]
+
+func selectBrokers() *kframe.Selection[Broker] {
 	var all []*kframe.Selection[Broker]
 	add := func(m kwire.Message, path string) {
 		all = append(all, kframe.Must(kframe.Fields[Broker](m, path)))
@@ -38,4 +38,4 @@ var brokers = sync.OnceValue(func() *kframe.Selection[Broker] {
 	}
 	// A coordinator can be missing. Its response then has an empty host.
 	return kframe.Join(all...).Where(func(b *Broker) bool { return b.Host != "" })
-})
+}

@@ -57,12 +57,25 @@ func (cfg Config) Open(ctx context.Context, addr string) (*Conn, error) {
 // openNode is like Open but fails with REBOOTSTRAP_REQUIRED if the address leads to
 // a broker other than n. Brokers before Kafka 4.4 do not check this.
 func (cfg Config) openNode(ctx context.Context, addr string, n node) (*Conn, error) {
+	return cfg.open(ctx, cfg.dial, addr, n)
+}
+
+// A dialFunc opens a network connection.
+type dialFunc = func(ctx context.Context, addr string) (net.Conn, error)
+
+func dialTCP(ctx context.Context, addr string) (net.Conn, error) {
+	return new(net.Dialer).DialContext(ctx, "tcp", addr)
+}
+
+// open is like openNode but connects with dial, so that programs that only call
+// [Dial] do not link the TLS client.
+func (cfg Config) open(ctx context.Context, dial dialFunc, addr string, n node) (*Conn, error) {
 	info := (*kafka.ApiVersionsRequest)(nil).Info()
 	version := info.HighestStable()
 	if limit, limited := cfg.Limits[kafka.KeyApiVersions]; limited {
 		version = max(min(version, limit.Highest), info.Lowest)
 	}
-	conn, first := cfg.openWith(ctx, addr, n, version)
+	conn, first := cfg.openWith(ctx, dial, addr, n, version)
 	// Some brokers and proxies do not answer a new version of ApiVersions with an
 	// error, but close the connection.
 	err := first
@@ -72,7 +85,7 @@ func (cfg Config) openNode(ctx context.Context, addr string, n node) (*Conn, err
 		} else {
 			version = 0
 		}
-		conn, err = cfg.openWith(ctx, addr, n, version)
+		conn, err = cfg.openWith(ctx, dial, addr, n, version)
 	}
 	if errors.Is(err, errClosedEarly) {
 		return nil, first
@@ -84,9 +97,9 @@ func (cfg Config) openNode(ctx context.Context, addr string, n node) (*Conn, err
 // answering the first request.
 var errClosedEarly = errors.New("the broker closed the connection at the first request: the port may expect TLS or another protocol")
 
-// openWith is like openNode but sends the first request in the given version.
-func (cfg Config) openWith(ctx context.Context, addr string, n node, version int16) (*Conn, error) {
-	nc, err := cfg.dial(ctx, addr)
+// openWith is like open but sends the first request in the given version.
+func (cfg Config) openWith(ctx context.Context, dial dialFunc, addr string, n node, version int16) (*Conn, error) {
+	nc, err := dial(ctx, addr)
 	if err != nil {
 		return nil, err
 	}
@@ -126,9 +139,7 @@ func closed(err error) bool {
 func (cfg Config) dial(ctx context.Context, addr string) (net.Conn, error) {
 	dial := cfg.Dial
 	if dial == nil {
-		dial = func(ctx context.Context, addr string) (net.Conn, error) {
-			return new(net.Dialer).DialContext(ctx, "tcp", addr)
-		}
+		dial = dialTCP
 	}
 	nc, err := dial(ctx, addr)
 	if err != nil || cfg.TLS == nil {

@@ -65,7 +65,7 @@ type Request[R kwire.Message] interface {
 // limits the time for both. For TLS or a password, use [Config.Open], which also
 // describes the errors.
 func Dial(ctx context.Context, addr, clientID string) (*Conn, error) {
-	return Config{ClientID: clientID}.Open(ctx, addr)
+	return Config{ClientID: clientID}.open(ctx, dialTCP, addr, node{})
 }
 
 // NewConn creates a Conn from an existing connection. Like [Dial], it asks the

@@ -3,7 +3,6 @@ package kapi
 import (
 	"encoding/binary"
 	"reflect"
-	"sync"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kerror"
@@ -20,7 +19,7 @@ func RequestFrame(content []byte) (kframe.Frame, error) {
 	if err != nil {
 		return kframe.Frame{}, err
 	}
-	return frameOf(requestTypes(), kafka.Key(key), version, content)
+	return frameOf(requestTypes.get(nilRequests), kafka.Key(key), version, content)
 }
 
 // ResponseFrame returns the frame of a response for package kframe. The key and the
@@ -32,7 +31,7 @@ func ResponseFrame(content []byte, key kafka.Key, version int16) (kframe.Frame, 
 	if key == kafka.KeyApiVersions && isVersionRejected(content) {
 		version = 0
 	}
-	return frameOf(responseTypes(), key, version, content)
+	return frameOf(responseTypes.get(nilResponses), key, version, content)
 }
 
 // isVersionRejected reports whether a broker does not support the version of an
@@ -42,11 +41,11 @@ func isVersionRejected(frame []byte) bool {
 	return len(frame) >= 6 && kerror.Code(binary.BigEndian.Uint16(frame[4:])) == kerror.UnsupportedVersion
 }
 
-// requestTypes and responseTypes return a nil pointer to each message, by API key.
-var (
-	requestTypes  = sync.OnceValue(func() []kwire.Message { return nilMessages(kafka.NewRequest) })
-	responseTypes = sync.OnceValue(func() []kwire.Message { return nilMessages(kafka.NewResponse) })
-)
+// requestTypes and responseTypes hold a nil pointer to each message, by API key.
+var requestTypes, responseTypes lazy[[]kwire.Message]
+
+func nilRequests() []kwire.Message  { return nilMessages(kafka.NewRequest) }
+func nilResponses() []kwire.Message { return nilMessages(kafka.NewResponse) }
 
 func nilMessages(newMessage func(kafka.Key) (kwire.Message, error)) []kwire.Message {
 	keys := kafka.Keys()

@@ -342,11 +342,16 @@ func (s *Server) respond(h *kafka.RequestHeader, req kwire.Message) (kwire.Messa
 // client. Brokers reject other requests since version 3 (KIP-511). Since version
 // 5, they also reject a cluster id without a node id, and the other way round.
 func namesClient(req *kafka.ApiVersionsRequest) bool {
+	validName := softwareName.get(compileSoftwareName)
 	return validName.MatchString(req.ClientSoftwareName) && validName.MatchString(req.ClientSoftwareVersion) &&
 		req.ClusterId.Valid == (req.NodeId != -1)
 }
 
-var validName = regexp.MustCompile(`^[a-zA-Z0-9]([a-zA-Z0-9\-.]*[a-zA-Z0-9])?$`)
+var softwareName lazy[*regexp.Regexp]
+
+func compileSoftwareName() *regexp.Regexp {
+	return regexp.MustCompile(`^[a-zA-Z0-9]([a-zA-Z0-9\-.]*[a-zA-Z0-9])?$`)
+}
 
 // apiVersions returns the versions of all APIs that have a handler.
 func (s *Server) apiVersions() *kafka.ApiVersionsResponse {

@@ -2,7 +2,6 @@ package kapi
 
 import (
 	"encoding/binary"
-	"sync"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kframe"
@@ -13,9 +12,11 @@ import (
 // TopicNames selects all names of topics in requests and responses. It includes those in
 // ACLs and configurations, but not the "*" for all topics. It also includes those in the
 // subscriptions and assignments that members of consumer groups exchange.
-func TopicNames() *kframe.Selection[string] { return topicNames() }
+func TopicNames() *kframe.Selection[string] { return topicNames.get(selectTopicNames) }
 
-var topicNames = sync.OnceValue(func() *kframe.Selection[string] {
+var topicNames lazy[*kframe.Selection[string]]
+
+func selectTopicNames() *kframe.Selection[string] {
 	names := kframe.Join(kframe.Must(kframe.Entity[string](kreflect.TopicName)), kframe.Must(kframe.Entity[string](kreflect.TopicResource)))
 	names = names.Where(func(name *string) bool { return *name != "*" })
 	subscription, assignment := (*kafka.ConsumerProtocolSubscription)(nil), (*kafka.ConsumerProtocolAssignment)(nil)
@@ -27,7 +28,7 @@ var topicNames = sync.OnceValue(func() *kframe.Selection[string] {
 		inMembers(names, (*kafka.DescribeGroupsResponse)(nil), "Groups.Members", subscription, func(m *memberMetadata) *memberData { return (*memberData)(m) }),
 		inMembers(names, (*kafka.DescribeGroupsResponse)(nil), "Groups.Members", assignment, func(m *memberAssignment) *memberData { return (*memberData)(m) }),
 	)
-})
+}
 
 // memberData contains a message if the group is a consumer group. Old versions do not
 // have the type of the group; see [Embedded]. The types below are the same for other

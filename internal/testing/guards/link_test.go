@@ -38,6 +38,22 @@ func TestUnusedMessagesAreNotLinked(t *testing.T) {
 	}
 }
 
+// Importing kapi must not link messages that only proxies and servers need.
+func TestClientLinksOnlyItsMessages(t *testing.T) {
+	if testing.Short() {
+		t.Skip("starts the go command")
+	}
+	binary := build(t, "client")
+	if !links(binary, "MetadataRequest") {
+		t.Fatal("MetadataRequest not found in the binary that uses it")
+	}
+	for _, name := range []string{"CreateAclsRequest", "VoteResponse", "JoinGroupRequest"} {
+		if links(binary, name) {
+			t.Errorf("the binary contains methods of %s, which it does not use", name)
+		}
+	}
+}
+
 // links reports whether the binary contains methods of the message. Their names
 // are there even without symbols, for stack traces.
 func links(binary []byte, message string) bool {
