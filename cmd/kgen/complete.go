@@ -8,6 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/cmd/kgen/internal/gencmd"
+	"github.com/kgen-go/kgen/cmd/kgen/internal/inspectcmd"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/releases"
 	"github.com/kgen-go/kgen/internal/schema"
@@ -25,7 +28,7 @@ type candidate struct{ word, about string }
 // the shell that is the first argument.
 func printCandidates(args []string, w io.Writer) error {
 	if len(args) < 2 {
-		return usagef("%s is for the scripts of kgen completion", completeCommand)
+		return base.Usagef("%s is for the scripts of kgen completion", completeCommand)
 	}
 	shell, words := args[0], args[1:]
 	done := "" // the part of the last word that bash does not replace
@@ -71,20 +74,20 @@ func joinBashWords(split []string) []string {
 // candidates returns the candidates for the last of words.
 func candidates(words []string) []candidate {
 	before, current := words[:len(words)-1], words[len(words)-1]
-	c := &generateCommand
+	c := &gencmd.GenerateCommand
 	var found []candidate
 	if len(before) > 0 && !strings.HasPrefix(before[0], "-") {
 		var err error
-		if c, err = findCommand(before[0]); err != nil || c.options == nil {
+		if c, err = findCommand(before[0]); err != nil || c.Options == nil {
 			return nil
 		}
 		before = before[1:]
 	} else if len(before) == 0 {
 		found = commandNames(false)
 	}
-	flags := newFlagSet(c.name())
-	c.options().addFlags(flags)
-	others, err := parseMixed(flags, before)
+	flags := base.NewFlagSet(c.Name())
+	c.Options().AddFlags(flags)
+	others, err := base.ParseMixed(flags, before)
 	name, value, assigned := strings.Cut(strings.TrimLeft(current, "-"), "=")
 	switch {
 	case strings.HasPrefix(current, "-") && assigned:
@@ -97,7 +100,7 @@ func candidates(words []string) []candidate {
 		found = nil
 		flags.VisitAll(func(f *flag.Flag) {
 			_, usage := flag.UnquoteUsage(f)
-			found = append(found, candidate{"-" + f.Name, wrap(usage, 60)[0]})
+			found = append(found, candidate{"-" + f.Name, base.Wrap(usage, 60)[0]})
 		})
 	case err != nil && len(before) > 0: // the word before is a flag without its value
 		found = flagCandidates(flags, strings.TrimLeft(before[len(before)-1], "-"), current)
@@ -111,8 +114,8 @@ func candidates(words []string) []candidate {
 func commandNames(topics bool) []candidate {
 	var found []candidate
 	for _, c := range commands() {
-		if topics || c.options != nil {
-			found = append(found, candidate{c.name(), c.short})
+		if topics || c.Options != nil {
+			found = append(found, candidate{c.Name(), c.Short})
 		}
 	}
 	return found
@@ -120,7 +123,7 @@ func commandNames(topics bool) []candidate {
 
 // argumentCandidates returns the candidates for an argument of c that is not a
 // flag. The arguments before it are in others.
-func argumentCandidates(c *command, flags *flag.FlagSet, others []string) []candidate {
+func argumentCandidates(c *base.Command, flags *flag.FlagSet, others []string) []candidate {
 	if len(others) > 0 {
 		return nil
 	}
@@ -129,7 +132,7 @@ func argumentCandidates(c *command, flags *flag.FlagSet, others []string) []cand
 		return append(commandNames(true), candidate{"all", "the whole manual"})
 	case &completionCommand:
 		return plainCandidates("bash", "zsh", "fish")
-	case &layoutCommand:
+	case &inspectcmd.LayoutCommand:
 		return nameCandidates(flags)
 	}
 	return nil
@@ -142,8 +145,8 @@ func flagCandidates(flags *flag.FlagSet, name, current string) []candidate {
 	if f == nil {
 		return nil
 	}
-	if c, ok := f.Value.(*choice); ok {
-		return plainCandidates(c.words...)
+	if c, ok := f.Value.(*base.Choice); ok {
+		return plainCandidates(c.Words...)
 	}
 	var found []candidate
 	switch name {
@@ -179,7 +182,7 @@ func flagCandidates(flags *flag.FlagSet, name, current string) []candidate {
 			found = append(found, candidate{schema.EmbeddedPrefix + e.Name(), "comes with kgen"})
 		}
 	}
-	if _, isList := f.Value.(*list); isList || name == "versions" {
+	if _, isList := f.Value.(*base.List); isList || name == "versions" {
 		given := current[:strings.LastIndex(current, ",")+1]
 		for i := range found {
 			found[i].word = given + found[i].word
@@ -210,15 +213,15 @@ func nameCandidates(flags *flag.FlagSet) []candidate {
 // messagesOf returns the messages that a command with the given flags can use: those
 // of -schemas, or of its default.
 func messagesOf(flags *flag.FlagSet) []*model.Message {
-	var opts readOptions
+	var opts base.ReadOptions
 	if f := flags.Lookup("schemas"); f != nil {
-		opts.sources = *f.Value.(*list)
+		opts.Sources = *f.Value.(*base.List)
 	}
 	// Commands that select versions work on one set.
-	if len(opts.sources) == 0 && flags.Lookup("since") != nil {
-		opts.sources = list{defaultSchemas}
+	if len(opts.Sources) == 0 && flags.Lookup("since") != nil {
+		opts.Sources = base.List{base.DefaultSchemas}
 	}
-	catalog, err := loadCatalog(opts, stdio{err: io.Discard})
+	catalog, err := inspectcmd.LoadCatalog(opts, base.Stdio{Err: io.Discard})
 	if err != nil {
 		return nil
 	}

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 )
 
 func TestCandidates(t *testing.T) {
@@ -48,18 +50,18 @@ func TestCandidates(t *testing.T) {
 func TestFlagsHaveCandidates(t *testing.T) {
 	free := []string{"out", "package", "templates", "licence", "value", "pcap", "log", "write", "listen", "to", "version"}
 	for _, c := range commands() {
-		if c.options == nil {
+		if c.Options == nil {
 			continue
 		}
-		flags := newFlagSet(c.name())
-		c.options().addFlags(flags)
+		flags := base.NewFlagSet(c.Name())
+		c.Options().AddFlags(flags)
 		flags.VisitAll(func(f *flag.Flag) {
 			if b, ok := f.Value.(interface{ IsBoolFlag() bool }); ok && b.IsBoolFlag() {
 				return
 			}
 			has := len(flagCandidates(flags, f.Name, "e")) > 0
 			if has == slices.Contains(free, f.Name) {
-				t.Errorf("kgen %s -%s: has candidates: %t", c.name(), f.Name, has)
+				t.Errorf("kgen %s -%s: has candidates: %t", c.Name(), f.Name, has)
 			}
 		})
 	}

@@ -4,12 +4,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 )
 
-var completionCommand = command{
-	usage: "completion bash|zsh|fish",
-	short: "print a script for tab completion in a shell",
-	long: `Completion prints a script that lets a shell complete commands, flags, their values,
+var completionCommand = base.Command{
+	Usage: "completion bash|zsh|fish",
+	Short: "print a script for tab completion in a shell",
+	Long: `Completion prints a script that lets a shell complete commands, flags, their values,
 and the names of APIs and messages. To load it in every new shell, add one of these
 lines to its configuration:
 
@@ -17,11 +19,11 @@ lines to its configuration:
 	source <(kgen completion zsh)       ~/.zshrc, after compinit
 	kgen completion fish | source       ~/.config/fish/config.fish
 `,
-	options: func() options { return &completionOptions{} },
+	Options: func() base.Options { return &completionOptions{} },
 }
 
 type completionOptions struct {
-	noFlags
+	base.NoFlags
 	shell string
 }
 
@@ -61,7 +63,7 @@ complete -c kgen -f -a '(__kgen_complete)'
 `,
 }
 
-func (opts *completionOptions) complete(args []string) error {
+func (opts *completionOptions) Complete(args []string) error {
 	if len(args) != 1 {
 		return errors.New("completion takes the name of one shell: bash, zsh or fish")
 	}
@@ -71,7 +73,7 @@ func (opts *completionOptions) complete(args []string) error {
 	return nil
 }
 
-func (opts *completionOptions) run(std stdio) error {
-	_, err := io.WriteString(std.out, completionScripts[opts.shell])
+func (opts *completionOptions) Run(std base.Stdio) error {
+	_, err := io.WriteString(std.Out, completionScripts[opts.shell])
 	return err
 }

@@ -2,10 +2,11 @@ package main
 
 import (
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"strings"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 )
 
 const intro = `Kgen turns Kafka's JSON message schemas into Go: one struct for each message,
@@ -16,27 +17,22 @@ version. Kgen checks them by Kafka's rules, and writes the version checks that a
 too many to write by hand.
 `
 
-var helpCommand = command{
-	usage: "help [COMMAND|TOPIC|all]",
-	short: "describe kgen, a command or a topic",
-	long: `Help describes kgen, one of its commands or a topic. "kgen help all" prints the
+var helpCommand = base.Command{
+	Usage: "help [COMMAND|TOPIC|all]",
+	Short: "describe kgen, a command or a topic",
+	Long: `Help describes kgen, one of its commands or a topic. "kgen help all" prints the
 whole manual.
 `,
-	options: func() options { return &helpOptions{} },
+	Options: func() base.Options { return &helpOptions{} },
 }
 
 // helpOptions are the options of help.
 type helpOptions struct {
-	noFlags
+	base.NoFlags
 	about string
 }
 
-// noFlags is for commands without flags.
-type noFlags struct{}
-
-func (noFlags) addFlags(*flag.FlagSet) {}
-
-func (opts *helpOptions) complete(args []string) error {
+func (opts *helpOptions) Complete(args []string) error {
 	if len(args) > 1 {
 		return errors.New("help takes the name of one command")
 	}
@@ -44,18 +40,18 @@ func (opts *helpOptions) complete(args []string) error {
 	return nil
 }
 
-func (opts *helpOptions) run(std stdio) error {
+func (opts *helpOptions) Run(std base.Stdio) error {
 	switch opts.about {
 	case "":
-		return printOverview(std.out)
+		return printOverview(std.Out)
 	case "all":
-		return printManual(std.out)
+		return printManual(std.Out)
 	}
 	c, err := findCommand(opts.about)
 	if err != nil {
 		return err
 	}
-	return c.printHelp(std.out)
+	return c.PrintHelp(std.Out)
 }
 
 // printOverview prints what kgen is and lists its commands.
@@ -65,8 +61,8 @@ func printOverview(w io.Writer) error {
 	b.WriteString("\nUsage:\n\n\tkgen COMMAND [flags]\n\nCommands:\n\n")
 	list := func(topics bool) {
 		for _, c := range commands() {
-			if (c.options == nil) == topics {
-				fmt.Fprintf(&b, "\t%-11s %s\n", c.name(), c.short)
+			if (c.Options == nil) == topics {
+				fmt.Fprintf(&b, "\t%-11s %s\n", c.Name(), c.Short)
 			}
 		}
 	}
@@ -98,70 +94,12 @@ func printManual(w io.Writer) error {
 		return err
 	}
 	for _, c := range commands() {
-		if _, err := fmt.Fprintf(w, "\n# %s%s\n\n", strings.ToUpper(c.short[:1]), c.short[1:]); err != nil {
+		if _, err := fmt.Fprintf(w, "\n# %s%s\n\n", strings.ToUpper(c.Short[:1]), c.Short[1:]); err != nil {
 			return err
 		}
-		if err := c.printHelp(w); err != nil {
+		if err := c.PrintHelp(w); err != nil {
 			return err
 		}
 	}
 	return nil
-}
-
-// printHelp describes the command or topic.
-func (c *command) printHelp(w io.Writer) error {
-	var b strings.Builder
-	if c.options != nil {
-		b.WriteString("Usage:\n\n")
-		for line := range strings.Lines(c.usage) {
-			fmt.Fprintf(&b, "\tkgen %s\n", strings.TrimSpace(line))
-		}
-		b.WriteString("\n")
-	}
-	b.WriteString(c.long)
-	if c.options != nil {
-		flags := newFlagSet(c.name())
-		c.options().addFlags(flags)
-		if text := describeFlags(flags); text != "" {
-			b.WriteString("\nFlags:\n\n" + text)
-		}
-	}
-	_, err := io.WriteString(w, b.String())
-	return err
-}
-
-// describeFlags returns the names, values, descriptions and defaults of flags.
-func describeFlags(flags *flag.FlagSet) string {
-	var b strings.Builder
-	flags.VisitAll(func(f *flag.Flag) {
-		value, usage := flag.UnquoteUsage(f)
-		if c, ok := f.Value.(*choice); ok {
-			if value = strings.Join(c.words, "|"); len(value) > 50 {
-				value = strings.ToUpper(f.Name)
-				usage += ": " + orList(c.words)
-			}
-		}
-		fmt.Fprintf(&b, "\t%s\n", strings.TrimSpace("-"+f.Name+" "+value))
-		if f.DefValue != "" && f.DefValue != "false" {
-			usage += " (default " + f.DefValue + ")"
-		}
-		for _, line := range wrap(usage, 68) {
-			fmt.Fprintf(&b, "\t    %s\n", line)
-		}
-	})
-	return b.String()
-}
-
-// wrap breaks text into lines of at most the given width, if its words allow it.
-func wrap(text string, width int) []string {
-	var lines []string
-	line := ""
-	for word := range strings.FieldsSeq(text) {
-		if line != "" && len(line)+1+len(word) > width {
-			lines = append(lines, line)
-			line = ""
-		}
-		line = strings.TrimSpace(line + " " + word)
-	}
-	return append(lines, line)
 }

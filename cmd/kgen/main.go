@@ -6,6 +6,11 @@ import (
 	"io"
 	"os"
 	"strings"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/cmd/kgen/internal/gencmd"
+	"github.com/kgen-go/kgen/cmd/kgen/internal/inspectcmd"
+	"github.com/kgen-go/kgen/cmd/kgen/internal/schemacmd"
 )
 
 //go:generate go test -run ^TestManual$ -update .
@@ -14,72 +19,49 @@ func main() {
 	os.Exit(run(os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
 }
 
-// stdio has the streams that a command reads from and writes to.
-type stdio struct {
-	in       io.Reader
-	out, err io.Writer
-}
-
-// errFound means that the command has done its work and has reported mistakes or
-// differences.
-var errFound = errors.New("found")
-
-// A usageError is a mistake in the command line.
-type usageError struct {
-	command string // the command whose help to point to; empty for kgen's own
-	text    string
-}
-
-func (e *usageError) Error() string { return e.text }
-
-// usagef returns a usageError for the running command.
-func usagef(format string, args ...any) error {
-	return &usageError{text: fmt.Errorf(format, args...).Error()}
-}
-
 // run runs kgen with the given arguments and returns its exit code.
 func run(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
-	err := dispatch(args, stdio{stdin, stdout, stderr})
+	err := dispatch(args, base.Stdio{In: stdin, Out: stdout, Err: stderr})
 	switch {
 	case err == nil:
 		return 0
-	case errors.Is(err, errFound):
+	case errors.Is(err, base.ErrFound):
 		return 1
 	}
 	for line := range strings.Lines(err.Error()) {
 		fmt.Fprintf(stderr, "kgen: %s\n", strings.TrimSuffix(line, "\n"))
 	}
-	var usage *usageError
+	var usage *base.UsageError
 	if errors.As(err, &usage) {
-		fmt.Fprintf(stderr, "Run '%s' for usage.\n", strings.TrimSpace("kgen help "+usage.command))
+		fmt.Fprintf(stderr, "Run '%s' for usage.\n", strings.TrimSpace("kgen help "+usage.Command))
 	}
 	return 2
 }
 
 // dispatch runs the command that args begin with, or generate if they begin with a
 // flag.
-func dispatch(args []string, std stdio) error {
+func dispatch(args []string, std base.Stdio) error {
 	if len(args) == 0 {
 		return runBare(std)
 	}
 	switch first := args[0]; {
 	case asksForHelp(first):
-		return printOverview(std.out)
-	case asksForVersion(args, isTerminal(std.out)):
-		return versionCommand.start(nil, std)
+		return printOverview(std.Out)
+	case asksForVersion(args, base.IsTerminal(std.Out)):
+		return versionCommand.Start(nil, std)
 	case first == completeCommand:
-		return printCandidates(args[1:], std.out)
+		return printCandidates(args[1:], std.Out)
 	case strings.HasPrefix(first, "-"):
-		return generateCommand.start(args, std)
+		return gencmd.GenerateCommand.Start(args, std)
 	}
 	c, err := findCommand(args[0])
-	if err == nil && c.options == nil {
-		err = usagef("unknown command %q, which is only a help topic", c.name())
+	if err == nil && c.Options == nil {
+		err = base.Usagef("unknown command %q, which is only a help topic", c.Name())
 	}
 	if err != nil {
 		return unknownCommand(args[0], err)
 	}
-	return c.start(args[1:], std)
+	return c.Start(args[1:], std)
 }
 
 func asksForHelp(arg string) bool { return arg == "-h" || arg == "-help" || arg == "--help" }
@@ -100,11 +82,11 @@ func asksForVersion(args []string, atTerminal bool) bool {
 // runBare runs kgen without arguments. Under go generate this generates. At a
 // prompt it is a question, and must not write two hundred files into the working
 // directory.
-func runBare(std stdio) error {
+func runBare(std base.Stdio) error {
 	if os.Getenv("GOPACKAGE") != "" {
-		return generateCommand.start(nil, std)
+		return gencmd.GenerateCommand.Start(nil, std)
 	}
-	if err := printOverview(std.err); err != nil {
+	if err := printOverview(std.Err); err != nil {
 		return err
 	}
 	return errors.New("no command; to generate with the defaults, run kgen generate")
@@ -114,7 +96,29 @@ func runBare(std stdio) error {
 // input that way.
 func unknownCommand(name string, err error) error {
 	if _, statErr := os.Stat(name); statErr == nil {
-		return usagef("%w; to read schemas from there, write -schemas %s", err, name)
+		return base.Usagef("%w; to read schemas from there, write -schemas %s", err, name)
 	}
 	return err
+}
+
+// commands returns all commands and help topics in the order of the help.
+func commands() []*base.Command {
+	return []*base.Command{
+		&gencmd.GenerateCommand, &gencmd.InitCommand, &schemacmd.LintCommand, &schemacmd.CompareCommand, &inspectcmd.LayoutCommand, &inspectcmd.DecodeCommand, &inspectcmd.EncodeCommand, &gencmd.ModelCommand,
+		&inspectcmd.TapCommand, &inspectcmd.DocsCommand, &completionCommand, &helpCommand, &versionCommand,
+		&schemasTopic, &packagesTopic, &reportTopic, &outputTopic,
+	}
+}
+
+// findCommand returns the command or topic called name. The error suggests a
+// similar name.
+func findCommand(name string) (*base.Command, error) {
+	var names []string
+	for _, c := range commands() {
+		if c.Name() == name {
+			return c, nil
+		}
+		names = append(names, c.Name())
+	}
+	return nil, base.Usagef("unknown command %q%s", name, base.Suggest(name, names))
 }

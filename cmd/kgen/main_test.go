@@ -3,6 +3,8 @@ package main
 import (
 	"os"
 	"testing"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 )
 
 // People type -v to see a version, but in go:generate lines and scripts it lists the
@@ -35,7 +37,7 @@ func TestIsTerminal(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer null.Close()
-	if isTerminal(null) {
+	if base.IsTerminal(null) {
 		t.Errorf("%s counts as a terminal", os.DevNull)
 	}
 }

@@ -5,24 +5,26 @@ import (
 	"fmt"
 	"runtime"
 	"runtime/debug"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 )
 
-var versionCommand = command{
-	usage:   "version",
-	short:   "print the version of kgen and of Go",
-	long:    "Version prints the module, the version of kgen and the version of Go. The flag\n-version does the same, and at a terminal so does -v alone.\n",
-	options: func() options { return &versionOptions{} },
+var versionCommand = base.Command{
+	Usage:   "version",
+	Short:   "print the version of kgen and of Go",
+	Long:    "Version prints the module, the version of kgen and the version of Go. The flag\n-version does the same, and at a terminal so does -v alone.\n",
+	Options: func() base.Options { return &versionOptions{} },
 }
 
-type versionOptions struct{ noFlags }
+type versionOptions struct{ base.NoFlags }
 
-func (*versionOptions) complete(args []string) error { return noArguments(args) }
+func (*versionOptions) Complete(args []string) error { return base.NoArguments(args) }
 
-func (*versionOptions) run(std stdio) error {
+func (*versionOptions) Run(std base.Stdio) error {
 	var module debug.Module
 	if info, ok := debug.ReadBuildInfo(); ok {
 		module = info.Main
 	}
-	_, err := fmt.Fprintln(std.out, cmp.Or(module.Path, "kgen"), cmp.Or(module.Version, "(devel)"), runtime.Version())
+	_, err := fmt.Fprintln(std.Out, cmp.Or(module.Path, "kgen"), cmp.Or(module.Version, "(devel)"), runtime.Version())
 	return err
 }

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/gencmd"
 )
 
 // Without -schemas, kgen must generate the same files as in gen/kafka, apart from the
@@ -54,7 +56,7 @@ func goFiles(t *testing.T, dir string, generatedOnly bool) map[string]string {
 
 // withoutArguments removes the line with the arguments of kgen.
 func withoutArguments(text string) string {
-	before, after, found := strings.Cut(text, argumentsPrefix)
+	before, after, found := strings.Cut(text, gencmd.ArgumentsPrefix)
 	if !found {
 		return text
 	}

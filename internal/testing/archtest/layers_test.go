@@ -67,8 +67,34 @@ var layers = map[string][]string{
 
 	// Programs. Only test programs use the packages in internal/testing.
 	"cmd/kgen": {
-		"schemas", "internal/charset", "internal/schema", "internal/model", "internal/gogen", "internal/prune", "internal/releases", "internal/export", "internal/custom", "internal/proof",
-		"internal/output", "internal/gomod", "internal/gogenerate", "internal/compare", "internal/compare/report", "internal/findings", "internal/upgrade", "internal/layout", "internal/layout/*", "internal/traffic/*", "internal/datadir", "internal/site", "kwire/records",
+		"cmd/kgen/internal/base", "cmd/kgen/internal/gencmd", "cmd/kgen/internal/inspectcmd",
+		"cmd/kgen/internal/schemacmd", "internal/model", "internal/releases",
+		"internal/schema", "schemas",
+	},
+	"cmd/kgen/internal/base": {
+		"internal/compare/report", "internal/findings", "internal/model",
+		"internal/schema", "schemas",
+	},
+	"cmd/kgen/internal/gencmd": {
+		"cmd/kgen/internal/base", "internal/charset", "internal/compare",
+		"internal/compare/report", "internal/custom", "internal/export",
+		"internal/findings", "internal/gogen", "internal/gogenerate",
+		"internal/gomod", "internal/model", "internal/output",
+		"internal/proof", "internal/prune", "internal/schema",
+		"internal/upgrade",
+	},
+	"cmd/kgen/internal/inspectcmd": {
+		"cmd/kgen/internal/base", "internal/charset", "internal/datadir",
+		"internal/findings", "internal/gomod", "internal/layout",
+		"internal/layout/input", "internal/layout/value", "internal/model",
+		"internal/schema", "internal/site", "internal/traffic/capture",
+		"internal/traffic/summary", "internal/traffic/tap", "kwire/records",
+		"schemas",
+	},
+	"cmd/kgen/internal/schemacmd": {
+		"cmd/kgen/internal/base", "internal/compare", "internal/compare/report",
+		"internal/findings", "internal/gogen", "internal/model",
+		"internal/prune", "internal/schema", "internal/upgrade",
 	},
 	"cmd/kgen-decoder":         {"schemas", "internal/schema", "internal/model", "internal/layout", "internal/site/markup"},
 	"docs":                     {}, // contains only tests

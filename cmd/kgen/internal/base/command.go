@@ -1,0 +1,195 @@
+package base
+
+import (
+	"cmp"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/kgen-go/kgen/internal/model"
+)
+
+// A Command is one of kgen's commands or, without options, a help topic.
+type Command struct {
+	Usage string // its synopsis without "kgen"; the first word is its name
+	Short string // what it does, for the list of commands
+	Long  string // its description, as paragraphs and blocks indented by a tab
+
+	// Options returns the command's options with their defaults.
+	Options func() Options
+}
+
+// Options are the options of a command, which the command line fills.
+type Options interface {
+	AddFlags(flags *flag.FlagSet)
+	// Complete adds the arguments that are not flags and checks the whole command
+	// line. All its errors are mistakes there.
+	Complete(args []string) error
+	// Run does the command's work. It returns errFound if it has reported mistakes
+	// in the user's files; the caller prints all other errors.
+	Run(std Stdio) error
+}
+
+func (c *Command) Name() string {
+	name, _, _ := strings.Cut(c.Usage, " ")
+	return name
+}
+
+// Suggest returns ` (did you mean "lint"?)` if one of the known words is similar
+// to word or begins with it, and an empty string otherwise.
+func Suggest(word string, known []string) string {
+	var sameLetter, longer []string // the first letter is rarely wrong
+	for _, k := range known {
+		if word != "" && k[0] == word[0] {
+			sameLetter = append(sameLetter, k)
+		}
+		if len(word) > 1 && strings.HasPrefix(k, word) {
+			longer = append(longer, k)
+		}
+	}
+	similar := cmp.Or(model.Nearest(word, sameLetter), model.Nearest(word, known), strings.Join(longer[:min(1, len(longer))], ""))
+	if similar == "" {
+		return ""
+	}
+	return fmt.Sprintf(" (did you mean %q?)", similar)
+}
+
+// Start runs the command with the given arguments, or prints its help.
+func (c *Command) Start(args []string, std Stdio) error {
+	opts := c.Options()
+	err := Parse(c.Name(), opts, args)
+	if errors.Is(err, flag.ErrHelp) {
+		return c.PrintHelp(std.Out)
+	}
+	if err == nil {
+		err = opts.Run(std)
+	}
+	var usage *UsageError
+	if errors.As(err, &usage) {
+		usage.Command = c.Name()
+	}
+	return err
+}
+
+// Parse fills the options of the command called name with its arguments. Every
+// error is a usageError or flag.ErrHelp.
+func Parse(name string, opts Options, args []string) error {
+	flags := NewFlagSet(name)
+	opts.AddFlags(flags)
+	others, err := ParseMixed(flags, args)
+	if err == nil {
+		err = opts.Complete(others)
+	}
+	if err == nil || errors.Is(err, flag.ErrHelp) {
+		return err
+	}
+	return &UsageError{name, err.Error()}
+}
+
+// NoArguments returns an error unless args is empty.
+func NoArguments(args []string) error {
+	if len(args) > 0 {
+		return fmt.Errorf("unexpected argument %q", args[0])
+	}
+	return nil
+}
+
+// NewFlagSet returns a flag set that leaves printing errors to run.
+func NewFlagSet(name string) *flag.FlagSet {
+	flags := flag.NewFlagSet(name, flag.ContinueOnError)
+	flags.SetOutput(io.Discard)
+	flags.Usage = func() {}
+	return flags
+}
+
+// ParseMixed parses args, in which flags may come before and after other
+// arguments, and returns the other arguments.
+func ParseMixed(flags *flag.FlagSet, args []string) ([]string, error) {
+	if err := missingValue(flags, args); err != nil {
+		return nil, err
+	}
+	var others []string
+	for {
+		if err := flags.Parse(args); err != nil {
+			return nil, explainFlag(flags, err)
+		}
+		if flags.NArg() == 0 {
+			return others, nil
+		}
+		others = append(others, flags.Arg(0))
+		args = flags.Args()[1:]
+	}
+}
+
+// missingValue returns an error if another flag follows one that needs a value.
+// The flag package would take the second flag for the value.
+func missingValue(flags *flag.FlagSet, args []string) error {
+	known := func(arg string) *flag.Flag {
+		if !strings.HasPrefix(arg, "-") {
+			return nil
+		}
+		return flags.Lookup(strings.TrimPrefix(arg[1:], "-"))
+	}
+	for i := 0; i+1 < len(args) && args[i] != "--"; i++ {
+		f := known(args[i])
+		if f == nil {
+			continue
+		}
+		if b, ok := f.Value.(interface{ IsBoolFlag() bool }); ok && b.IsBoolFlag() {
+			continue
+		}
+		if i++; known(args[i]) != nil {
+			return fmt.Errorf("-%s needs a value, but %s follows it", f.Name, args[i])
+		}
+	}
+	return nil
+}
+
+// explainFlag adds a similar flag to the error for an unknown one.
+func explainFlag(flags *flag.FlagSet, err error) error {
+	unknown, found := strings.CutPrefix(err.Error(), "flag provided but not defined: -")
+	if !found {
+		return err
+	}
+	var names []string
+	flags.VisitAll(func(f *flag.Flag) { names = append(names, "-"+f.Name) })
+	return fmt.Errorf("unknown flag -%s%s", unknown, Suggest("-"+unknown, names))
+}
+
+// NoFlags is for commands without flags.
+type NoFlags struct{}
+
+func (NoFlags) AddFlags(*flag.FlagSet) {}
+
+// Stdio has the streams that a command reads from and writes to.
+type Stdio struct {
+	In       io.Reader
+	Out, Err io.Writer
+}
+
+// ErrFound means that the command has done its work and has reported mistakes or
+// differences.
+var ErrFound = errors.New("found")
+
+// A UsageError is a mistake in the command line.
+type UsageError struct {
+	Command string // the command whose help to point to; empty for kgen's own
+	text    string
+}
+
+func (e *UsageError) Error() string { return e.text }
+
+// Usagef returns a usageError for the running command.
+func Usagef(format string, args ...any) error {
+	return &UsageError{text: fmt.Errorf(format, args...).Error()}
+}
+
+// Count returns n and the noun in singular or plural.
+func Count(n int, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
+}

@@ -1,0 +1,127 @@
+package base
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// A Choice is a flag that takes one of a few words.
+type Choice struct {
+	value    *string
+	Words    []string
+	optional bool                    // an empty value is valid too
+	set      func(word string) error // if not nil, is called instead of changing value
+}
+
+// ChoiceFlag adds a flag that takes one of words. It also takes an empty value if
+// that is its default.
+func ChoiceFlag(flags *flag.FlagSet, value *string, name, standard, usage string, words ...string) {
+	*value = standard
+	flags.Var(&Choice{value: value, Words: words, optional: standard == ""}, name, usage)
+}
+
+func (c *Choice) String() string {
+	if c.value == nil {
+		return ""
+	}
+	return *c.value
+}
+
+func (c *Choice) Set(text string) error {
+	if !slices.Contains(c.Words, text) && !(c.optional && text == "") {
+		return fmt.Errorf("want %s", OrList(c.Words))
+	}
+	if c.set != nil {
+		return c.set(text)
+	}
+	*c.value = text
+	return nil
+}
+
+// OrList joins words as in "a, b or c".
+func OrList(words []string) string {
+	last := len(words) - 1
+	if last < 1 {
+		return strings.Join(words, "")
+	}
+	return strings.Join(words[:last], ", ") + " or " + words[last]
+}
+
+// A List is a flag that takes values separated by commas and may be repeated. A
+// backslash before a comma makes it part of a value.
+type List []string
+
+func (l *List) String() string {
+	values := make([]string, len(*l))
+	for i, value := range *l {
+		values[i] = strings.ReplaceAll(value, ",", `\,`)
+	}
+	return strings.Join(values, ",")
+}
+
+func (l *List) Set(text string) error {
+	text = strings.ReplaceAll(text, `\,`, comma)
+	if os.PathSeparator == '\\' {
+		text = afterFolders(text, func(path string) bool {
+			_, err := os.Stat(path)
+			return err == nil
+		})
+	}
+	for value := range strings.SplitSeq(text, ",") {
+		value = strings.TrimSpace(strings.ReplaceAll(value, comma, ","))
+		if value == "" {
+			return errors.New("the list has an empty name")
+		}
+		*l = append(*l, value)
+	}
+	return nil
+}
+
+// comma replaces a comma that is part of a value. No value can contain a zero byte.
+const comma = "\x00"
+
+// afterFolders replaces the commas after the name of a folder by separators. On
+// Windows, the backslash before such a comma belongs to the folder, as in
+// "schemas\,more", unless there is a folder with a comma in its name.
+func afterFolders(text string, exists func(path string) bool) string {
+	first, rest, found := strings.Cut(text, comma)
+	for found {
+		var next string
+		next, rest, found = strings.Cut(rest, comma)
+		folder := first[strings.LastIndex(first, ",")+1:]
+		following, _, _ := strings.Cut(next, ",")
+		between := comma
+		if whole := folder + comma + following; exists(strings.ReplaceAll(folder, comma, ",")) && !exists(strings.ReplaceAll(whole, comma, ",")) {
+			between = ","
+		}
+		first += between + next
+	}
+	return first
+}
+
+// A VersionFlag is an optional message version.
+type VersionFlag struct {
+	Given   bool
+	Version int16
+}
+
+func (v *VersionFlag) String() string {
+	if !v.Given {
+		return ""
+	}
+	return strconv.Itoa(int(v.Version))
+}
+
+func (v *VersionFlag) Set(text string) error {
+	n, err := strconv.ParseUint(text, 10, 15)
+	if err != nil || strconv.FormatUint(n, 10) != text {
+		return errors.New("want a number from 0 to 32767")
+	}
+	v.Given, v.Version = true, int16(n)
+	return nil
+}

@@ -1,0 +1,25 @@
+package base
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+// On Windows, a backslash before a comma can end the name of a folder.
+func TestAfterFolders(t *testing.T) {
+	folders := []string{"schemas", "more", "with,comma", "with"}
+	for text, want := range map[string]string{
+		`schemas\,more`:             "schemas|more",
+		`schemas\,more\,with`:       "schemas|more|with",
+		`with\,comma`:               "with,comma",
+		`with\,comma\,more,schemas`: "with,comma|more|schemas",
+		`a\,b`:                      "a,b",
+		`more,a\,b`:                 "more|a,b",
+	} {
+		got := afterFolders(strings.ReplaceAll(text, `\,`, comma), func(path string) bool { return slices.Contains(folders, path) })
+		if got = strings.NewReplacer(",", "|", comma, ",").Replace(got); got != want {
+			t.Errorf("%s: got %s, want %s", text, got, want)
+		}
+	}
+}

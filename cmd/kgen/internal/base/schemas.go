@@ -1,0 +1,97 @@
+package base
+
+import (
+	"flag"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/schema"
+	"github.com/kgen-go/kgen/schemas"
+)
+
+// ReadOptions select the schemas to read, and how strictly. All commands that read
+// schemas use them.
+type ReadOptions struct {
+	Sources List
+	Overlay List
+	Accept  List
+	Only    List      // names of messages or APIs, if mistakes in others are ignored
+	Skipped io.Writer // where to report skipped files, or nil
+}
+
+// SchemasFlag adds the flag that selects one set of schemas.
+func SchemasFlag(flags *flag.FlagSet, sources *List) {
+	flags.Var(sources, "schemas", "read schemas from the folders, files, jars or embedded sets in `LIST`, separated by commas; may be repeated (default "+DefaultSchemas+")")
+}
+
+// AcceptFlag adds the flag that tolerates mistakes.
+func AcceptFlag(flags *flag.FlagSet, accept *List) {
+	flags.Var(accept, "accept", "only warn about the mistakes in `LIST`: releases, none or all, and ids of rules (default releases)")
+}
+
+// UnknownKeysFlag adds the flag that the first release of kgen had instead of
+// -accept. It sets that flag, which must exist.
+func UnknownKeysFlag(flags *flag.FlagSet) {
+	const rules = "unknown-key,unknown-listener,unknown-entity"
+	level := "error"
+	set := func(word string) error {
+		if word == "warn" {
+			return flags.Set("accept", rules)
+		}
+		return nil
+	}
+	flags.Var(&Choice{value: &level, Words: []string{"error", "warn"}, set: set}, "unknown-keys", "deprecated: warn is short for -accept "+rules)
+}
+
+// OverlayFlag adds a flag for schemas that replace others. The flag and its
+// description can be for one set of two.
+func OverlayFlag(flags *flag.FlagSet, overlay *List, name, of string) {
+	flags.Var(overlay, name, "replace schemas"+of+" with those of the same file name in the files or folders in `LIST`")
+}
+
+// CheckAccept returns an error for words that -accept does not know.
+func CheckAccept(words List) error {
+	if _, err := model.ParseAccept(words); err != nil {
+		return fmt.Errorf("-accept: %w", err)
+	}
+	return nil
+}
+
+// ReadSet reads the schemas of sources and checks them as one set. It returns the
+// findings of all files. If one is an error, the set has only the messages without
+// errors. The error is for a source that cannot be read.
+func ReadSet(opts ReadOptions) (*model.Set, []*schema.File, []schema.Finding, error) {
+	accept, err := model.ParseAccept(opts.Accept)
+	if err != nil {
+		return nil, nil, nil, fmt.Errorf("-accept: %w", err)
+	}
+	loaded, err := schema.LoadAll(opts.Sources, schemas.FS())
+	if err == nil && len(opts.Overlay) > 0 {
+		var over schema.Loaded
+		if over, err = schema.LoadAll(opts.Overlay, schemas.FS()); err == nil {
+			loaded, err = loaded.Overlay(over)
+		}
+	}
+	if err != nil {
+		return nil, nil, nil, err
+	}
+	if opts.Skipped != nil {
+		for _, path := range loaded.Skipped {
+			fmt.Fprintf(opts.Skipped, "skipped %s, a hidden file\n", path)
+		}
+	}
+	build := model.Options{Accept: accept, Partial: schema.HasErrors(loaded.Findings)}
+	if len(opts.Only) > 0 {
+		build.Needed = func(file *schema.File) bool {
+			message, api, header := model.NamesOf(file)
+			return header || slices.Contains(opts.Only, message) || slices.Contains(opts.Only, api)
+		}
+	}
+	set, findings := model.BuildSound(loaded.Files, loaded.Findings, build)
+	return set, loaded.Files, findings, nil
+}
+
+// DefaultSchemas is the set of the client protocol, which most users want.
+const DefaultSchemas = schema.EmbeddedPrefix + "kafka"

@@ -1,0 +1,2 @@
+// Package gencmd implements kgen generate, init and model.
+package gencmd

@@ -1,0 +1,66 @@
+package gencmd
+
+import (
+	"encoding/json"
+	"flag"
+	"fmt"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/export"
+	"github.com/kgen-go/kgen/internal/prune"
+	"github.com/kgen-go/kgen/internal/schema"
+)
+
+var ModelCommand = base.Command{
+	Usage: "model [flags]",
+	Short: "print schemas as JSON, resolved version by version",
+	Long: `Model prints a set of schemas as JSON: every message with its fields, its structs
+and its layout in each version. Templates get the same data, which
+docs/templates.md describes.
+`,
+	Options: func() base.Options { return &modelOptions{} },
+}
+
+// modelOptions are the options of model.
+type modelOptions struct {
+	read   base.ReadOptions
+	need   need
+	format string
+}
+
+func (opts *modelOptions) AddFlags(flags *flag.FlagSet) {
+	base.SchemasFlag(flags, &opts.read.Sources)
+	flags.Var(&opts.read.Only, "only", "describe only the messages (FetchRequest) or APIs (Fetch) in `LIST`, besides the headers")
+	opts.need.AddFlags(flags)
+	base.OverlayFlag(flags, &opts.read.Overlay, "overlay", "")
+	base.AcceptFlag(flags, &opts.read.Accept)
+	base.ChoiceFlag(flags, &opts.format, "format", base.FormatJSON, "the format of the output", base.FormatJSON)
+}
+
+func (opts *modelOptions) Complete(args []string) error {
+	if len(args) > 0 {
+		return fmt.Errorf("unexpected argument %q; to read schemas from it, write -schemas %[1]s", args[0])
+	}
+	if len(opts.read.Sources) == 0 {
+		opts.read.Sources = base.List{base.DefaultSchemas}
+	}
+	return nil
+}
+
+func (opts *modelOptions) Run(std base.Stdio) error {
+	set, _, findings, err := base.ReadSet(opts.read)
+	if err != nil {
+		return err
+	}
+	if schema.HasErrors(findings) {
+		return failWith(std.Err, findings, base.FormatText)
+	}
+	set, err = prune.Set(set, opts.need.selection(opts.read.Only))
+	if err != nil {
+		return base.Usagef("%w", err)
+	}
+	encoder := json.NewEncoder(std.Out)
+	encoder.SetEscapeHTML(false)
+	encoder.SetIndent("", "\t")
+	return encoder.Encode(export.Describe(set, ""))
+}

@@ -1,0 +1,70 @@
+package gencmd
+
+import (
+	"flag"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/prune"
+)
+
+// A need holds the flags that, together with -only, select the part of a schema
+// set that a program needs.
+type need struct {
+	listener string
+	since    string
+	versions versionsByName
+	side     string
+}
+
+func (n *need) AddFlags(flags *flag.FlagSet) {
+	flags.StringVar(&n.listener, "listener", "", "leave out the APIs that brokers do not answer on this `LISTENER`: broker, which clients use, "+
+		"or controller, for KRaft controllers")
+	flags.StringVar(&n.since, "since", "", "leave out the versions that are only used with brokers older than Kafka `RELEASE`, such as 2.8")
+	flags.Var(&n.versions, "versions", "keep only these versions of the messages or APIs in `LIST`, such as Fetch=4-12 or FetchRequest=12+, "+
+		"separated by commas; may be repeated. This overrides -since")
+}
+
+// selection returns what to keep of a set.
+func (n *need) selection(only base.List) prune.Selection {
+	return prune.Selection{Names: only, Listener: n.listener, Since: n.since, Versions: n.versions}
+}
+
+// versionsByName is a flag that takes versions of messages or APIs.
+type versionsByName map[string]model.Versions
+
+func (v *versionsByName) String() string {
+	var parts []string
+	for _, name := range slices.Sorted(maps.Keys(*v)) {
+		parts = append(parts, name+"="+(*v)[name].String())
+	}
+	return strings.Join(parts, ",")
+}
+
+func (v *versionsByName) Set(text string) error {
+	if *v == nil {
+		*v = versionsByName{}
+	}
+	for part := range strings.SplitSeq(text, ",") {
+		name, versionsText, found := strings.Cut(strings.TrimSpace(part), "=")
+		if !found || name == "" {
+			return fmt.Errorf("%q does not have the form NAME=VERSIONS", part)
+		}
+		versions, err := model.ParseVersions(versionsText)
+		if err != nil {
+			return err
+		}
+		if versions.Empty() {
+			return fmt.Errorf("no versions for %s; to leave it out, use -only", name)
+		}
+		if _, given := (*v)[name]; given {
+			return fmt.Errorf("%s is given twice", name)
+		}
+		(*v)[name] = versions
+	}
+	return nil
+}

@@ -1,0 +1,160 @@
+package gencmd
+
+import (
+	"flag"
+	"fmt"
+	"io"
+	"io/fs"
+	"path"
+	"path/filepath"
+	"slices"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/findings"
+	"github.com/kgen-go/kgen/internal/gogenerate"
+	"github.com/kgen-go/kgen/internal/output"
+	"github.com/kgen-go/kgen/internal/schema"
+)
+
+// The words for the actions of a plan: after they are done, and for -check.
+var (
+	doneWords = map[output.Action]string{
+		output.Create: "created", output.Update: "updated", output.Keep: "unchanged", output.Remove: "removed", output.Empty: "emptied",
+	}
+	checkWords = map[output.Action]string{
+		output.Create: "missing", output.Update: "changed", output.Keep: "unchanged", output.Remove: "stale",
+	}
+)
+
+// reportWritten prints the removed and emptied files, or all files if verbose is set.
+func reportWritten(plan *output.Plan, verbose bool, std base.Stdio) {
+	for _, c := range plan.Changes {
+		if verbose || c.Action == output.Remove || c.Action == output.Empty {
+			printChange(std.Err, plan, c, doneWords)
+		}
+	}
+	if verbose {
+		printTotal(std.Err, plan, doneWords)
+	}
+}
+
+// reportCheck lists the files that are not up to date, or all files with -v. With
+// -report the list goes to standard error.
+func reportCheck(plan *output.Plan, opts *generateOptions, std base.Stdio) error {
+	w := std.Out
+	if opts.report != "" {
+		w = std.Err
+	}
+	for _, c := range plan.Changes {
+		if opts.verbose || c.Action != output.Keep {
+			if err := printChange(w, plan, c, checkWords); err != nil {
+				return err
+			}
+		}
+	}
+	if opts.verbose {
+		printTotal(std.Err, plan, checkWords)
+	}
+	if plan.UpToDate() {
+		return nil
+	}
+	advice := remedy(plan, opts)
+	fmt.Fprintf(std.Err, "kgen: %s not up to date; %s\n", base.Count(len(plan.Changes)-plan.Count(output.Keep), "file"), advice)
+	if opts.format == base.FormatGitHub {
+		if err := annotate(plan, advice, std.Err); err != nil {
+			return err
+		}
+	}
+	return base.ErrFound
+}
+
+// annotate prints commands that make GitHub show each file that is out of date.
+func annotate(plan *output.Plan, advice string, w io.Writer) error {
+	dir, _ := shortPath(plan.Dir)
+	var stale []schema.Finding
+	for _, c := range plan.Changes {
+		if c.Action != output.Keep {
+			stale = append(stale, schema.Finding{Path: path.Join(dir, c.Name), Message: fmt.Sprintf("%s: %s", checkWords[c.Action], advice)})
+		}
+	}
+	return findings.Print(w, stale, findings.GitHub)
+}
+
+// remedy returns what to do after -check has found a difference.
+func remedy(plan *output.Plan, opts *generateOptions) string {
+	dir, _ := shortPath(plan.Dir)
+	if opts.otherSchemas {
+		return "to write, use -update with the same -schemas, or change the directive of the package"
+	}
+	if opts.forPackage {
+		return "use -update instead of -check to write"
+	}
+	if _, found := readPackage(plan.Dir); !found && hasPackagesBelow(plan.Dir) {
+		return "to check the packages below this folder, run kgen -check " + dir + "/..."
+	}
+	plain := true // without flags that shape the output
+	opts.flags.Visit(func(f *flag.Flag) { plain = plain && slices.Contains(notStamped, f.Name) && f.Name != "out" })
+	if plain {
+		return "run kgen generate to write"
+	}
+	return "run kgen without -check to write"
+}
+
+// hasPackagesBelow reports whether kgen has made a package below dir.
+func hasPackagesBelow(dir string) bool {
+	found := false
+	filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
+		if err != nil || !e.IsDir() {
+			return nil // only an advice depends on it
+		}
+		if path != dir && gogenerate.IsSkipped(e.Name()) {
+			return fs.SkipDir
+		}
+		if _, found = readPackage(path); found {
+			return fs.SkipAll
+		}
+		return nil
+	})
+	return found
+}
+
+// reportDiff prints the patch. Its paths start at the working directory, or at the
+// output folder if that is outside, because git rejects paths that lead out of its
+// folder.
+func reportDiff(plan *output.Plan, verbose bool, std base.Stdio) error {
+	prefix, within := shortPath(plan.Dir)
+	if !within {
+		prefix = ""
+	}
+	if _, err := std.Out.Write(plan.Diff(prefix)); err != nil {
+		return err
+	}
+	if verbose {
+		for _, c := range plan.Changes {
+			printChange(std.Err, plan, c, checkWords)
+		}
+		printTotal(std.Err, plan, checkWords)
+	}
+	if plan.UpToDate() {
+		return nil
+	}
+	return base.ErrFound
+}
+
+func printChange(w io.Writer, plan *output.Plan, c output.Change, words map[output.Action]string) error {
+	dir, _ := shortPath(plan.Dir)
+	_, err := fmt.Fprintf(w, "%s %s\n", words[c.Action], path.Join(dir, c.Name))
+	return err
+}
+
+func printTotal(w io.Writer, plan *output.Plan, words map[output.Action]string) {
+	fmt.Fprint(w, base.Count(len(plan.Changes), "file"))
+	separator := ": "
+	for _, action := range []output.Action{output.Create, output.Update, output.Keep, output.Remove, output.Empty} {
+		if n := plan.Count(action); n > 0 {
+			fmt.Fprintf(w, "%s%d %s", separator, n, words[action])
+			separator = ", "
+		}
+	}
+	fmt.Fprintln(w)
+}

@@ -1,0 +1,73 @@
+package gencmd
+
+import (
+	"fmt"
+	"path"
+	"strings"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/compare"
+	"github.com/kgen-go/kgen/internal/compare/report"
+	"github.com/kgen-go/kgen/internal/gogenerate"
+	"github.com/kgen-go/kgen/internal/output"
+	"github.com/kgen-go/kgen/internal/upgrade"
+)
+
+// reportUpgrade prints what the changes in plan mean for code that uses the package,
+// before or after they are written. If it cannot read the old code, it prints the reason
+// and returns no error, because the code can still be replaced.
+func reportUpgrade(plan *output.Plan, form string, written bool, std base.Stdio) error {
+	if plan.UpToDate() {
+		return nil
+	}
+	dir, _ := shortPath(plan.Dir)
+	if len(plan.Before()) == 0 {
+		fmt.Fprintf(std.Err, "kgen: no report: kgen has not generated into %s before\n", dir)
+		return nil
+	}
+	former, err := upgrade.Read(upgrade.Former+dir, plan.Before())
+	if err != nil {
+		fmt.Fprintf(std.Err, "kgen: no report: %s: cannot compare with the Go code there: %v\n", dir, err)
+		return nil
+	}
+	current, err := upgrade.Read(dir, plan.After())
+	if err != nil {
+		return fmt.Errorf("internal error: %w", err)
+	}
+	findings := upgrade.Compare(former, current)
+	if f, differ := argumentsDiffer(plan, dir); differ {
+		findings = append(findings, f)
+	}
+	level, why := upgrade.Advise(findings)
+	r := report.New("What changes in "+dir, former, current, findings)
+	r.Package, r.Level, r.Why, r.Planned = dir, string(level), why, !written
+	return r.Write(std.Out, form)
+}
+
+// argumentsDiffer compares the arguments in the old and the new registry. It returns
+// false if the old one has none.
+func argumentsDiffer(plan *output.Plan, dir string) (compare.Finding, bool) {
+	find := func(files []output.File) (text, side string, found bool) {
+		for _, f := range files {
+			if f.Name == registryFile {
+				if arguments, found, err := stampedArguments(f.Content); found && err == nil {
+					if opts, err := parseGenerate(arguments); err == nil {
+						side = opts.need.side
+					}
+					return strings.TrimSpace("kgen " + gogenerate.JoinWords(arguments)), side, true
+				}
+			}
+		}
+		return "", "", false
+	}
+	was, oldSide, wasFound := find(plan.Before())
+	is, side, isFound := find(plan.After())
+	if !wasFound || !isFound || was == is {
+		return compare.Finding{}, false
+	}
+	f := upgrade.ArgumentsFinding(was, is, path.Join(dir, registryFile))
+	if side != oldSide && side != "" {
+		f.Class = compare.Source // methods for the other side now fail
+	}
+	return f, true
+}

@@ -1,0 +1,181 @@
+package inspectcmd
+
+import (
+	"bufio"
+	"encoding/json"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/layout"
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/traffic/capture"
+)
+
+// printCapture prints the calls in the capture r.
+func printCapture(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, r io.Reader) error {
+	p := &capturePrinter{opts: &opts.printOptions, catalog: catalog, std: std, palette: palette(opts.colour, std.Out)}
+	out := bufio.NewWriter(std.Out)
+	p.std.Out = out
+	if err := capture.Read(r, catalog, p); err != nil {
+		return err
+	}
+	if err := out.Flush(); err != nil {
+		return err
+	}
+	if p.found {
+		return base.ErrFound
+	}
+	return nil
+}
+
+// A capturePrinter prints a line for each call and, with -v, the trees of the request
+// and the response.
+type capturePrinter struct {
+	opts      *printOptions
+	catalog   *layout.Catalog
+	std       base.Stdio
+	palette   layout.Palette
+	linesOnly bool // print only the lines, without decoding messages to find damage
+	found     bool // something was damaged
+}
+
+// Note implements capture.Handler.
+func (p *capturePrinter) Note(text string) error {
+	p.found = true
+	_, err := fmt.Fprintln(p.std.Err, text)
+	return err
+}
+
+// Call implements capture.Handler.
+func (p *capturePrinter) Call(c *capture.Call) error {
+	if p.linesOnly {
+		_, err := fmt.Fprintln(p.std.Out, c.Summary(p.catalog))
+		return err
+	}
+	var request *layout.Decoded
+	if c.Message != nil && c.Request != nil {
+		var err error
+		if request, err = p.decode(c.Request, c.Message, c.Version); err != nil {
+			return err
+		}
+	}
+	response, err := p.response(c)
+	if err != nil {
+		return err
+	}
+	for _, d := range []*layout.Decoded{request, response} {
+		p.check(c, d)
+	}
+	if p.opts.format == base.FormatJSON {
+		return p.json(c, request, response)
+	}
+	if _, err := fmt.Fprintln(p.std.Out, c.Summary(p.catalog)); err != nil {
+		return err
+	}
+	for _, d := range []*layout.Decoded{request, response} {
+		if d != nil && p.opts.verbose {
+			if err := d.WriteText(p.std.Out, p.palette); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// check reports the problem of a message, if there is one. The message may be nil.
+func (p *capturePrinter) check(c *capture.Call, d *layout.Decoded) {
+	var wrong string
+	switch {
+	case d == nil:
+		return
+	case !d.OK():
+		wrong = d.Problem()
+	case p.opts.format == base.FormatJSON && !p.catalog.Reversible(d):
+		wrong = notReversible
+	default:
+		return
+	}
+	p.found = true
+	fmt.Fprintf(p.std.Err, "%s v%d, correlation id %d: %s\n", d.Message.Name, d.Version, c.CorrelationID, wrong)
+}
+
+func (p *capturePrinter) decode(frame []byte, m *model.Message, version int16) (*layout.Decoded, error) {
+	return p.catalog.Decode(frame, m, version, layout.WholeFrame, p.opts.decodeOptions())
+}
+
+// response decodes the response of a call. It returns nil if there is none, or if its
+// API is unknown.
+func (p *capturePrinter) response(c *capture.Call) (*layout.Decoded, error) {
+	if c.Response == nil || c.Token {
+		return nil, nil
+	}
+	m, version := p.catalog.ResponseTo(c.APIKey, c.Version, c.Response)
+	if m == nil {
+		return nil, nil
+	}
+	return p.decode(c.Response, m, version)
+}
+
+// jsonCall is a call as a line of JSON. Scripts rely on its keys. The messages have
+// the form that encode reads. Damaged messages are missing.
+type jsonCall struct {
+	Time          *time.Time      `json:"time"` // null if the capture has no times
+	Client        string          `json:"client"`
+	Server        string          `json:"server"`
+	CorrelationID int32           `json:"correlationId"`
+	APIKey        int16           `json:"apiKey"`
+	Version       int16           `json:"version"`
+	Request       json.RawMessage `json:"request,omitempty"`
+	ResponseTime  *time.Time      `json:"responseTime,omitempty"`
+	Response      json.RawMessage `json:"response,omitempty"`
+	// Outcome is the reason why there is no response, or "token" for a SASL token
+	// that is not a message.
+	Outcome string `json:"outcome,omitempty"`
+}
+
+func (p *capturePrinter) json(c *capture.Call, request, response *layout.Decoded) error {
+	j := jsonCall{
+		Client: c.Client, Server: c.Server, CorrelationID: c.CorrelationID, APIKey: c.APIKey, Version: c.Version,
+	}
+	if !c.Time.IsZero() {
+		j.Time = &c.Time
+	}
+	if c.Response != nil && !c.ResponseTime.IsZero() {
+		j.ResponseTime = &c.ResponseTime
+	}
+	switch {
+	case c.Token:
+		j.Outcome = "token"
+	case c.Outcome == capture.NotExpected:
+		j.Outcome = "none expected"
+	case c.Outcome == capture.Missing:
+		j.Outcome = "missing in the capture"
+	case c.Outcome == capture.GivenUp:
+		j.Outcome = "not waited for"
+	case c.Outcome == capture.NoResponse:
+		j.Outcome = "none"
+	}
+	for _, message := range []struct {
+		d  *layout.Decoded
+		to *json.RawMessage
+	}{{request, &j.Request}, {response, &j.Response}} {
+		if message.d == nil || message.d.Fault != nil {
+			continue
+		}
+		text, err := message.d.Envelope()
+		if err != nil {
+			if err := p.Note(err.Error()); err != nil {
+				return err
+			}
+			continue
+		}
+		*message.to = text
+	}
+	text, err := json.Marshal(j)
+	if err == nil {
+		_, err = fmt.Fprintf(p.std.Out, "%s\n", text)
+	}
+	return err
+}

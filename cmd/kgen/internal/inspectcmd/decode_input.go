@@ -1,0 +1,120 @@
+package inspectcmd
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/charset"
+	"github.com/kgen-go/kgen/internal/datadir"
+	"github.com/kgen-go/kgen/internal/layout/input"
+)
+
+// maxInput limits the size of a file or standard input that is read at once.
+const maxInput = 1 << 30
+
+// readInput reads the file called path, or standard input if path is "-".
+func readInput(path string, std base.Stdio) ([]byte, error) {
+	if path == "-" {
+		return readAll(std.In)
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	return readAll(f)
+}
+
+// readText is like readInput for text, which it returns in UTF-8.
+func readText(path string, std base.Stdio) ([]byte, error) {
+	text, err := readInput(path, std)
+	if err != nil {
+		return nil, err
+	}
+	return charset.UTF8(text)
+}
+
+func readAll(r io.Reader) ([]byte, error) {
+	data, err := io.ReadAll(io.LimitReader(r, maxInput+1))
+	if err == nil && len(data) > maxInput {
+		err = fmt.Errorf("the input is larger than %d bytes", maxInput)
+	}
+	return data, err
+}
+
+// A source is the input of decode.
+type source struct {
+	name string
+	kind datadir.Kind // Unknown for messages
+	io.Reader
+	io.Closer
+}
+
+// open opens the input and recognises its kind.
+func (opts *decodeOptions) open(std base.Stdio) (*source, error) {
+	if opts.pcap != "" || opts.log != "" {
+		return opts.openLarge()
+	}
+	text, err := readInput(opts.file, std)
+	if err != nil {
+		return nil, err
+	}
+	in := &source{opts.file, datadir.Unknown, bytes.NewReader(text), io.NopCloser(nil)}
+	if opts.message == "" && (opts.in == string(input.Auto) || opts.in == string(input.Raw)) {
+		in.kind = datadir.Recognise(strings.TrimPrefix(opts.file, "-"), text)
+	}
+	if in.kind != datadir.Unknown {
+		name := opts.file
+		if name == "-" {
+			name = "standard input"
+		}
+		fmt.Fprintf(std.Err, "%s: %s\n", name, in.kind)
+	}
+	return in, nil
+}
+
+// openLarge opens the file of -pcap or -log, which may be larger than the memory.
+func (opts *decodeOptions) openLarge() (*source, error) {
+	name := cmp.Or(opts.pcap, opts.log)
+	f, err := os.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	b := bufio.NewReader(f)
+	in := &source{name, datadir.Capture, b, f}
+	if opts.pcap != "" {
+		return in, nil
+	}
+	head, err := b.Peek(datadir.HeadSize)
+	if err != nil && !errors.Is(err, io.EOF) {
+		return nil, errors.Join(err, f.Close())
+	}
+	in.kind = cmp.Or(datadir.Recognise(name, head), datadir.Segment)
+	if in.kind == datadir.Capture {
+		return nil, errors.Join(fmt.Errorf("%s is a packet capture; use -pcap", name), f.Close())
+	}
+	return in, nil
+}
+
+// checkKind returns an error for flags that do not fit the kind of input.
+func (opts *decodeOptions) checkKind(kind datadir.Kind) error {
+	hasBatches := kind == datadir.Segment || kind == datadir.MetadataSnapshot
+	switch {
+	case opts.summary && kind != datadir.Capture && !hasBatches:
+		return errors.New("-summary is for packet captures and log segments")
+	case opts.verbose && kind == datadir.Unknown:
+		return errors.New("-v is for packet captures and files of brokers")
+	case opts.topic != "" && !hasBatches:
+		return errors.New("-topic is for log segments")
+	case opts.format != base.FormatText && !opts.summary && kind != datadir.Unknown && kind != datadir.Capture:
+		return fmt.Errorf("%s files can only be printed as text", kind)
+	}
+	return nil
+}

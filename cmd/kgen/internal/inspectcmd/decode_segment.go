@@ -1,0 +1,214 @@
+package inspectcmd
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/datadir"
+	"github.com/kgen-go/kgen/internal/layout"
+	"github.com/kgen-go/kgen/internal/layout/value"
+	"github.com/kgen-go/kgen/kwire/records"
+)
+
+// decodeFile prints a file from the data folder of a broker.
+func decodeFile(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, in *source) error {
+	out := bufio.NewWriter(std.Out)
+	p := &segmentPrinter{opts: opts, catalog: catalog, std: std, palette: palette(opts.colour, std.Out), topic: opts.topic}
+	p.std.Out = out
+	var err error
+	switch in.kind {
+	case datadir.Segment, datadir.MetadataSnapshot:
+		err = p.segment(in.kind, in.name, in)
+	case datadir.ProducerState:
+		err = p.producerState(in)
+	default:
+		err = p.entries(in.kind, in.name, in)
+	}
+	if err != nil {
+		return err
+	}
+	if err := out.Flush(); err != nil {
+		return err
+	}
+	if p.found {
+		return base.ErrFound
+	}
+	return nil
+}
+
+// segment prints a file of batches.
+func (p *segmentPrinter) segment(kind datadir.Kind, name string, r io.Reader) error {
+	if kind == datadir.MetadataSnapshot && p.topic == "" {
+		p.topic = layout.MetadataTopic
+	}
+	if absolute, err := filepath.Abs(name); err == nil && p.topic == "" {
+		p.topic, _ = layout.InternalTopic(filepath.Base(filepath.Dir(absolute)))
+	}
+	return layout.ReadSegment(r, &layout.SegmentReader{Batch: p.batch, Damage: p.complain, Zeros: func(at int64) {
+		fmt.Fprintf(p.std.Out, "zeros from byte %d to the end, allocated beforehand\n", at)
+	}})
+}
+
+// producerState prints the tree of a snapshot of producers, which is one message.
+func (p *segmentPrinter) producerState(r io.Reader) error {
+	data, err := io.ReadAll(r)
+	if err != nil {
+		return err
+	}
+	t, err := p.catalog.Versioned(data, "ProducerSnapshot", layout.Options{Full: p.opts.full})
+	if err != nil {
+		return err
+	}
+	if !t.OK() {
+		p.complain(t.Problem())
+	}
+	return t.WriteText(p.std.Out, p.palette)
+}
+
+// entries prints the entries of an index or a checkpoint.
+func (p *segmentPrinter) entries(kind datadir.Kind, name string, r io.Reader) error {
+	data, err := io.ReadAll(r)
+	if err != nil {
+		return err
+	}
+	datadir.Lines(kind, name, data, func(text string) { fmt.Fprintln(p.std.Out, text) }, p.complain)
+	return nil
+}
+
+// A segmentPrinter prints a line for each batch and for each of its records or, with
+// -v, the trees of the batches.
+type segmentPrinter struct {
+	opts    *decodeOptions
+	catalog *layout.Catalog
+	std     base.Stdio
+	palette layout.Palette
+	topic   string // empty if unknown
+	found   bool   // something was damaged
+}
+
+func (p *segmentPrinter) complain(text string) {
+	p.found = true
+	fmt.Fprintln(p.std.Err, text)
+}
+
+// batch prints the batch that begins at byte at.
+func (p *segmentPrinter) batch(at int64, batch []byte) error {
+	if p.opts.verbose {
+		t := p.catalog.Batches(batch, p.topic, layout.Options{Full: p.opts.full})
+		if !t.OK() {
+			p.complain(fmt.Sprintf("batch at byte %d: %s", at, t.Problem()))
+		}
+		fmt.Fprintf(p.std.Out, "at byte %d\n", at)
+		return t.WriteText(p.std.Out, p.palette)
+	}
+	b, _, checksum, err := layout.ReadBatch(batch)
+	if err == nil {
+		if checksum != nil {
+			p.complain(fmt.Sprintf("batch at byte %d: %v", at, checksum))
+		}
+		fmt.Fprintln(p.std.Out, batchLine(at, &b))
+		for rec, problem := range b.Records() {
+			if err = problem; err != nil {
+				break
+			}
+			p.record(&rec)
+		}
+	}
+	if err != nil {
+		p.complain(fmt.Sprintf("batch at byte %d: %v", at, err))
+	}
+	return nil
+}
+
+// batchLine returns the line for a batch.
+func batchLine(at int64, b *records.Batch) string {
+	offsets := fmt.Sprintf("%d-%d", b.BaseOffset, b.LastOffset())
+	if b.Count < 0 { // only the last offset of compressed messages is known
+		offsets = fmt.Sprintf("up to %d", b.LastOffset())
+	}
+	words := []string{fmt.Sprintf("batch at %d: offsets %s, magic %d, %s", at, offsets, b.Magic, base.Count(b.Size(), "byte"))}
+	if b.Count >= 0 {
+		words = append(words, base.Count(int(b.Count), "record"))
+	}
+	if b.Attributes.Codec() != records.None {
+		words = append(words, b.Attributes.Codec().String())
+	}
+	if b.ProducerID != records.NoProducerID {
+		words = append(words, fmt.Sprintf("producer %d epoch %d from sequence %d", b.ProducerID, b.ProducerEpoch, b.BaseSequence))
+	}
+	if b.Attributes.IsTransactional() {
+		words = append(words, "transactional")
+	}
+	if b.Attributes.IsControl() {
+		words = append(words, "control")
+	}
+	return strings.Join(words, ", ")
+}
+
+// record prints the line for a record. It opens keys and values that are messages of
+// Kafka's own.
+func (p *segmentPrinter) record(rec *records.Record) {
+	k, v := p.catalog.RecordContents(p.topic, rec.Attributes.IsControl(), rec.Key, rec.Value)
+	when := "no time"
+	if rec.Timestamp != records.NoTimestamp {
+		when = time.UnixMilli(rec.Timestamp).UTC().Format("2006-01-02T15:04:05.000Z")
+	}
+	fmt.Fprintf(p.std.Out, "  #%d %s key %s value %s", rec.Offset, when, p.content(rec, rec.Key, k), p.content(rec, rec.Value, v))
+	for _, h := range rec.Headers {
+		fmt.Fprintf(p.std.Out, " %s=%s", h.Key, p.plain(h.Value))
+	}
+	fmt.Fprintln(p.std.Out)
+}
+
+// content returns the text for a key or value.
+func (p *segmentPrinter) content(rec *records.Record, data []byte, content *layout.Content) string {
+	switch {
+	case content == nil || data == nil:
+		return p.plain(data)
+	case content.Message == nil:
+		return fmt.Sprintf("%s (not decoded: %s)", p.plain(data), content.Why)
+	}
+	d, err := p.catalog.Decode(content.Body(data), content.Message, content.Version, layout.BodyOnly, layout.Options{Values: true})
+	if err != nil || !d.OK() {
+		reason := fmt.Sprint(err)
+		if err == nil {
+			reason = d.Problem()
+		}
+		p.complain(fmt.Sprintf("record %d: %s v%d: %s", rec.Offset, content.Message.Name, content.Version, reason))
+		return p.plain(data)
+	}
+	text, err := value.JSON(content.Message, d.Body, content.Version)
+	if err != nil {
+		p.complain(fmt.Sprintf("record %d: %v", rec.Offset, err))
+		return p.plain(data)
+	}
+	return fmt.Sprintf("%s v%d %s", content.Message.Name, content.Version, text)
+}
+
+// maxPlain is the number of bytes of a key or value on a line, unless -full is set.
+const maxPlain = 100
+
+// plain returns data as quoted text if it is printable, and as hexadecimal digits
+// otherwise.
+func (p *segmentPrinter) plain(data []byte) string {
+	if data == nil {
+		return "null"
+	}
+	shown, more := data, ""
+	if len(data) > maxPlain && !p.opts.full {
+		shown, more = data[:maxPlain], fmt.Sprintf("... (%d bytes)", len(data))
+	}
+	text := string(shown)
+	if utf8.ValidString(text) && strings.IndexFunc(text, unicode.IsControl) < 0 {
+		return strconv.Quote(text) + more
+	}
+	return fmt.Sprintf("0x%x%s", shown, more)
+}

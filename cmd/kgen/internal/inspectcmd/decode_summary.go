@@ -1,0 +1,63 @@
+package inspectcmd
+
+import (
+	"encoding/json"
+	"fmt"
+	"path/filepath"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/datadir"
+	"github.com/kgen-go/kgen/internal/layout"
+	"github.com/kgen-go/kgen/internal/site"
+	"github.com/kgen-go/kgen/internal/traffic/capture"
+	"github.com/kgen-go/kgen/internal/traffic/summary"
+)
+
+// summarise prints tables for a capture or a log segment.
+func summarise(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, in *source) error {
+	if base.IsTerminal(std.Err) {
+		defer base.Announce(std.Err, "reading "+in.name)()
+	}
+	var err error
+	s := &summaryPrinter{summary.New(catalog, func(text string) { fmt.Fprintln(std.Err, text) })}
+	if in.kind == datadir.Capture {
+		err = capture.Read(in, catalog, s)
+	} else {
+		err = layout.ReadSegment(in, &layout.SegmentReader{
+			Batch: func(at int64, batch []byte) error {
+				s.Records(fmt.Sprintf("batch at byte %d", at), batch)
+				return nil
+			},
+			Damage: s.Remark,
+			Zeros:  func(int64) {},
+		})
+	}
+	if err != nil {
+		return err
+	}
+	r := s.Report()
+	switch opts.format {
+	case base.FormatHTML:
+		err = site.Summary(std.Out, filepath.Base(in.name), r)
+	case base.FormatJSON:
+		var text []byte
+		if text, err = json.MarshalIndent(r, "", "  "); err == nil {
+			_, err = fmt.Fprintf(std.Out, "%s\n", text)
+		}
+	default:
+		err = r.WriteText(std.Out)
+	}
+	if err == nil && r.Notes > 0 {
+		err = base.ErrFound
+	}
+	return err
+}
+
+// A summaryPrinter adds the calls of a capture to the summary.
+type summaryPrinter struct{ *summary.Summary }
+
+// Note implements capture.Handler.
+func (s *summaryPrinter) Note(text string) error {
+	s.Remark(text)
+	return nil
+}

@@ -1,0 +1,2 @@
+// Package inspectcmd implements kgen decode, encode, layout, tap and docs.
+package inspectcmd

@@ -1,0 +1,66 @@
+package inspectcmd
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/gomod"
+	"github.com/kgen-go/kgen/internal/site"
+)
+
+// decoderPackage is the program of the page that decodes bytes.
+const decoderPackage = "github.com/kgen-go/kgen/cmd/kgen-decoder"
+
+// buildDecoder compiles the decoder for browsers.
+func buildDecoder(std base.Stdio) (*site.Program, error) {
+	defer base.Announce(std.Err, "compiling the decoder; this takes a minute or two the first time")()
+	dir, err := os.MkdirTemp("", "kgen-decoder")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(dir)
+	file := filepath.Join(dir, "decoder.wasm")
+	build := exec.Command("go", "build", "-trimpath", "-ldflags=-s -w", "-o", file, decoderPackage)
+	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0")
+	if err := inModuleOfDecoder(build, dir); err != nil {
+		return nil, fmt.Errorf("cannot build the decoder: %w", err)
+	}
+	if out, err := build.CombinedOutput(); err != nil {
+		return nil, fmt.Errorf("cannot build the decoder: %w\n%s", err, bytes.TrimSpace(out))
+	}
+	program := &site.Program{}
+	if program.WASM, err = os.ReadFile(file); err != nil {
+		return nil, err
+	}
+	root, err := exec.Command("go", "env", "GOROOT").Output()
+	if err != nil {
+		return nil, fmt.Errorf("go env: %w", err)
+	}
+	program.Runner, err = os.ReadFile(filepath.Join(strings.TrimSpace(string(root)), "lib", "wasm", "wasm_exec.js"))
+	return program, err
+}
+
+// inModuleOfDecoder lets build run in a module that has the decoder: the one of the
+// working directory if it uses kgen, else the checkout that kgen was built from, else
+// a new module in the folder temp that requires the version of this kgen.
+func inModuleOfDecoder(build *exec.Cmd, temp string) error {
+	if exec.Command("go", "list", decoderPackage).Run() == nil {
+		return nil
+	}
+	origin, err := gomod.FindOrigin()
+	if err != nil {
+		return err
+	}
+	build.Env = append(build.Env, "GOWORK=off", "GOFLAGS=-mod=mod")
+	if build.Dir = origin.Checkout; build.Dir != "" {
+		return nil
+	}
+	build.Dir = temp
+	text := fmt.Sprintf("module decoder\n\ngo 1.24.0\n\nrequire github.com/kgen-go/kgen %s\n", origin.Version)
+	return os.WriteFile(filepath.Join(temp, "go.mod"), []byte(text), 0o644)
+}

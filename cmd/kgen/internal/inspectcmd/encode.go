@@ -1,0 +1,178 @@
+package inspectcmd
+
+import (
+	"bytes"
+	"encoding/base64"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/layout"
+	"github.com/kgen-go/kgen/internal/layout/value"
+)
+
+var EncodeCommand = base.Command{
+	Usage: "encode [flags] [FILE]",
+	Short: "turn JSON into the bytes of messages",
+	Long: `Encode turns JSON from FILE or standard input into the bytes of messages. The input
+is the output of decode -format json; with -pcap, this is the request and the
+response of each call. With -message it is the body of one message, in the form of
+Kafka's JSON converters: names of fields begin with a lower-case letter, bytes and
+records are base64, and uuids have Kafka's form. All fields of the version are
+needed, except tagged fields.
+
+	kgen decode request.bin -format json | kgen encode -format raw >again.bin
+	kgen encode -message HeartbeatRequest -version 4 -frame heartbeat.json
+`,
+	Options: func() base.Options { return &encodeOptions{} },
+}
+
+// encodeOptions are the options of encode.
+type encodeOptions struct {
+	schemas base.ReadOptions
+	message string
+	version base.VersionFlag
+	frame   bool
+	header  bool
+	format  string
+	file    string // - for standard input
+}
+
+func (opts *encodeOptions) AddFlags(flags *flag.FlagSet) {
+	catalogFlags(flags, &opts.schemas)
+	flags.StringVar(&opts.message, "message", "", "the input is the body of message `NAME` (default the output of decode -format json)")
+	flags.Var(&opts.version, "version", "encode version `N` (default the latest stable one)")
+	flags.BoolVar(&opts.header, "header", false, "write a header before the body")
+	flags.BoolVar(&opts.frame, "frame", false, "write a whole frame: size, header and body")
+	base.ChoiceFlag(flags, &opts.format, "format", base.FormatHex, "print hexadecimal digits, the bytes themselves, or base64", base.FormatHex, base.FormatRaw, base.FormatBase64)
+}
+
+func (opts *encodeOptions) Complete(files []string) error {
+	if opts.file = "-"; len(files) > 0 {
+		opts.file = files[0]
+	}
+	switch {
+	case len(files) > 1:
+		return fmt.Errorf("encode takes one file, not %d", len(files))
+	case opts.frame && opts.header:
+		return errors.New("use only one of -frame and -header")
+	case opts.message == "" && (opts.frame || opts.header || opts.version.Given):
+		return errors.New("-version, -header and -frame need -message; otherwise the input has these facts")
+	}
+	return nil
+}
+
+func (opts *encodeOptions) Run(std base.Stdio) error {
+	catalog, err := LoadCatalog(opts.schemas, std)
+	if err != nil {
+		return err
+	}
+	text, err := readText(opts.file, std)
+	if err != nil {
+		return err
+	}
+	if len(bytes.TrimSpace(text)) == 0 {
+		return errors.New("the input is empty")
+	}
+	if opts.message != "" {
+		encoded, err := opts.body(catalog, text)
+		if err != nil {
+			return err
+		}
+		return writeBytes(std.Out, encoded, opts.format)
+	}
+	return encodeEnvelopes(catalog, text, opts.format, std.Out)
+}
+
+// body encodes the body of the message that the flags select.
+func (opts *encodeOptions) body(catalog *layout.Catalog, text []byte) ([]byte, error) {
+	m, err := findMessage(catalog, opts.message)
+	if err != nil {
+		return nil, err
+	}
+	version := layout.LatestStable(m)
+	if opts.version.Given {
+		version = opts.version.Version
+	}
+	parts := layout.BodyOnly
+	switch {
+	case opts.frame:
+		parts = layout.WholeFrame
+	case opts.header:
+		parts = layout.WithHeader
+	}
+	body, err := value.FromJSON(m, text, version)
+	if err != nil {
+		return nil, err
+	}
+	return catalog.Encode(m, version, parts, nil, body)
+}
+
+// encodeEnvelopes encodes one message after another. Errors name the line where the
+// message begins, or that of a syntax error.
+func encodeEnvelopes(catalog *layout.Catalog, text []byte, format string, w io.Writer) error {
+	inLine := func(err error, offset int64) error {
+		return fmt.Errorf("line %d: %w", 1+bytes.Count(text[:offset], []byte("\n")), err)
+	}
+	for d := json.NewDecoder(bytes.NewReader(text)); ; {
+		var one json.RawMessage
+		err := d.Decode(&one)
+		var wrong *json.SyntaxError
+		switch {
+		case errors.Is(err, io.EOF):
+			return nil
+		case errors.As(err, &wrong):
+			return inLine(err, min(wrong.Offset, int64(len(text))))
+		case err != nil:
+			return inLine(err, int64(len(text)))
+		}
+		for _, message := range messagesIn(one) {
+			encoded, err := catalog.Open(message)
+			if err != nil {
+				return inLine(err, d.InputOffset()-int64(len(one)))
+			}
+			if err := writeBytes(w, encoded, format); err != nil {
+				return err
+			}
+		}
+	}
+}
+
+// messagesIn returns the messages in one object from decode -format json: the object
+// itself, or the request and the response of a call in a capture. Either can be
+// missing.
+func messagesIn(text json.RawMessage) []json.RawMessage {
+	var call struct {
+		Time     json.RawMessage `json:"time"`
+		Request  json.RawMessage `json:"request"`
+		Response json.RawMessage `json:"response"`
+	}
+	if err := json.Unmarshal(text, &call); err != nil || call.Time == nil {
+		return []json.RawMessage{text}
+	}
+	var list []json.RawMessage
+	for _, message := range []json.RawMessage{call.Request, call.Response} {
+		if message != nil {
+			list = append(list, message)
+		}
+	}
+	return list
+}
+
+// writeBytes writes b in the given format. Text ends with a line break.
+func writeBytes(w io.Writer, b []byte, format string) error {
+	var err error
+	switch format {
+	case base.FormatRaw:
+		_, err = w.Write(b)
+	case base.FormatBase64:
+		_, err = fmt.Fprintln(w, base64.StdEncoding.EncodeToString(b))
+	default:
+		_, err = fmt.Fprintln(w, hex.EncodeToString(b))
+	}
+	return err
+}

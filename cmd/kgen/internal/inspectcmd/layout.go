@@ -1,0 +1,124 @@
+package inspectcmd
+
+import (
+	"encoding/json"
+	"flag"
+	"fmt"
+	"slices"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/layout"
+	"github.com/kgen-go/kgen/internal/layout/value"
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/site"
+)
+
+var LayoutCommand = base.Command{
+	Usage: "layout [flags] NAME",
+	Short: "show the bytes of a message, field by field",
+	Long: `Layout shows the request and the response of an API, or one message: its versions
+and sizes, the bytes of an example, a tree that describes each byte, and the
+schema. NAME is the name of an API or a message, or an API key.
+
+	kgen layout DeleteRecords                    request and response
+	kgen layout 12                               the API with this key, Heartbeat
+	kgen layout -version 4 FetchRequest          one message in an old version
+	kgen layout FetchRequest -value fetch.json   your own message
+
+The example is the smallest message that shows every field: numbers are 0, strings
+and bytes are empty, arrays have one element, and records are one empty batch.
+`,
+	Options: func() base.Options { return &layoutOptions{} },
+}
+
+// layoutOptions are the options of layout.
+type layoutOptions struct {
+	schemas base.ReadOptions
+	version base.VersionFlag
+	kind    string
+	value   string
+	format  string
+	colour  string
+	full    bool
+	name    string
+}
+
+func (opts *layoutOptions) AddFlags(flags *flag.FlagSet) {
+	catalogFlags(flags, &opts.schemas)
+	flags.Var(&opts.version, "version", "show version `N` (default the latest stable one)")
+	base.ChoiceFlag(flags, &opts.kind, "kind", "", "show only the message of one kind", string(model.Request), string(model.Response), string(model.Header), string(model.Data),
+		string(model.Metadata), string(model.CoordinatorKey), string(model.CoordinatorValue))
+	flags.StringVar(&opts.value, "value", "", "show the message in `FILE` instead of an example; - means standard input. It has the form of Kafka's JSON converters")
+	base.ChoiceFlag(flags, &opts.format, "format", base.FormatText, "print text, JSON, or a page for a browser", base.FormatText, base.FormatJSON, base.FormatHTML)
+	colourFlag(flags, &opts.colour)
+	flags.BoolVar(&opts.full, "full", false, "show all of long arrays and strings")
+}
+
+func (opts *layoutOptions) Complete(names []string) error {
+	if len(names) != 1 {
+		return fmt.Errorf("layout takes the name of one API or message, not %s", base.Count(len(names), "argument"))
+	}
+	opts.name = names[0]
+	return nil
+}
+
+func (opts *layoutOptions) Run(std base.Stdio) error {
+	catalog, err := LoadCatalog(opts.schemas, std)
+	if err != nil {
+		return err
+	}
+	page, err := opts.page(catalog, std)
+	if err != nil {
+		return err
+	}
+	switch opts.format {
+	case base.FormatHTML:
+		return site.Single(std.Out, catalog, page)
+	case base.FormatJSON:
+		text, err := json.MarshalIndent(page, "", "  ")
+		if err == nil {
+			_, err = fmt.Fprintf(std.Out, "%s\n", text)
+		}
+		return err
+	}
+	return page.WriteText(std.Out, palette(opts.colour, std.Out))
+}
+
+// page returns the page of the API or message.
+func (opts *layoutOptions) page(catalog *layout.Catalog, std base.Stdio) (*layout.Page, error) {
+	messages, err := findMessages(catalog, opts.name)
+	if err != nil {
+		return nil, err
+	}
+	name := opts.name
+	if name != messages[0].Name {
+		name = messages[0].APIName() // and not the API key
+	}
+	if opts.kind != "" {
+		messages = slices.DeleteFunc(messages, func(m *model.Message) bool { return string(m.Type) != opts.kind })
+		if len(messages) == 0 {
+			return nil, base.Usagef("%s does not have a message of kind %s", name, opts.kind)
+		}
+	}
+	version := layout.LatestStable(messages[0])
+	if opts.version.Given {
+		version = opts.version.Version
+	}
+	if err := layout.CheckVersion(messages[0], version); err != nil {
+		return nil, err
+	}
+	var body *value.Struct
+	if opts.value != "" {
+		if len(messages) > 1 {
+			return nil, base.Usagef("-value needs the name of one message: %s or %s", messages[0].Name, messages[1].Name)
+		}
+		text, err := readText(opts.value, std)
+		if err != nil {
+			return nil, err
+		}
+		if body, err = value.FromJSON(messages[0], text, version); err != nil {
+			return nil, err
+		}
+	}
+	return catalog.Page(name, messages, version, body, layout.Options{Full: opts.full})
+}

@@ -1,0 +1,134 @@
+package inspectcmd
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/signal"
+	"slices"
+	"sync"
+	"syscall"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/layout"
+	"github.com/kgen-go/kgen/internal/traffic/capture"
+	"github.com/kgen-go/kgen/internal/traffic/tap"
+)
+
+var TapCommand = base.Command{
+	Usage: "tap -to ADDRESS [flags]",
+	Short: "forward clients to brokers and print the calls",
+	Long: `Tap forwards the connections of clients to a broker, and prints each call as
+decode -pcap does. It replaces the brokers' addresses in responses with its own,
+and listens on another port for each broker, so that clients reach every broker
+through it. It changes nothing else. It forwards TLS unchanged and cannot decode
+it.
+
+Forwarding does not wait for the output. If the output falls behind by more than
+256 MiB, tap leaves out calls and prints how many bytes they had.
+
+	kgen tap -listen :19092 -to broker:9092
+	kgen tap -to localhost:9092 -only Fetch,Produce -v
+	kgen tap -to localhost:9092 -write session.pcapng
+`,
+	Options: func() base.Options { return &tapOptions{} },
+}
+
+// tapOptions are the options of tap.
+type tapOptions struct {
+	schemas    base.ReadOptions
+	print      printOptions
+	listen, to string
+	only       base.List
+	write      string
+}
+
+func (opts *tapOptions) AddFlags(flags *flag.FlagSet) {
+	catalogFlags(flags, &opts.schemas)
+	flags.StringVar(&opts.listen, "listen", "localhost:19092", "listen for clients on `ADDRESS`; further brokers get the next ports")
+	flags.StringVar(&opts.to, "to", "", "forward to the broker at `ADDRESS`")
+	flags.Var(&opts.only, "only", "print only the calls of the APIs in `LIST`, separated by commas; all calls are forwarded")
+	flags.StringVar(&opts.write, "write", "", "write everything that is forwarded to the capture `FILE` (pcapng)")
+	flags.BoolVar(&opts.print.verbose, "v", false, "print the trees of all messages")
+	base.ChoiceFlag(flags, &opts.print.format, "format", base.FormatText, "print calls as text or JSON, as decode -pcap does", base.FormatText, base.FormatJSON)
+	opts.print.AddFlags(flags)
+}
+
+func (opts *tapOptions) Complete(args []string) error {
+	if err := base.NoArguments(args); err != nil {
+		return err
+	}
+	if opts.to == "" {
+		return errors.New("-to is missing")
+	}
+	return nil
+}
+
+// Run forwards until kgen is interrupted.
+func (opts *tapOptions) Run(std base.Stdio) error {
+	catalog, err := LoadCatalog(opts.schemas, std)
+	if err != nil {
+		return err
+	}
+	var apis []string
+	for _, name := range opts.only {
+		messages, err := findMessages(catalog, name)
+		if err != nil {
+			return err
+		}
+		apis = append(apis, messages[0].APIName())
+	}
+	p := &tapPrinter{apis: apis, capturePrinter: capturePrinter{
+		opts: &opts.print, catalog: catalog, std: std, palette: palette(opts.print.colour, std.Out),
+		linesOnly: !opts.print.verbose && opts.print.format == base.FormatText,
+	}}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	return opts.forward(ctx, catalog, p, std)
+}
+
+// forward runs the tap until ctx ends.
+func (opts *tapOptions) forward(ctx context.Context, catalog *layout.Catalog, p *tapPrinter, std base.Stdio) (err error) {
+	calls := tap.NewCalls(catalog, p)
+	watchers := tap.All{calls}
+	if opts.write != "" {
+		f, err := os.Create(opts.write)
+		if err != nil {
+			return err
+		}
+		defer f.Close()
+		w := tap.NewPacketWriter(f)
+		watchers = append(watchers, w)
+		defer func() {
+			err = errors.Join(err, w.Flush(), f.Close())
+		}()
+	}
+	var mu sync.Mutex
+	t, err := tap.Start(catalog, opts.listen, opts.to, watchers, func(text string) {
+		mu.Lock()
+		defer mu.Unlock()
+		fmt.Fprintln(std.Err, text)
+	})
+	if err != nil {
+		return err
+	}
+	<-ctx.Done()
+	t.Close()
+	return calls.Err()
+}
+
+// A tapPrinter prints the calls of some APIs, or of all if apis is empty.
+type tapPrinter struct {
+	capturePrinter
+	apis []string
+}
+
+// Call implements capture.Handler.
+func (p *tapPrinter) Call(c *capture.Call) error {
+	if len(p.apis) > 0 && (c.Message == nil || !slices.Contains(p.apis, c.Message.APIName())) {
+		return nil
+	}
+	return p.capturePrinter.Call(c)
+}

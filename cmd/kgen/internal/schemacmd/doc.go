@@ -1,0 +1,2 @@
+// Package schemacmd implements kgen lint and compare.
+package schemacmd

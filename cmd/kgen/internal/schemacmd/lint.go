@@ -1,0 +1,127 @@
+package schemacmd
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/findings"
+	"github.com/kgen-go/kgen/internal/gogen"
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/schema"
+)
+
+var LintCommand = base.Command{
+	Usage: `lint [flags] SOURCE...
+lint -rules`,
+	Short: "find mistakes in schemas",
+	Long: `Lint prints mistakes in schemas, which keep kgen from generating, and warnings
+about likely mistakes. It checks syntax and meaning, requests and responses that
+do not fit together, and names that clash in Go. Each argument is one set of
+schemas: a list of sources separated by commas, as for -schemas of generate.
+
+	kgen lint schemas
+	kgen lint -format sarif kafka-clients-4.4.0.jar >findings.sarif
+
+A comment above a key, a list item or the whole schema silences one warning about
+it. The comment needs the id of the rule and a reason:
+
+	// kgen:allow file-name the build writes this file
+
+The exit code is 1 if there are errors, and 2 if the schemas cannot be read.
+`,
+	Options: func() base.Options { return &lintOptions{} },
+}
+
+// lintOptions are the options of lint.
+type lintOptions struct {
+	read    base.ReadOptions
+	format  string
+	rules   bool
+	verbose bool
+	sources []string // each one set
+}
+
+func (opts *lintOptions) AddFlags(flags *flag.FlagSet) {
+	base.AcceptFlag(flags, &opts.read.Accept)
+	base.OverlayFlag(flags, &opts.read.Overlay, "overlay", "")
+	base.ChoiceFlag(flags, &opts.format, "format", base.FormatText, "print findings as lines that editors can jump from, as lines of JSON, as annotations for GitHub Actions, "+
+		"or as SARIF, which code hosts read", base.FormatText, base.FormatJSON, base.FormatGitHub, base.FormatSARIF)
+	flags.BoolVar(&opts.rules, "rules", false, "print the rules instead, each with its id, its level and an example that breaks it")
+	flags.BoolVar(&opts.verbose, "v", false, "print the number of messages in each set, and the files that are skipped")
+}
+
+func (opts *lintOptions) Complete(sources []string) error {
+	if opts.rules != (len(sources) == 0) {
+		return errors.New("lint needs schemas, or -rules alone")
+	}
+	opts.sources = sources
+	return base.CheckAccept(opts.read.Accept)
+}
+
+func (opts *lintOptions) Run(std base.Stdio) error {
+	if opts.rules {
+		return printRules(std.Out)
+	}
+	var all []schema.Finding
+	for _, source := range opts.sources {
+		found, err := opts.lint(source, std)
+		if err != nil {
+			return err
+		}
+		all = append(all, found...)
+	}
+	if err := findings.Print(std.Out, schema.SortFindings(all), opts.format); err != nil {
+		return err
+	}
+	if schema.HasErrors(all) {
+		return base.ErrFound
+	}
+	return nil
+}
+
+// lint checks one set.
+func (opts *lintOptions) lint(source string, std base.Stdio) ([]schema.Finding, error) {
+	read := opts.read
+	read.Sources = nil
+	if err := read.Sources.Set(source); err != nil {
+		return nil, base.Usagef("%w", err)
+	}
+	if opts.verbose {
+		read.Skipped = std.Err
+	}
+	set, files, found, err := base.ReadSet(read)
+	if err != nil {
+		return nil, err
+	}
+	found = append(found, gogen.CheckNames(set)...)
+	if opts.verbose {
+		fmt.Fprintf(std.Err, "%s: %s, %s\n", source, base.Count(len(files), "message"), base.Count(len(found), "finding"))
+	}
+	return found, nil
+}
+
+func printRules(w io.Writer) error {
+	for _, rule := range model.Rules() {
+		_, err := fmt.Fprintf(w, "%s: %s\n\t%s\n\tbreach: %s\n", rule.ID, levelOf(rule), rule.Purpose, rule.Example())
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// levelOf returns the level of a rule's findings, and how -accept changes it.
+func levelOf(rule model.Rule) string {
+	switch {
+	case rule.Accepted == model.InReleases:
+		return "warning, or error with -accept none"
+	case rule.Warning:
+		return "warning"
+	case rule.Accepted == model.OnDemand:
+		return "error, or warning with -accept " + rule.ID
+	}
+	return "error"
+}
