@@ -75,7 +75,7 @@ follow: ## say what differs from the Kafka release KAFKA (4.3.1, 4.3 or newest),
 	cd conformance && $(GO) test ./versiontable
 
 releases: ## make the table of releases that kgen -since and kapi go by; needs Maven
-	cd conformance && $(GO) run ./versiontable -out ../internal/releases/releases.txt
+	cd conformance && $(GO) run ./versiontable -out ../internal/kafkadata/releases/releases.txt
 
 releasetable: ## generate, vet, show, document and compare the schemas of every release since 2.3; takes minutes
 	cd conformance && KGEN_ALL=1 $(GO) test ./releases -run Table -timeout 30m

@@ -7,7 +7,7 @@ import (
 	"reflect"
 
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/internal/embedded"
+	"github.com/kgen-go/kgen/internal/kafkadata/embedded"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
 )

@@ -12,14 +12,14 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/internal/embedded"
+	"github.com/kgen-go/kgen/internal/kafkadata/embedded"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
 )
 
 // In every request and response, Embedded must find exactly the fields that the
-// table in internal/embedded lists for the consumer protocol.
+// table in internal/kafkadata/embedded lists for the consumer protocol.
 func TestEmbeddedMatchesTable(t *testing.T) {
 	var want, got []string
 	for _, f := range embedded.Fields {

@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/internal/releases"
+	"github.com/kgen-go/kgen/internal/kafkadata/releases"
 )
 
 // releaseVersions returns the versions of each release, in the order of

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/internal/layout/value"
+	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/internal/testing/messages"
 	"github.com/kgen-go/kgen/internal/testing/values"
 	"github.com/kgen-go/kgen/internal/testing/vectors"
@@ -17,7 +17,7 @@ import (
 
 // This test converts all test vectors from Kafka to JSON and back. The value must
 // be that of the vector and encode to the same bytes. The JSON must be the same as
-// that of internal/layout/value, which shares no code with this package.
+// that of internal/model/value, which shares no code with this package.
 func TestJSONVectors(t *testing.T) {
 	list, err := vectors.All()
 	if err != nil {

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"syscall/js"
 
-	"github.com/kgen-go/kgen/internal/layout"
-	"github.com/kgen-go/kgen/internal/site/markup"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/inspect/site/markup"
 	"github.com/kgen-go/kgen/schemas"
 )
 

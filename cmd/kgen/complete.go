@@ -11,8 +11,8 @@ import (
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/cmd/kgen/internal/gencmd"
 	"github.com/kgen-go/kgen/cmd/kgen/internal/inspectcmd"
+	"github.com/kgen-go/kgen/internal/kafkadata/releases"
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/releases"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/schemas"
 )

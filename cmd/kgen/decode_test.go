@@ -12,8 +12,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kgen-go/kgen/internal/traffic/packet"
-	"github.com/kgen-go/kgen/internal/traffic/pcap"
+	"github.com/kgen-go/kgen/internal/inspect/packet"
+	"github.com/kgen-go/kgen/internal/inspect/pcap"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 

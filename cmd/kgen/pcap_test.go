@@ -10,7 +10,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"github.com/kgen-go/kgen/internal/traffic/tap"
+	"github.com/kgen-go/kgen/internal/inspect/tap"
 )
 
 // writeCapture writes a capture of one connection. Each line of the text file is a packet of

@@ -10,7 +10,7 @@ import (
 
 	"github.com/kgen-go/kgen/conformance/cluster"
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/internal/layout"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kwire/records"
 	"github.com/kgen-go/kgen/schemas"

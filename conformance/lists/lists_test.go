@@ -22,9 +22,9 @@ import (
 	"github.com/kgen-go/kgen/conformance/jars"
 	"github.com/kgen-go/kgen/conformance/java"
 	"github.com/kgen-go/kgen/gen/metadata"
-	"github.com/kgen-go/kgen/internal/layout"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/kafkadata/releases"
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/releases"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -174,7 +174,7 @@ func checkBrokerAPIs(t *testing.T, clusterAction map[string]string) {
 		needed, found := clusterAction[constant.String()]
 		want := needed == "true" && !slices.Contains(alsoAdmin, api.Name)
 		if got := releases.OnlyBrokersSend(api.Name); found && got != want {
-			t.Errorf("internal/releases/brokers.go: OnlyBrokersSend(%q) = %v, want %v", api.Name, got, want)
+			t.Errorf("internal/kafkadata/releases/brokers.go: OnlyBrokersSend(%q) = %v, want %v", api.Name, got, want)
 		}
 	}
 }
@@ -230,7 +230,7 @@ func checkControlTypes(t *testing.T, list map[string]string) {
 	for name, value := range list {
 		if number := must(strconv.Atoi(value)); number >= 0 && records.ControlType(number).String() != name {
 			t.Errorf("Kafka has control type %d, %s: add it to kwire/records/control.go, "+
-				"and the message in its value to controlValues in internal/layout/contents.go", number, name)
+				"and the message in its value to controlValues in internal/inspect/layout/contents.go", number, name)
 		}
 	}
 }
@@ -279,7 +279,7 @@ func checkTopics(t *testing.T, list map[string]string) {
 	}
 	for _, topic := range list {
 		if !layout.IsInternalTopic(topic) {
-			t.Errorf("Kafka has the internal topic %s: add it to coordinatorTopics or metadataTopics in internal/layout/contents.go, "+
+			t.Errorf("Kafka has the internal topic %s: add it to coordinatorTopics or metadataTopics in internal/inspect/layout/contents.go, "+
 				"and to the help of -topic in cmd/kgen/decode.go", topic)
 		}
 	}

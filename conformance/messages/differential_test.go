@@ -12,7 +12,7 @@ import (
 	"time"
 
 	gen "github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/internal/layout/value"
+	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/internal/testing/messages"
 	"github.com/kgen-go/kgen/internal/testing/random"
 	"github.com/kgen-go/kgen/internal/testing/randomschema"

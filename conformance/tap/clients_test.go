@@ -15,7 +15,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"github.com/kgen-go/kgen/conformance/cluster"
-	"github.com/kgen-go/kgen/internal/traffic/tap"
+	"github.com/kgen-go/kgen/internal/inspect/tap"
 )
 
 const (

@@ -23,9 +23,9 @@ import (
 
 	"github.com/kgen-go/kgen/conformance/cluster"
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/internal/layout"
-	"github.com/kgen-go/kgen/internal/traffic/capture"
-	"github.com/kgen-go/kgen/internal/traffic/tap"
+	"github.com/kgen-go/kgen/internal/inspect/capture"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/inspect/tap"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/schemas"

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/compare"
 	"github.com/kgen-go/kgen/internal/compare/report"
-	"github.com/kgen-go/kgen/internal/gogen"
+	"github.com/kgen-go/kgen/internal/compare/upgrade"
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/upgrade"
 )
 
 // A result compares what kgen says about an upgrade with what the upgrade changes.

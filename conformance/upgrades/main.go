@@ -24,7 +24,7 @@ import (
 
 	"github.com/kgen-go/kgen/conformance/jars"
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/prune"
+	"github.com/kgen-go/kgen/internal/model/prune"
 	"github.com/kgen-go/kgen/internal/schema"
 )
 

@@ -14,10 +14,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kgen-go/kgen/internal/gogen"
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/compare/upgrade"
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/output"
-	"github.com/kgen-go/kgen/internal/upgrade"
 )
 
 // A checker checks the types of generated packages and of programs that use them.

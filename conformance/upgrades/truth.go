@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kgen-go/kgen/internal/gogen"
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/model"
 )
 

@@ -3,7 +3,7 @@ package main
 import (
 	"testing"
 
-	"github.com/kgen-go/kgen/internal/prune"
+	"github.com/kgen-go/kgen/internal/model/prune"
 )
 
 // kgen must foretell all changes of these upgrades, without false alarms. The numbers of

@@ -5,7 +5,7 @@
 // After a new release of Kafka, add it to jars.Releases. Then run this in the
 // folder of this module, or make releases in the main folder:
 //
-//	go run ./versiontable -out ../internal/releases/releases.txt
+//	go run ./versiontable -out ../internal/kafkadata/releases/releases.txt
 package main
 
 import (

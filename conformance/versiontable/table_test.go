@@ -28,12 +28,12 @@ func TestCommittedTable(t *testing.T) {
 	}
 	var b bytes.Buffer
 	want.print(&b)
-	committed, err := os.ReadFile("../../internal/releases/releases.txt")
+	committed, err := os.ReadFile("../../internal/kafkadata/releases/releases.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
 	if d := cmp.Diff(b.String(), string(committed)); d != "" {
-		t.Errorf("internal/releases/releases.txt is out of date; run make releases (-jars +table):\n%s", d)
+		t.Errorf("internal/kafkadata/releases/releases.txt is out of date; run make releases (-jars +table):\n%s", d)
 	}
 }
 

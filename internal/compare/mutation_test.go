@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kgen-go/kgen/internal/layout/value"
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/schemas"
 )

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kgen-go/kgen/internal/charset"
+	"github.com/kgen-go/kgen/internal/text/charset"
 )
 
 // maxSearchSize limits how many bytes are unpacked to search an archive for

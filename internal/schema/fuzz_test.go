@@ -9,7 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kgen-go/kgen/internal/charset"
+	"github.com/kgen-go/kgen/internal/text/charset"
 )
 
 var fuzzSeeds = []string{

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/kgen-go/kgen/internal/charset"
+	"github.com/kgen-go/kgen/internal/text/charset"
 )
 
 // Ids of the rules that Parse checks.

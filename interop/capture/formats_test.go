@@ -14,7 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kgen-go/kgen/internal/traffic/pcap"
+	"github.com/kgen-go/kgen/internal/inspect/pcap"
 )
 
 // packetsOf returns a line for each packet of a capture: the time, the size and
@@ -49,12 +49,12 @@ func tsharkPackets(t *testing.T, path string) []string {
 }
 
 // kgen must read the same packets as tshark from the test data of
-// internal/traffic/pcap.
+// internal/inspect/pcap.
 func TestFormats(t *testing.T) {
 	if _, err := exec.LookPath("tshark"); err != nil {
 		t.Skip("tshark is missing, so the formats were not compared")
 	}
-	files, err := filepath.Glob(filepath.Join("..", "..", "internal", "traffic", "pcap", "testdata", "*.hex"))
+	files, err := filepath.Glob(filepath.Join("..", "..", "internal", "inspect", "pcap", "testdata", "*.hex"))
 	if err != nil || len(files) < 5 {
 		t.Fatalf("found the files %q, %v", files, err)
 	}

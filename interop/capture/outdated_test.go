@@ -13,8 +13,8 @@ import (
 	"github.com/IBM/sarama"
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kgen-go/kgen/internal/layout"
-	"github.com/kgen-go/kgen/internal/traffic/capture"
+	"github.com/kgen-go/kgen/internal/inspect/capture"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/schemas"
 )
 

@@ -16,12 +16,12 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kgen-go/kgen/internal/traffic/packet"
-	"github.com/kgen-go/kgen/internal/traffic/pcap"
+	"github.com/kgen-go/kgen/internal/inspect/packet"
+	"github.com/kgen-go/kgen/internal/inspect/pcap"
 )
 
 // tshark must read the capture files that kgen writes, and must find the same
-// segments as kgen after all headers in the test data of internal/traffic/packet.
+// segments as kgen after all headers in the test data of internal/inspect/packet.
 // This shows that the headers there are right. It also checks the checksums of
 // the packets that kgen builds.
 func TestHeaders(t *testing.T) {
@@ -35,14 +35,14 @@ func TestHeaders(t *testing.T) {
 func TestFragments(t *testing.T) { compareSegments(t, "fragments.txt", nil) }
 
 // compareSegments compares the segments that kgen and tshark find in the packets of a
-// file in internal/traffic/packet/testdata. Each line has the start of a packet, which
+// file in internal/inspect/packet/testdata. Each line has the start of a packet, which
 // is followed by more.
 func compareSegments(t *testing.T, file string, more []byte) {
 	t.Helper()
 	if _, err := exec.LookPath("tshark"); err != nil {
 		t.Skip("tshark is missing, so the packets were not compared")
 	}
-	text, err := os.ReadFile(filepath.Join("..", "..", "internal", "traffic", "packet", "testdata", file))
+	text, err := os.ReadFile(filepath.Join("..", "..", "internal", "inspect", "packet", "testdata", file))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,9 +13,9 @@ import (
 	"github.com/twmb/franz-go/pkg/kfake"
 	"github.com/twmb/franz-go/pkg/kgo"
 
-	"github.com/kgen-go/kgen/internal/layout"
-	"github.com/kgen-go/kgen/internal/traffic/capture"
-	"github.com/kgen-go/kgen/internal/traffic/tap"
+	"github.com/kgen-go/kgen/internal/inspect/capture"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/inspect/tap"
 	"github.com/kgen-go/kgen/schemas"
 )
 

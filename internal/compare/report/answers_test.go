@@ -8,9 +8,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/internal/compare"
+	"github.com/kgen-go/kgen/internal/compare/upgrade"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/schema"
-	"github.com/kgen-go/kgen/internal/upgrade"
 )
 
 // request returns the schema of a request. more has further keys and the fields.

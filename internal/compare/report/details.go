@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/compare"
-	"github.com/kgen-go/kgen/internal/gogen"
-	"github.com/kgen-go/kgen/internal/upgrade"
+	"github.com/kgen-go/kgen/internal/compare/upgrade"
 )
 
 // A Group has the differences in an API, or those that several APIs have in

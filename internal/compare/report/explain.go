@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/compare"
-	"github.com/kgen-go/kgen/internal/gogen"
+	"github.com/kgen-go/kgen/internal/compare/upgrade"
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/upgrade"
 )
 
 // Explain describes a finding for people, such as "versions 0-3 are gone".

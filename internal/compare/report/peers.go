@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/kgen-go/kgen/internal/compare"
+	"github.com/kgen-go/kgen/internal/kafkadata/releases"
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/releases"
 )
 
 // peers lists what programs with the new code can no longer exchange with others:

@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/compare"
-	"github.com/kgen-go/kgen/internal/gogen"
+	"github.com/kgen-go/kgen/internal/compare/upgrade"
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/upgrade"
 )
 
 // The formats.

@@ -9,9 +9,9 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"github.com/kgen-go/kgen/internal/compare"
+	"github.com/kgen-go/kgen/internal/compare/upgrade"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/schema"
-	"github.com/kgen-go/kgen/internal/upgrade"
 )
 
 // setOf returns the set with one schema.

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"strconv"
 
-	"github.com/kgen-go/kgen/internal/layout/value"
+	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/internal/testing/values"
 	"github.com/kgen-go/kgen/kwire"
 )

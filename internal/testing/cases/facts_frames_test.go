@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/internal/layout/value"
+	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/internal/testing/messages"
 	"github.com/kgen-go/kgen/internal/testing/values"
 	"github.com/kgen-go/kgen/kwire"

@@ -8,8 +8,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kgen-go/kgen/internal/layout"
-	"github.com/kgen-go/kgen/internal/site/markup"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/inspect/site/markup"
 	"github.com/kgen-go/kgen/internal/testing/messages"
 	"github.com/kgen-go/kgen/internal/testing/vectors"
 	"github.com/kgen-go/kgen/kwire"

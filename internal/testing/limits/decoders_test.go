@@ -15,7 +15,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/internal/layout/input"
+	"github.com/kgen-go/kgen/internal/inspect/input"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/internal/testing/alloc"

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"text/template"
 
-	"github.com/kgen-go/kgen/internal/gogen"
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/testing/generated"
 )

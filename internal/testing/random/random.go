@@ -13,8 +13,8 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"github.com/kgen-go/kgen/internal/layout/value"
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/internal/testing/values"
 	"github.com/kgen-go/kgen/kwire"
 )

@@ -7,9 +7,9 @@ import (
 	"math/rand/v2"
 	"runtime/debug"
 
-	"github.com/kgen-go/kgen/internal/layout"
-	"github.com/kgen-go/kgen/internal/layout/value"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/internal/testing/frames"
 	"github.com/kgen-go/kgen/internal/testing/generated"
 	"github.com/kgen-go/kgen/internal/testing/random"

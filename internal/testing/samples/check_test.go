@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/internal/layout"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/internal/testing/generated"

@@ -11,7 +11,7 @@ import (
 	"os"
 	"strconv"
 
-	"github.com/kgen-go/kgen/internal/layout"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/testing/generated"
 )

@@ -6,7 +6,7 @@ import (
 	"math"
 	"reflect"
 
-	"github.com/kgen-go/kgen/internal/layout/value"
+	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/kwire"
 )
 

@@ -12,8 +12,8 @@ import (
 	"reflect"
 	"strings"
 
-	"github.com/kgen-go/kgen/internal/layout/value"
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/kwire"
 )
 

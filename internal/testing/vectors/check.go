@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kgen-go/kgen/internal/layout/value"
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/internal/testing/frames"
 	"github.com/kgen-go/kgen/internal/testing/generated"
 	"github.com/kgen-go/kgen/internal/testing/values"

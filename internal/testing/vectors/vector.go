@@ -15,8 +15,8 @@ import (
 	"io"
 	"os"
 
-	"github.com/kgen-go/kgen/internal/layout/value"
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/value"
 )
 
 //go:embed testdata/kafka-4.4.0.jsonl.gz

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"testing"
 
-	judge "github.com/kgen-go/kgen/internal/layout"
+	judge "github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/testing/values"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/schemas"

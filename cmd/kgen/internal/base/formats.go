@@ -2,7 +2,7 @@ package base
 
 import (
 	"github.com/kgen-go/kgen/internal/compare/report"
-	"github.com/kgen-go/kgen/internal/findings"
+	"github.com/kgen-go/kgen/internal/model/findings"
 )
 
 // The values of -format and -report.

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kgen-go/kgen/internal/gogenerate"
+	"github.com/kgen-go/kgen/internal/gotool/gogenerate"
 )
 
 // checkDirectives rejects, under go generate, a second directive that writes to

@@ -11,8 +11,8 @@ import (
 	"syscall"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/gogen"
-	"github.com/kgen-go/kgen/internal/output"
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
+	"github.com/kgen-go/kgen/internal/codegen/output"
 )
 
 var GenerateCommand = base.Command{

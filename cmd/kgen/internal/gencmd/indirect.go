@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/kgen-go/kgen/internal/gogenerate"
-	"github.com/kgen-go/kgen/internal/output"
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/gotool/gogenerate"
 )
 
 // notGenerated is the last line of each registry in a copy of a repository, until

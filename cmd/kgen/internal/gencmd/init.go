@@ -13,9 +13,9 @@ import (
 	"syscall"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/gogenerate"
-	"github.com/kgen-go/kgen/internal/gomod"
-	"github.com/kgen-go/kgen/internal/output"
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/gotool/gogenerate"
+	"github.com/kgen-go/kgen/internal/gotool/gomod"
 )
 
 var InitCommand = base.Command{

@@ -10,8 +10,8 @@ import (
 	"path/filepath"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/gomod"
-	"github.com/kgen-go/kgen/internal/output"
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/gotool/gomod"
 )
 
 // startPackage writes the package and adds kgen to the module. After an error both are

@@ -6,8 +6,8 @@ import (
 	"fmt"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/export"
-	"github.com/kgen-go/kgen/internal/prune"
+	"github.com/kgen-go/kgen/internal/codegen/export"
+	"github.com/kgen-go/kgen/internal/model/prune"
 	"github.com/kgen-go/kgen/internal/schema"
 )
 

@@ -14,7 +14,7 @@ import (
 	"unicode"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/output"
+	"github.com/kgen-go/kgen/internal/codegen/output"
 )
 
 // packageName returns the name of the package in the folder out. It comes from the

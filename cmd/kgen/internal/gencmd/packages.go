@@ -13,8 +13,8 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/gogenerate"
-	"github.com/kgen-go/kgen/internal/output"
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/gotool/gogenerate"
 )
 
 // A packageJob checks or updates one package.

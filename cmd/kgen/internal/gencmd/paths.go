@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/kgen-go/kgen/internal/gogenerate"
+	"github.com/kgen-go/kgen/internal/gotool/gogenerate"
 	"github.com/kgen-go/kgen/internal/schema"
 )
 

@@ -10,15 +10,15 @@ import (
 	"unicode/utf8"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/charset"
-	"github.com/kgen-go/kgen/internal/custom"
-	"github.com/kgen-go/kgen/internal/export"
-	"github.com/kgen-go/kgen/internal/findings"
-	"github.com/kgen-go/kgen/internal/gogen"
-	"github.com/kgen-go/kgen/internal/output"
-	"github.com/kgen-go/kgen/internal/proof"
-	"github.com/kgen-go/kgen/internal/prune"
+	"github.com/kgen-go/kgen/internal/codegen/custom"
+	"github.com/kgen-go/kgen/internal/codegen/export"
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/codegen/proof"
+	"github.com/kgen-go/kgen/internal/model/findings"
+	"github.com/kgen-go/kgen/internal/model/prune"
 	"github.com/kgen-go/kgen/internal/schema"
+	"github.com/kgen-go/kgen/internal/text/charset"
 )
 
 // generateFiles reads the schemas and returns all generated files. It prints the

@@ -9,7 +9,7 @@ import (
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/prune"
+	"github.com/kgen-go/kgen/internal/model/prune"
 )
 
 // A need holds the flags that, together with -only, select the part of a schema

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kgen-go/kgen/internal/gogenerate"
-	"github.com/kgen-go/kgen/internal/output"
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/gotool/gogenerate"
 )
 
 // registryFile is a generated file in every package. It records the arguments that the

@@ -10,9 +10,9 @@ import (
 	"slices"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/findings"
-	"github.com/kgen-go/kgen/internal/gogenerate"
-	"github.com/kgen-go/kgen/internal/output"
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/gotool/gogenerate"
+	"github.com/kgen-go/kgen/internal/model/findings"
 	"github.com/kgen-go/kgen/internal/schema"
 )
 

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/compare"
 	"github.com/kgen-go/kgen/internal/compare/report"
-	"github.com/kgen-go/kgen/internal/gogenerate"
-	"github.com/kgen-go/kgen/internal/output"
-	"github.com/kgen-go/kgen/internal/upgrade"
+	"github.com/kgen-go/kgen/internal/compare/upgrade"
+	"github.com/kgen-go/kgen/internal/gotool/gogenerate"
 )
 
 // reportUpgrade prints what the changes in plan mean for code that uses the package,

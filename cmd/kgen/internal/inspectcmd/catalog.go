@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/findings"
-	"github.com/kgen-go/kgen/internal/layout"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/findings"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/schemas"
 )

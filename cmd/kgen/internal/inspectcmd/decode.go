@@ -7,9 +7,9 @@ import (
 	"io"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/datadir"
-	"github.com/kgen-go/kgen/internal/layout"
-	"github.com/kgen-go/kgen/internal/layout/input"
+	"github.com/kgen-go/kgen/internal/inspect/datadir"
+	"github.com/kgen-go/kgen/internal/inspect/input"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
 )
 
 var DecodeCommand = base.Command{

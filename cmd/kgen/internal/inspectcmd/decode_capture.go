@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/layout"
+	"github.com/kgen-go/kgen/internal/inspect/capture"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/traffic/capture"
 )
 
 // printCapture prints the calls in the capture r.

@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/charset"
-	"github.com/kgen-go/kgen/internal/datadir"
-	"github.com/kgen-go/kgen/internal/layout/input"
+	"github.com/kgen-go/kgen/internal/inspect/datadir"
+	"github.com/kgen-go/kgen/internal/inspect/input"
+	"github.com/kgen-go/kgen/internal/text/charset"
 )
 
 // maxInput limits the size of a file or standard input that is read at once.

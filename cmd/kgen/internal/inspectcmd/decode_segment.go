@@ -12,9 +12,9 @@ import (
 	"unicode/utf8"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/datadir"
-	"github.com/kgen-go/kgen/internal/layout"
-	"github.com/kgen-go/kgen/internal/layout/value"
+	"github.com/kgen-go/kgen/internal/inspect/datadir"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 

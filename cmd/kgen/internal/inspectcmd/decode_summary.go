@@ -6,11 +6,11 @@ import (
 	"path/filepath"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/datadir"
-	"github.com/kgen-go/kgen/internal/layout"
-	"github.com/kgen-go/kgen/internal/site"
-	"github.com/kgen-go/kgen/internal/traffic/capture"
-	"github.com/kgen-go/kgen/internal/traffic/summary"
+	"github.com/kgen-go/kgen/internal/inspect/capture"
+	"github.com/kgen-go/kgen/internal/inspect/datadir"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/inspect/site"
+	"github.com/kgen-go/kgen/internal/inspect/summary"
 )
 
 // summarise prints tables for a capture or a log segment.

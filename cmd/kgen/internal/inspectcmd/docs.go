@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/site"
+	"github.com/kgen-go/kgen/internal/inspect/site"
 )
 
 var DocsCommand = base.Command{

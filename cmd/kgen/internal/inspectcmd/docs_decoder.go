@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/gomod"
-	"github.com/kgen-go/kgen/internal/site"
+	"github.com/kgen-go/kgen/internal/gotool/gomod"
+	"github.com/kgen-go/kgen/internal/inspect/site"
 )
 
 // decoderPackage is the program of the page that decodes bytes.

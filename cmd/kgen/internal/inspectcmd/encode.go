@@ -11,8 +11,8 @@ import (
 	"io"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/layout"
-	"github.com/kgen-go/kgen/internal/layout/value"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/model/value"
 )
 
 var EncodeCommand = base.Command{

@@ -10,11 +10,11 @@ import (
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/compare"
 	"github.com/kgen-go/kgen/internal/compare/report"
-	"github.com/kgen-go/kgen/internal/findings"
+	"github.com/kgen-go/kgen/internal/compare/upgrade"
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/prune"
+	"github.com/kgen-go/kgen/internal/model/findings"
+	"github.com/kgen-go/kgen/internal/model/prune"
 	"github.com/kgen-go/kgen/internal/schema"
-	"github.com/kgen-go/kgen/internal/upgrade"
 )
 
 var CompareCommand = base.Command{

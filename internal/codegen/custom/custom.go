@@ -1,0 +1,185 @@
+// Package custom generates files from the templates of users. The data for the
+// templates comes from package export.
+//
+// A folder of templates can have three subfolders. Templates in the folder
+// itself contain definitions that those in message/ and set/ can use.
+//
+//	message/  templates that generate a file for each message; MESSAGE in
+//	          their file name is replaced by the name of the message
+//	set/      templates that generate one file for all messages
+//	override/ definitions that replace those of kgen's own templates
+package custom
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"go/format"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"text/template"
+
+	"github.com/iancoleman/strcase"
+	"github.com/kgen-go/kgen/internal/codegen/export"
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/text/charset"
+)
+
+// Templates holds the templates of a folder.
+type Templates struct {
+	shared       *template.Template
+	message, set []namedTemplate
+	// Overrides has the texts of the templates in override/, by path.
+	Overrides map[string]string
+}
+
+// namedTemplate is a template and the name of the file that it generates. The
+// name can contain the placeholder.
+type namedTemplate struct {
+	name string
+	*template.Template
+}
+
+// placeholder is replaced by the name of the message in file names.
+const placeholder = "MESSAGE"
+
+// Page is the data for templates in message/.
+type Page struct {
+	*export.Message
+	Package string
+	Set     *export.Set
+}
+
+// functions are the functions for templates, in addition to those of
+// text/template.
+var functions = template.FuncMap{
+	"quote": strconv.Quote,
+	"json": func(v any) (string, error) {
+		b, err := json.Marshal(v)
+		return string(b), err
+	},
+	"snake":   strcase.ToSnake,
+	"camel":   strcase.ToLowerCamel,
+	"upper":   strings.ToUpper,
+	"lower":   strings.ToLower,
+	"join":    strings.Join,
+	"replace": strings.ReplaceAll,
+	"prefix":  strings.HasPrefix,
+}
+
+// Load parses the templates in a folder. An error contains the file and line.
+func Load(dir string) (*Templates, error) {
+	t := &Templates{shared: template.New("").Funcs(functions).Option("missingkey=error"), Overrides: map[string]string{}}
+	folder := os.DirFS(dir)
+	if err := t.each(folder, ".", func(p, text string) error {
+		_, err := t.shared.New(p).Parse(text)
+		return err
+	}); err != nil {
+		return nil, fmt.Errorf("%s: %w", dir, err)
+	}
+	var failures []error
+	for sub, list := range map[string]*[]namedTemplate{"message": &t.message, "set": &t.set} {
+		failures = append(failures, t.each(folder, sub, func(p, text string) error {
+			name := strings.TrimSuffix(path.Base(p), ".tmpl")
+			if _, known := output.Header(name); !known {
+				return fmt.Errorf("%s: kgen does not know the comment syntax for %s; supported are %s", p, name, strings.Join(output.Endings(), ", "))
+			}
+			if sub == "message" && !strings.Contains(name, placeholder) {
+				return fmt.Errorf("%s: the file name must contain %s, because each message gets a file", p, placeholder)
+			}
+			own, err := t.shared.Clone()
+			if err == nil {
+				own, err = own.New(p).Parse(text)
+			}
+			*list = append(*list, namedTemplate{name, own})
+			return err
+		}))
+	}
+	failures = append(failures, t.each(folder, "override", func(p, text string) error {
+		t.Overrides[filepath.ToSlash(filepath.Join(dir, p))] = text
+		return nil
+	}))
+	if err := errors.Join(failures...); err != nil {
+		return nil, fmt.Errorf("%s: %w", dir, err)
+	}
+	if len(t.message)+len(t.set)+len(t.Overrides) == 0 {
+		return nil, fmt.Errorf("%s has no templates: want message/*.tmpl, set/*.tmpl or override/*.tmpl", dir)
+	}
+	return t, nil
+}
+
+// each calls do with the path and text of each template in the folder sub.
+func (t *Templates) each(folder fs.FS, sub string, do func(path, text string) error) error {
+	paths, err := fs.Glob(folder, path.Join(sub, "*.tmpl"))
+	if err != nil {
+		return err
+	}
+	for _, p := range paths {
+		text, err := fs.ReadFile(folder, p)
+		if err != nil {
+			return err
+		}
+		if text, err = charset.UTF8(text); err != nil {
+			return fmt.Errorf("%s: %w", p, err)
+		}
+		if err := do(p, string(text)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Render generates the files for a set, sorted by name. It formats Go files.
+func (t *Templates) Render(set *export.Set) ([]output.File, error) {
+	var files []output.File
+	add := func(tmpl namedTemplate, name string, data any) error {
+		f, err := render(tmpl, name, data)
+		files = append(files, f)
+		return err
+	}
+	for _, tmpl := range t.set {
+		if err := add(tmpl, tmpl.name, set); err != nil {
+			return nil, err
+		}
+	}
+	for _, tmpl := range t.message {
+		for _, m := range set.Messages {
+			if err := add(tmpl, strings.ReplaceAll(tmpl.name, placeholder, m.File), Page{m, set.Package, set}); err != nil {
+				return nil, err
+			}
+		}
+	}
+	slices.SortFunc(files, func(a, b output.File) int { return strings.Compare(a.Name, b.Name) })
+	return files, nil
+}
+
+func render(tmpl namedTemplate, name string, data any) (output.File, error) {
+	var b bytes.Buffer
+	header, _ := output.Header(name)
+	b.WriteString(header + "\n\n")
+	if err := tmpl.Execute(&b, data); err != nil {
+		return output.File{}, err
+	}
+	content := bytes.ReplaceAll(b.Bytes(), []byte("\r\n"), []byte("\n"))
+	content = append(bytes.TrimRight(content, "\n"), '\n')
+	if strings.HasSuffix(name, ".go") {
+		// format.Source would also accept a part of a Go file.
+		_, err := parser.ParseFile(token.NewFileSet(), name, content, parser.SkipObjectResolution)
+		if err != nil {
+			return output.File{}, fmt.Errorf("a template generated invalid Go: %w\n%s", err, gogen.Around(content, err))
+		}
+		if content, err = format.Source(content); err != nil {
+			return output.File{}, err
+		}
+	}
+	return output.File{Name: name, Content: content}, nil
+}

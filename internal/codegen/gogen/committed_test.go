@@ -1,0 +1,67 @@
+package gogen
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/schema"
+)
+
+// TestCommitted: the packages in gen must be up to date, so that their diff
+// shows what a change to kgen means for the generated code of users.
+func TestCommitted(t *testing.T) {
+	sets, err := filepath.Glob("../../../gen/*/registry.go")
+	if err != nil || len(sets) < 8 {
+		t.Fatalf("found packages %v, error %v; want at least 8 packages", sets, err)
+	}
+	for _, registry := range sets {
+		dir := filepath.Dir(registry)
+		name := filepath.Base(dir)
+		files, findings, err := schema.Load([]string{"../../../schemas/" + name}, nil)
+		if err != nil || len(findings) > 0 {
+			t.Fatal(findings, err)
+		}
+		set, findings := model.Build(files, model.Options{})
+		if schema.HasErrors(findings) {
+			t.Fatal(findings)
+		}
+		generated, findings, err := Generate(set, Options{Package: name})
+		if err != nil || len(findings) > 0 {
+			t.Fatal(findings, err)
+		}
+		for _, f := range generated {
+			committed, err := os.ReadFile(filepath.Join(dir, f.Name))
+			if err != nil {
+				t.Error(err)
+				continue
+			}
+			if want := unstamped(committed); !bytes.Equal(want, f.Content) {
+				t.Errorf("gen/%s/%s is outdated: run make generate, and read git diff\n%s", name, f.Name, firstDifference(want, f.Content))
+			}
+		}
+	}
+}
+
+// firstDifference returns the first line that differs.
+func firstDifference(want, got []byte) string {
+	wantLines, gotLines := bytes.Split(want, []byte("\n")), bytes.Split(got, []byte("\n"))
+	for i := range min(len(wantLines), len(gotLines)) {
+		if !bytes.Equal(wantLines[i], gotLines[i]) {
+			return fmt.Sprintf("-%s\n+%s", wantLines[i], gotLines[i])
+		}
+	}
+	return fmt.Sprintf("%d lines, want %d", len(gotLines), len(wantLines))
+}
+
+// unstamped removes the lines that the kgen command adds after the first line.
+func unstamped(file []byte) []byte {
+	first, rest, _ := bytes.Cut(file, []byte("\n"))
+	for bytes.HasPrefix(rest, []byte("\n//go:build ")) || bytes.HasPrefix(rest, []byte("\n//kgen:generate ")) {
+		_, rest, _ = bytes.Cut(rest[1:], []byte("\n"))
+	}
+	return append(append(bytes.Clone(first), '\n'), rest...)
+}

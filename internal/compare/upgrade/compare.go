@@ -1,0 +1,237 @@
+package upgrade
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
+	"github.com/kgen-go/kgen/internal/compare"
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/schema"
+)
+
+// Kinds of differences that package compare does not have, because they only
+// concern Go code.
+const (
+	GoAdded   compare.Kind = "go-added"
+	GoRemoved compare.Kind = "go-removed"
+	GoType    compare.Kind = "go-type"
+	// GoComparable means that == no longer compiles for values of a struct.
+	GoComparable compare.Kind = "go-comparable"
+	// Arguments means that kgen was run with different arguments.
+	Arguments compare.Kind = "arguments"
+)
+
+// Former starts the paths of files as they were before an upgrade.
+const Former = "former "
+
+// WholePackage is the API in findings that do not belong to a message.
+const WholePackage = "the package"
+
+// Compare returns the differences between an old and a new version of a
+// generated package. They consist of the findings of package compare about the
+// messages, and other changes to the Go API, such as a Find method that was
+// removed.
+func Compare(from, to *Package) []compare.Finding {
+	findings := compare.Sets(from.Set, to.Set)
+	for i, f := range findings {
+		if f.Kind == compare.StructName && sameGoName(f) {
+			findings[i].Class = compare.Words
+		}
+	}
+	covered := coveredChanges(findings)
+	names := map[string]bool{}
+	for _, pkg := range []*Package{from, to} {
+		for name := range pkg.decls {
+			names[name] = true
+		}
+	}
+	owners := ownersOf(from.Set)
+	maps.Copy(owners, ownersOf(to.Set)) // the new names take precedence
+	for _, name := range slices.Sorted(maps.Keys(names)) {
+		old, inOld := from.decls[name]
+		current, inNew := to.decls[name]
+		typ, member, isMember := strings.Cut(name, ".")
+		f := compare.Finding{API: WholePackage, Message: name, Versions: model.None}
+		if isMember {
+			if _, both := from.decls[typ]; !both {
+				continue // the type itself was added or removed
+			}
+			if _, both := to.decls[typ]; !both {
+				continue
+			}
+			f.Message = typ
+			f.Field = member
+			if owner, found := owners[typ]; found {
+				f.API, f.Message, f.Struct = owner.message.APIName(), owner.message.Name, owner.name
+				f.Field = owner.path + member
+			}
+		} else if inOld != inNew && impliedByMessage(name, owners, from, to) {
+			continue
+		} else if owner, found := owners[strings.TrimPrefix(name, "New")]; found { // a type or its constructor
+			f.API = owner.message.APIName()
+		}
+		switch {
+		case inOld && !inNew:
+			f.Kind, f.Class = GoRemoved, compare.Source
+		case !inOld:
+			f.Kind, f.Class = GoAdded, compare.Added
+		case old.text != current.text:
+			f.Kind, f.Class = GoType, compare.Source
+		case !isMember && from.comparable(name) && !to.comparable(name):
+			f.Kind, f.Class = GoComparable, compare.Source
+			old.text, current.text = "true", "false"
+		default:
+			continue
+		}
+		if inOld {
+			f.Old = old.asPlace()
+		}
+		if inNew {
+			f.New = current.asPlace()
+		}
+		if !covered[goChange{name, f.Kind}] {
+			findings = append(findings, f)
+		}
+	}
+	return findings
+}
+
+// sameGoName reports whether a struct with another name has the same Go name, apart
+// from the name of the message, which Go names start with.
+func sameGoName(f compare.Finding) bool {
+	was := strings.TrimPrefix(gogen.StructName(f.OldMessage, f.Old.Value), gogen.StructName(f.OldMessage, ""))
+	is := strings.TrimPrefix(gogen.StructName(f.Message, f.New.Value), gogen.StructName(f.Message, ""))
+	return was == is
+}
+
+// impliedByMessage reports whether the addition or removal of a name follows
+// from that of a message or type. This is the case for the types, constructors
+// and API key of a message. If only the struct of a field was removed, its type
+// is not implied.
+func impliedByMessage(name string, owners map[string]owner, from, to *Package) bool {
+	inOne := func(name string) bool {
+		_, was := from.decls[name]
+		_, is := to.decls[name]
+		return was != is
+	}
+	if typ, isNew := strings.CutPrefix(name, "New"); isNew {
+		return inOne(typ)
+	}
+	if api, isKey := strings.CutPrefix(name, "Key"); isKey {
+		_, found := owners[api]
+		return found
+	}
+	owner, found := owners[name]
+	_, isAdded := to.decls[name]
+	return found && (isAdded || inOne(gogen.StructName(owner.message.Name, "")))
+}
+
+// comparable reports whether values of a struct can be compared with ==.
+func (p *Package) comparable(name string) bool {
+	return !slices.ContainsFunc(p.fieldTypes[name], func(typ string) bool {
+		return strings.HasPrefix(typ, "[]") || typ == "kwire.Tags" || !p.comparable(typ)
+	})
+}
+
+// ArgumentsFinding returns a finding about changed arguments of kgen, which are
+// stored in the given registry.go.
+func ArgumentsFinding(was, is, registry string) compare.Finding {
+	at := func(path, value string) *compare.Place {
+		return &compare.Place{Path: path, Pos: schema.Pos{Line: 1, Col: 1}, Value: value}
+	}
+	return compare.Finding{Kind: Arguments, Class: compare.Words, API: WholePackage, Message: registry, Versions: model.None,
+		Old: at(Former+registry, was), New: at(registry, is)}
+}
+
+// asPlace returns the declaration in the form that findings use.
+func (d decl) asPlace() *compare.Place {
+	place := d.place
+	place.Value = d.text
+	return &place
+}
+
+// An owner is the struct that a Go type was generated from.
+type owner struct {
+	message *model.Message
+	name    string // schema name of the struct
+	path    string // path of the struct in the message, such as "Topics."
+}
+
+// ownersOf returns the structs of all messages by the names of their Go types.
+// It also returns the messages by the names of their APIs.
+func ownersOf(set *model.Set) map[string]owner {
+	owners := map[string]owner{}
+	for _, m := range set.Messages {
+		var add func(s *model.Struct, path string)
+		add = func(s *model.Struct, path string) {
+			name := gogen.StructName(m.Name, s.Name)
+			if _, found := owners[name]; found {
+				return // already added with another path
+			}
+			owners[name] = owner{m, s.Name, path}
+			for _, f := range s.Fields {
+				if inner := f.Type.Inner(); inner != nil {
+					add(inner, path+f.Name+".")
+				}
+			}
+		}
+		add(m.Body, "")
+	}
+	for _, m := range set.Messages {
+		if _, found := owners[m.APIName()]; !found {
+			owners[m.APIName()] = owner{message: m, name: m.Name} // for the API key
+		}
+	}
+	return owners
+}
+
+// A goChange is a change to the declaration of a Go name.
+type goChange struct {
+	name string
+	kind compare.Kind
+}
+
+// ShapesGoType reports whether a difference of the given kind can change the Go
+// type of a field.
+func ShapesGoType(kind compare.Kind) bool {
+	switch kind {
+	case compare.Type, compare.StructName, compare.NullableVersions, compare.TaggedVersions, compare.Versions:
+		return true
+	}
+	return false
+}
+
+// coveredChanges returns the changes to Go names that the findings already
+// imply, so that they need no findings of their own.
+func coveredChanges(findings []compare.Finding) map[goChange]bool {
+	all := map[goChange]bool{}
+	for _, f := range findings {
+		if f.Field == "" {
+			if f.Kind == compare.APIKey {
+				all[goChange{"Key" + f.API, GoType}] = true
+			}
+			continue
+		}
+		if f.Kind == compare.StructName {
+			all[goChange{gogen.StructName(f.OldMessage, f.Old.Value), GoRemoved}] = true
+		}
+		typ := gogen.StructName(f.Message, f.Struct)
+		member := func(name string) string { return typ + "." + gogen.FieldName(name) }
+		name := member(f.Field[strings.LastIndexByte(f.Field, '.')+1:])
+		switch {
+		case f.Kind == compare.FieldAdded:
+			all[goChange{name, GoAdded}] = true
+			all[goChange{name, GoType}] = true // another field can have had the name
+		case f.Kind == compare.FieldRemoved:
+			all[goChange{name, GoRemoved}] = true
+		case f.Kind == compare.Name:
+			all[goChange{member(f.Old.Value), GoRemoved}] = true
+			all[goChange{name, GoAdded}] = true
+		case ShapesGoType(f.Kind):
+			all[goChange{name, GoType}] = true
+		}
+	}
+	return all
+}

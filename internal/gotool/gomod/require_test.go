@@ -1,0 +1,162 @@
+package gomod
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+)
+
+const (
+	// tag is the version that the tests publish.
+	tag = "v0.99.0"
+	// service is the go.mod of a module with requirements of its own.
+	service = `module example.com/service
+
+go 1.24.0
+
+require (
+	github.com/klauspost/compress v1.18.0
+	github.com/pierrec/lz4/v4 v4.1.22
+	golang.org/x/net v0.38.0
+	golang.org/x/sys v0.31.0
+	golang.org/x/text v0.23.0
+)
+`
+	program = `package main
+
+import (
+	"fmt"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kwire/records"
+)
+
+func main() {
+	src, err := (&kafka.HeartbeatRequest{GroupId: "g"}).Encode(nil, 0)
+	fmt.Println(len(src), err, records.Zstd)
+}
+`
+)
+
+// TestRequire publishes this checkout as a tagged version, once as a git
+// repository and once on a module proxy. From both, other modules must get kgen
+// as a library and as a tool, without newer versions of their own requirements.
+func TestRequire(t *testing.T) {
+	if testing.Short() {
+		t.Skip("starts the go command")
+	}
+	dir := t.TempDir()
+	repository := filepath.Join(dir, "repository")
+	publish(t, repository)
+	cache := strings.TrimSpace(run(t, ".", nil, "go", "env", "GOMODCACHE"))
+	proxy := strings.TrimSpace(run(t, ".", nil, "go", "env", "GOPROXY"))
+	shared := []string{
+		"GOPROXY=" + fileURL(filepath.Join(cache, "cache", "download")) + "," + proxy, // most modules are there already
+		"GOSUMDB=off", "GOWORK=off", "GOFLAGS=-trimpath -modcacherw", "GOTOOLCHAIN=local",
+	}
+	fromGit := filepath.Join(dir, "git")
+	t.Run("git", func(t *testing.T) {
+		require(t, fromGit, append(shared, "GONOPROXY="+kgenModule,
+			"GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=url."+fileURL(repository)+".insteadOf", "GIT_CONFIG_VALUE_0=https://"+kgenModule))
+	})
+	t.Run("proxy", func(t *testing.T) {
+		// The go command keeps what it downloads in the layout of a proxy.
+		published := fileURL(filepath.Join(fromGit, "modules", "cache", "download"))
+		require(t, filepath.Join(dir, "proxy"), append(shared, "GONOPROXY=none", "GOPROXY="+published))
+	})
+}
+
+// publish copies this checkout to a new git repository and tags it.
+func publish(t *testing.T, repository string) {
+	t.Helper()
+	root := filepath.Join("..", "..", "..")
+	list, err := exec.Command("git", "-C", root, "ls-files", "-z", "--cached", "--others", "--exclude-standard").Output()
+	if err != nil {
+		t.Skipf("this is not a git checkout, so requiring kgen was not tested: %v", err)
+	}
+	for _, name := range strings.Split(strings.TrimSuffix(string(list), "\x00"), "\x00") {
+		text, err := os.ReadFile(filepath.Join(root, name))
+		if os.IsNotExist(err) {
+			continue // deleted, but not yet committed
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		write(t, filepath.Join(repository, name), string(text))
+	}
+	run(t, repository, nil, "git", "init", "-q")
+	run(t, repository, nil, "git", "add", "-A")
+	run(t, repository, nil, "git", "-c", "user.name=test", "-c", "user.email=test@example.com", "commit", "-q", "-m", "Release")
+	run(t, repository, nil, "git", "tag", tag)
+}
+
+// require gets kgen in a new module as a library and as a tool, and installs the
+// command.
+func require(t *testing.T, dir string, env []string) {
+	t.Helper()
+	env = append(env, "GOMODCACHE="+filepath.Join(dir, "modules"), "GOBIN="+filepath.Join(dir, "bin"))
+	module := filepath.Join(dir, "service")
+	write(t, filepath.Join(module, "go.mod"), service)
+	write(t, filepath.Join(module, "main.go"), program)
+
+	run(t, module, env, "go", "get", kgenModule+"/gen/kafka@"+tag, kgenModule+"/kwire/records@"+tag)
+	checkRequirements(t, module)
+	if got := run(t, module, env, "go", "run", "."); got != "9 <nil> zstd\n" {
+		t.Errorf("the program prints %q", got)
+	}
+
+	run(t, module, env, "go", "get", "-tool", kgenModule+"/cmd/kgen@"+tag)
+	checkRequirements(t, module)
+	want := kgenModule + " " + tag + " " + runtime.Version() + "\n"
+	if got := run(t, module, env, "go", "tool", "kgen", "version"); got != want {
+		t.Errorf("go tool kgen version prints %q, want %q", got, want)
+	}
+
+	run(t, dir, env, "go", "install", kgenModule+"/cmd/kgen@"+tag)
+	if got := run(t, dir, env, filepath.Join(dir, "bin", "kgen"), "version"); got != want {
+		t.Errorf("the installed kgen prints %q, want %q", got, want)
+	}
+}
+
+// checkRequirements checks that go.mod still has the lines of service.
+func checkRequirements(t *testing.T, module string) {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(module, "go.mod"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(service) {
+		if line = strings.TrimSpace(line); !strings.Contains(string(text), line) {
+			t.Errorf("go.mod no longer has the line %q:\n%s", line, text)
+		}
+	}
+}
+
+// run returns what a command prints to standard output.
+func run(t *testing.T, dir string, env []string, name string, args ...string) string {
+	t.Helper()
+	var errs strings.Builder
+	cmd := exec.Command(name, args...)
+	cmd.Dir, cmd.Env, cmd.Stderr = dir, append(os.Environ(), env...), &errs
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("%s %q: %v\n%s", name, args, err, &errs)
+	}
+	return string(out)
+}
+
+func write(t *testing.T, path, text string) {
+	t.Helper()
+	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// fileURL returns the URL of an absolute path.
+func fileURL(path string) string { return "file://" + filepath.ToSlash(path) }

@@ -1,0 +1,69 @@
+package capture
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/kgen-go/kgen/internal/text/plural"
+)
+
+const (
+	// maxHeld limits the memory for incomplete frames, unanswered requests and
+	// early packets of all connections together, in bytes.
+	maxHeld = 512 << 20
+	// The costs are the memory, in bytes, that calls, TCP segments and packet
+	// starts need besides their data.
+	callCost    = 384
+	segmentCost = 64
+	startCost   = 32
+)
+
+// budget limits the memory for data that waits for other data.
+type budget struct {
+	held, limit int // in bytes
+	open        map[*conversation]bool
+}
+
+func newBudget(limit int) budget { return budget{limit: limit, open: map[*conversation]bool{}} }
+
+// addHeld records that the conversation holds n more bytes, or fewer if n is
+// negative.
+func (c *conversation) addHeld(n int) {
+	c.held += n
+	c.out.held += n
+}
+
+// enforceLimit frees memory if more is in use than allowed. The conversations
+// that hold the most drop their data, until half of the budget is free.
+func (o *output) enforceLimit() {
+	if o.held <= o.limit {
+		return
+	}
+	list := slices.SortedFunc(maps.Keys(o.open), func(a, b *conversation) int {
+		return cmp.Or(b.held-a.held, cmp.Compare(a.sides[0].address, b.sides[0].address))
+	})
+	n := 0
+	for ; n < len(list) && o.held > o.limit/2; n++ {
+		list[n].dropHeld()
+	}
+	o.note("more than %d MiB of frames and packets in memory; dropped those of %s", o.limit>>20, plural.Of(n, "connection"))
+}
+
+// dropHeld drops all data and continues without it, as after a gap.
+func (c *conversation) dropHeld() {
+	if c.flushPackets != nil {
+		c.flushPackets()
+	}
+	for i := range c.sides {
+		s := &c.sides[i]
+		s.gaps++
+		if _, known := s.rest(); s.synced && known {
+			c.abandonFrame(s, 0)
+		} else {
+			c.discard(s, len(s.data))
+		}
+	}
+	c.endCalls(GivenUp)
+	c.dropEarly(len(c.early))
+}

@@ -1,0 +1,155 @@
+// Package capture finds the Kafka calls in packet captures. It assembles the
+// TCP streams of a pcap or pcapng file, splits them into frames and matches
+// each response with its request.
+//
+// Data that is missing, damaged or not from Kafka is reported in notes. Reading
+// returns an error only if the file is not a packet capture.
+package capture
+
+import (
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/inspect/pcap"
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/text/plural"
+)
+
+// Call is a request and its response. It can also be a token of an
+// authentication and the broker's answer, neither of which has a header.
+type Call struct {
+	// Client and Server are addresses with ports.
+	Client, Server string
+	// Time is when the last byte of the request was captured, and ResponseTime
+	// when the last byte of the response was. They are zero if the capture has no
+	// times.
+	Time, ResponseTime time.Time
+	CorrelationID      int32
+	// Request is a whole frame, or nil if a part of it is missing. Response is a
+	// whole frame, or nil if Outcome is not Answered.
+	Request, Response []byte
+	// RequestSize is the size of the request's frame in bytes, even if a part of
+	// it is missing.
+	RequestSize int
+	// Message is the schema of the request, or nil if the API or its version is
+	// unknown.
+	Message *model.Message
+	// Version and APIKey are the numbers in the request, even if they are unknown.
+	Version int16
+	APIKey  int16
+	Outcome Outcome
+	// Token is set if the frames are tokens of an authentication. These follow a
+	// SaslHandshake of version 0, and only their bytes are known.
+	Token bool
+
+	number int // of the request within its connection, from 1
+}
+
+// Outcome is the reason why a call has no response, or Answered.
+type Outcome uint8
+
+// The outcomes.
+const (
+	NoResponse  Outcome = iota // the connection ended without a response
+	Answered                   // the capture contains the response
+	NotExpected                // brokers do not answer a Produce request with acks=0
+	Missing                    // the capture lacks the response or a part of it
+	GivenUp                    // too many requests were pending
+)
+
+// Handler receives the results of reading a capture. If a method returns an
+// error, reading stops.
+type Handler interface {
+	// Call receives a call as soon as its outcome is known.
+	Call(c *Call) error
+	// Note receives a message about missing, damaged or foreign data.
+	Note(text string) error
+}
+
+// Read reads a capture and passes its calls to h.
+//
+// It keeps up to 512 MiB of incomplete frames and unanswered requests, and
+// about 1 KiB for each of up to 65,536 connections. While a frame grows, there
+// is also a copy of it.
+func Read(r io.Reader, catalog *layout.Catalog, h Handler) error {
+	return read(r, catalog, h, maxHeld)
+}
+
+func read(r io.Reader, catalog *layout.Catalog, h Handler, limit int) error {
+	source, err := pcap.NewReader(r)
+	if err != nil {
+		return fmt.Errorf("not a packet capture in pcap or pcapng format: %w", err)
+	}
+	out := &output{budget: newBudget(limit), catalog: catalog, handler: h, missing: "missing in the capture"}
+	p := &packets{out: out, connections: map[connectionKey]*tcpConnection{}, unknownLinks: map[pcap.LinkType]int{}}
+	readErr := p.readAll(source)
+	p.finish()
+	for _, link := range slices.Sorted(maps.Keys(p.unknownLinks)) {
+		out.note("%s skipped: unknown link type %d", plural.Of(p.unknownLinks[link], "packet"), link)
+	}
+	if source.Skipped > 0 {
+		out.note("%s skipped: unknown pcapng version", plural.Of(source.Skipped, "section"))
+	}
+	if n := p.fragments.Unused; n > 0 {
+		out.note("%s skipped: other fragments of the same packets are missing", plural.Of(n, "IP fragment"))
+	}
+	if p.notTCP > 0 {
+		out.note("%s skipped: not TCP over IP", plural.Of(p.notTCP, "packet"))
+	}
+	if p.truncated > 0 {
+		out.note("%s truncated by the capturing program", plural.Of(p.truncated, "packet"))
+	}
+	if readErr != nil {
+		out.note("the capture ends within a packet: %v", readErr)
+	}
+	return out.err
+}
+
+// output passes calls and notes to the handler until the handler returns an
+// error.
+type output struct {
+	budget
+	catalog  *layout.Catalog
+	handler  Handler
+	err      error                    // the handler's first error
+	missing  string                   // describes the bytes in a gap, for notes
+	messages map[int16]*model.Message // cached requests by API key
+	unknown  map[[2]int16]bool        // API keys and versions in notes
+}
+
+func (o *output) call(c *Call) {
+	if o.err == nil {
+		o.err = o.handler.Call(c)
+	}
+}
+
+// unknownRequest reports that the API or the version of a call is unknown, once
+// for each.
+func (o *output) unknownRequest(connection string, call *Call) {
+	const maxRemembered = 1000 // damaged data may contain any number
+	id := [2]int16{call.APIKey, call.Version}
+	if o.unknown[id] {
+		return
+	}
+	if o.unknown == nil {
+		o.unknown = map[[2]int16]bool{}
+	}
+	if len(o.unknown) < maxRemembered {
+		o.unknown[id] = true
+	}
+	if m := o.message(call.APIKey); m != nil {
+		o.note("%s: unknown version %d of %s (known: %s)", connection, call.Version, m.Name, m.Valid)
+		return
+	}
+	o.note("%s: unknown request with API key %d, version %d", connection, call.APIKey, call.Version)
+}
+
+func (o *output) note(format string, args ...any) {
+	if o.err == nil {
+		o.err = o.handler.Note(fmt.Sprintf(format, args...))
+	}
+}

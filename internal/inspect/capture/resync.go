@@ -1,0 +1,301 @@
+package capture
+
+import (
+	"encoding/binary"
+	"time"
+	"unicode/utf8"
+
+	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/model"
+)
+
+const (
+	// maxUnconfirmed limits the wait for the end of a possible frame that does not
+	// begin with a packet. Only a complete frame shows whether it is one.
+	maxUnconfirmed = 1 << 20
+	// minPartial is the size from which on a part of a response is enough to
+	// recognize it, if the rest is missing.
+	minPartial = 24
+	// maxUnidentified limits the data kept for each end while it is not known which
+	// end is the client, or which requests the server answers.
+	maxUnidentified = 64 << 10
+)
+
+// lose records that the next n bytes of s are missing. If they are within a
+// frame of known size, the start of the next frame is known too. Otherwise the
+// next frame must be searched for.
+func (c *conversation) lose(s *side, n int, at time.Time) {
+	c.readNow(s)
+	if c.client != nil && s != c.client {
+		c.lost = c.requests
+	}
+	if at.After(s.gapEnd) {
+		s.gapEnd = at
+	}
+	if s.gap != nil && c.client != nil {
+		c.reportGap(s)
+	}
+	if s.gap == nil {
+		s.gap = &gap{at: at, requests: c.requests}
+		s.gaps++
+	}
+	s.gap.bytes += n
+	switch rest, known := s.rest(); {
+	case s.ignore >= n && s.ignore > 0:
+		s.ignore -= n
+		return
+	case s.synced && known && n <= rest:
+		c.abandonFrame(s, n)
+		return
+	case s.synced && known:
+		c.abandonFrame(s, rest)
+	}
+	s.ignore, s.synced = 0, false
+	c.discard(s, len(s.data))
+	s.starts, s.scanned, s.fromStart = nil, 0, false
+}
+
+// readNow reads what it can from the data of s, without waiting for more.
+func (c *conversation) readNow(s *side) {
+	c.atEnd = true
+	if s.scanned > 0 {
+		s.scanned--
+	}
+	c.readFrames(s)
+	c.atEnd = false
+}
+
+// rest returns the number of missing bytes of the frame at the start of data.
+// It returns false if the frame's size is not known.
+func (s *side) rest() (n int, known bool) {
+	if len(s.data) < 4 {
+		return 0, false
+	}
+	return 4 + int(binary.BigEndian.Uint32(s.data)) - len(s.data), true
+}
+
+// abandonFrame discards the frame at the start of the data of s, because the
+// next missing bytes of it are lost. The rest is ignored when it arrives. The
+// start of the frame may still show which call it belongs to.
+func (c *conversation) abandonFrame(s *side, missing int) {
+	start := s.data
+	rest, _ := s.rest()
+	s.ignore = rest - missing
+	c.discard(s, len(start))
+	if s.gap != nil {
+		s.gap.discarded += s.ignore
+	}
+	switch {
+	case s == c.client && !c.sasl && len(start) >= requestPrefix:
+		c.request(c.newCall(start, len(start)+rest), s.last)
+	case s != c.client && c.client != nil && len(start) >= responsePrefix:
+		if call := c.pending[correlationID(start)]; call != nil {
+			call.Outcome = Missing
+			c.done(call)
+			c.answered(call, len(c.early))
+		}
+	}
+}
+
+// verdict is the answer to whether data begins with a frame.
+type verdict uint8
+
+const (
+	no verdict = iota
+	yes
+	unsure // more bytes are needed
+)
+
+// sync searches for the next frame in the data of s, and discards what is
+// before it. It reports whether data then begins with a frame.
+//
+// Peers usually start a packet with a frame. In other places, a frame needs
+// more evidence than a plausible header.
+func (c *conversation) sync(s *side) bool {
+	isClient := c.client == nil || c.client == s
+	need := responsePrefix
+	if isClient {
+		need = requestStart
+	}
+	if !isClient && s.requests != c.requests {
+		s.scanned, s.requests = 0, c.requests // the data may answer one of the new requests
+	}
+	for at := s.scanned; at+need <= len(s.data); at++ {
+		rest := s.data[at:]
+		found := no
+		switch {
+		case isClient && c.looksLikeRequest(rest):
+			found = c.isRequest(s, rest, s.startsPacket(at))
+		case isClient && s.startsPacket(at) && c.looksOutdated(rest):
+			found = c.isOutdated(s, at)
+		case c.client != nil && !isClient && c.looksLikeResponse(rest):
+			found = c.isResponse(rest, s.startsPacket(at))
+		}
+		s.scanned = at + 1
+		switch found {
+		case yes:
+			c.discard(s, at)
+			s.synced, s.scanned = true, 0
+			if c.client == nil {
+				c.client = s
+				other := c.other(s)
+				other.synced = other.fromStart
+				c.readFrames(other)
+			}
+			return true
+		case unsure:
+			c.discard(s, at)
+			s.scanned = 0
+			return false
+		}
+	}
+	// Keep some data: what the other end sends may identify it.
+	keep := maxUnidentified
+	if c.client == s {
+		keep = need
+	}
+	if extra := len(s.data) - keep; extra > 0 {
+		c.discard(s, extra)
+		s.fromStart = false
+	}
+	return false
+}
+
+// startsPacket reports whether a packet begins at the given offset in data.
+func (s *side) startsPacket(offset int) bool {
+	_, found := s.findStart(offset)
+	return found
+}
+
+// looksLikeRequest reports whether data may begin with a request: it has the
+// header of a known request and a valid client id. For ApiVersions, unknown
+// versions are accepted too.
+func (c *conversation) looksLikeRequest(data []byte) bool {
+	if len(data) < requestStart {
+		return false
+	}
+	const apiVersions = 18
+	key, version := int16(binary.BigEndian.Uint16(data[4:])), int16(binary.BigEndian.Uint16(data[6:]))
+	m := c.out.message(key)
+	return m != nil && (m.Valid.Contains(version) || key == apiVersions) && hasClientID(data)
+}
+
+// looksOutdated reports whether data may begin with a request in a version that
+// is older than the known ones. It must have a client id, because the other
+// bytes prove little.
+func (c *conversation) looksOutdated(data []byte) bool {
+	if len(data) < requestStart {
+		return false
+	}
+	key, version := int16(binary.BigEndian.Uint16(data[4:])), int16(binary.BigEndian.Uint16(data[6:]))
+	m := c.out.message(key)
+	return m != nil && version >= 0 && version < m.Valid.Low && binary.BigEndian.Uint16(data[requestPrefix:]) > 0 && hasClientID(data)
+}
+
+// isOutdated decides whether a frame in an outdated version begins at the given
+// offset in the data of s. Its packet must also end with it, because its content
+// cannot be checked.
+func (c *conversation) isOutdated(s *side, at int) verdict {
+	end := at + 4 + int(binary.BigEndian.Uint32(s.data[at:]))
+	switch {
+	case c.client == nil && c.opener != nil && c.opener != s:
+		return no // servers do not open connections
+	case end > len(s.data) && end-at < maxUnconfirmed && !c.atEnd:
+		return unsure
+	case end == len(s.data) || end < len(s.data) && s.startsPacket(end):
+		return yes
+	}
+	return no
+}
+
+// hasClientID reports whether the size and the client id in the header of a
+// request are valid.
+func hasClientID(data []byte) bool {
+	size := int64(int32(binary.BigEndian.Uint32(data)))
+	if size < requestStart-4 || size > maxFrame {
+		return false
+	}
+	length := int64(int16(binary.BigEndian.Uint16(data[requestPrefix:])))
+	if length < -1 || length > size-(requestStart-4) {
+		return false
+	}
+	end := min(int64(len(data)), requestStart+max(length, 0))
+	// An incomplete client id may end within a character.
+	return end < requestStart+length || utf8.Valid(data[requestStart:end])
+}
+
+// isRequest decides whether data, which looks like a request, is one.
+// startsPacket is set if a packet begins with data.
+func (c *conversation) isRequest(s *side, data []byte, startsPacket bool) verdict {
+	size := 4 + int(binary.BigEndian.Uint32(data))
+	switch id := clientID(data); {
+	case s.clientID != "" && id == s.clientID:
+		return yes
+	case c.client == nil && c.opener != nil && c.opener != s:
+		return no // servers do not open connections
+	case startsPacket && s.clientID == "" && (id != "" || c.client == s || c.opener == s):
+		return yes
+	case c.client == nil && !startsPacket:
+		return no // s may be the server
+	}
+	return c.canRead(data, size, model.Request, c.newCall(data[:min(len(data), size)], size))
+}
+
+// looksLikeResponse reports whether data may begin with the response to a
+// pending request.
+func (c *conversation) looksLikeResponse(data []byte) bool {
+	size := int64(int32(binary.BigEndian.Uint32(data)))
+	return size >= minResponse && size <= maxFrame && c.pending[correlationID(data)] != nil
+}
+
+// isResponse decides whether data, which looks like a response, is one.
+// startsPacket is set if a packet begins with data.
+func (c *conversation) isResponse(data []byte, startsPacket bool) verdict {
+	size := 4 + int(binary.BigEndian.Uint32(data))
+	v := c.canRead(data, size, model.Response, c.pending[correlationID(data)])
+	if v == no && len(data) < size && startsPacket && len(data) >= minPartial && c.mayBeResponse(data, c.pending[correlationID(data)]) {
+		return yes
+	}
+	return v
+}
+
+// canRead decides whether data begins with a valid request or response of a
+// call. size is the size of the frame. Frames of unknown messages count as
+// valid.
+func (c *conversation) canRead(data []byte, size int, t model.MessageType, call *Call) verdict {
+	if len(data) < size {
+		if len(data) < maxUnconfirmed && !c.atEnd {
+			return unsure
+		}
+		return no
+	}
+	d := c.decode(data[:size], t, call)
+	if d != nil && (d.Fault != nil || d.Leftover > 0) {
+		return no
+	}
+	return yes
+}
+
+// mayBeResponse reports whether data may be the start of the response to a
+// call.
+func (c *conversation) mayBeResponse(data []byte, call *Call) bool {
+	d := c.decode(data, model.Response, call)
+	return d == nil || d.Fault != nil && d.Fault.Short
+}
+
+// decode decodes a frame as the request or response of a call. It returns nil
+// if the message is unknown.
+func (c *conversation) decode(frame []byte, t model.MessageType, call *Call) *layout.Decoded {
+	m, version := call.Message, call.Version
+	if t == model.Response {
+		m, version = c.out.catalog.ResponseTo(call.APIKey, version, frame)
+	}
+	if m == nil {
+		return nil
+	}
+	d, err := c.out.catalog.Decode(frame, m, version, layout.WholeFrame, layout.Options{})
+	if err != nil {
+		return nil
+	}
+	return d
+}

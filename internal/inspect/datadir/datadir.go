@@ -1,0 +1,129 @@
+// Package datadir reads the files in the data directories of brokers that are
+// not log segments: indexes, producer states and checkpoints. It recognizes a
+// file by its name, or by its first bytes if the file was renamed.
+package datadir
+
+import (
+	"bytes"
+	"encoding/binary"
+	"hash/crc32"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/inspect/pcap"
+)
+
+// Kind is the kind of a file. Its text is the name shown to users.
+type Kind string
+
+// The kinds of files.
+const (
+	Unknown          Kind = ""
+	Capture          Kind = "packet capture"
+	Segment          Kind = "log segment"
+	MetadataSnapshot Kind = "snapshot of the metadata log" // has batches, like a segment
+	OffsetIndex      Kind = "offset index"
+	TimeIndex        Kind = "time index"
+	TxnIndex         Kind = "index of aborted transactions"
+	ProducerState    Kind = "producer state snapshot"
+	EpochCheckpoint  Kind = "checkpoint of leader epochs"
+	OffsetCheckpoint Kind = "checkpoint of offsets"
+
+	// Text files with a few names and values, and a file without content.
+	FolderProperties  Kind = "properties of a data folder"
+	PartitionMetadata Kind = "metadata of a partition"
+	QuorumState       Kind = "state of the metadata quorum"
+	CleanShutdown     Kind = "mark of a clean shutdown"
+	Lock              Kind = "lock of a data folder"
+)
+
+// HeadSize is the number of bytes that [Recognise] usually needs. Two kinds of
+// files need more: renamed producer state snapshots, and captures compressed
+// with gzip.
+const HeadSize = 64
+
+// Recognise returns the kind of a file with the given name and first bytes. The
+// name may be empty.
+func Recognise(name string, head []byte) Kind {
+	name = filepath.Base(strings.ReplaceAll(name, `\`, "/"))
+	// Brokers append a suffix to files that they are about to write, replace or delete.
+	for _, suffix := range []string{".deleted", ".swap", ".cleaned", ".tmp", ".part"} {
+		name = strings.TrimSuffix(name, suffix)
+	}
+	switch {
+	case pcap.IsCapture(head):
+		return Capture
+	case name == "leader-epoch-checkpoint":
+		return EpochCheckpoint
+	case strings.HasSuffix(name, "-offset-checkpoint"):
+		return OffsetCheckpoint
+	case pairFiles[name] != "":
+		return pairFiles[name]
+	}
+	switch ext := filepath.Ext(name); {
+	case !isBinary(head):
+	case ext == ".index":
+		return OffsetIndex
+	case ext == ".timeindex":
+		return TimeIndex
+	case ext == ".txnindex":
+		return TxnIndex
+	case ext == ".snapshot":
+		return ProducerState
+	case ext == ".checkpoint":
+		return MetadataSnapshot
+	case ext == ".log":
+		if len(head) == 0 || looksLikeSegment(head) || len(bytes.Trim(head, "\x00")) == 0 {
+			return Segment
+		}
+	}
+	switch {
+	case looksLikeSegment(head):
+		return Segment
+	case isProducerState(head):
+		return ProducerState
+	case looksLikeCheckpoint(head, 2):
+		return EpochCheckpoint
+	case looksLikeCheckpoint(head, 3):
+		return OffsetCheckpoint
+	}
+	return Unknown
+}
+
+// isBinary reports whether data is empty or contains bytes that text does not
+// have. A text file is never taken for a broker's file, whatever its name.
+func isBinary(data []byte) bool {
+	return len(data) == 0 || bytes.ContainsFunc(data, func(c rune) bool { return c < '\t' || c == utf8.RuneError })
+}
+
+// isProducerState reports whether data is a complete producer state snapshot.
+func isProducerState(data []byte) bool {
+	const head, entry, crcAt, crcEnd, countAt = 10, 50, 2, 6, 6
+	if len(data) < head || data[0] != 0 || data[1] != 1 {
+		return false
+	}
+	n := int64(binary.BigEndian.Uint32(data[countAt:]))
+	return int64(len(data)) == head+n*entry &&
+		binary.BigEndian.Uint32(data[crcAt:]) == crc32.Checksum(data[crcEnd:], crc32.MakeTable(crc32.Castagnoli))
+}
+
+// looksLikeSegment reports whether a log segment may begin with head. Requests
+// are not confused with segments: a request begins with its size, which is not
+// zero, and a segment with the upper half of an offset, which almost always is.
+func looksLikeSegment(head []byte) bool {
+	return layout.BatchStart(head).IsPlausible() && binary.BigEndian.Uint32(head) == 0
+}
+
+// looksLikeCheckpoint reports whether head begins like a checkpoint: with
+// version 0, the number of lines, and a line with the given number of words.
+func looksLikeCheckpoint(head []byte, words int) bool {
+	lines := strings.Split(string(head), "\n")
+	if len(lines) < 4 || lines[0] != "0" { // the last line may be cut
+		return false
+	}
+	n, err := strconv.Atoi(lines[1])
+	return err == nil && n > 0 && len(strings.Fields(lines[2])) == words
+}

@@ -1,0 +1,251 @@
+package input_test
+
+import (
+	"bytes"
+	"encoding/base64"
+	"encoding/hex"
+	"fmt"
+	"math/rand/v2"
+	"strconv"
+	"strings"
+	"testing"
+	"unicode/utf16"
+
+	"github.com/kgen-go/kgen/internal/inspect/input"
+)
+
+// joined formats each byte and joins the results.
+func joined(b []byte, separator string, each func(c byte) string) string {
+	words := make([]string, len(b))
+	for i, c := range b {
+		words[i] = each(c)
+	}
+	return strings.Join(words, separator)
+}
+
+func printf(format string) func(c byte) string {
+	return func(c byte) string { return fmt.Sprintf(format, c) }
+}
+
+func signed(c byte) string { return strconv.Itoa(int(int8(c))) }
+
+// printers lists the notations that languages and tools print bytes in.
+var printers = map[string]func(b []byte) string{
+	"hex":                    hex.EncodeToString,
+	"HEX":                    func(b []byte) string { return strings.ToUpper(hex.EncodeToString(b)) },
+	"0x before all":          func(b []byte) string { return "0x" + hex.EncodeToString(b) },
+	"pairs":                  func(b []byte) string { return fmt.Sprintf("% x", b) },
+	"colons":                 func(b []byte) string { return joined(b, ":", printf("%02x")) },
+	".NET BitConverter":      func(b []byte) string { return joined(b, "-", printf("%02X")) },
+	"0x each":                func(b []byte) string { return joined(b, ", ", printf("%#x")) },
+	"0x02 each":              func(b []byte) string { return joined(b, " ", printf("0x%02X")) },
+	"Go %v":                  func(b []byte) string { return fmt.Sprintf("%v", b) },
+	"Go %#v":                 func(b []byte) string { return fmt.Sprintf("%#v", b) },
+	"Go %q":                  func(b []byte) string { return quoted(b) },
+	"Go %x with blank":       func(b []byte) string { return fmt.Sprintf("% X\n", b) },
+	"Java Arrays.toString":   func(b []byte) string { return "[" + joined(b, ", ", signed) + "]" },
+	"Java source":            func(b []byte) string { return "new byte[] {" + joined(b, ", ", signed) + "};" },
+	"Java source with casts": func(b []byte) string { return "new byte[]{" + joined(b, ", ", printf("(byte)0x%02x")) + "}" },
+	"JavaScript":             func(b []byte) string { return "[" + joined(b, ",", printf("%d")) + "]" },
+	"Python list":            func(b []byte) string { return "bytes([" + joined(b, ", ", printf("%d")) + "])" },
+	"Python bytes":           pythonBytes,
+	"shell":                  func(b []byte) string { return joined(b, "", printf(`\x%02x`)) },
+	"C":                      func(b []byte) string { return "{ " + joined(b, ", ", printf("0x%02x")) + " }" },
+	"base64":                 base64.StdEncoding.EncodeToString,
+	"base64 URL":             base64.URLEncoding.EncodeToString,
+	"base64 unpadded":        base64.RawStdEncoding.EncodeToString,
+	"hexdump -C":             hex.Dump,
+	"od -tx1":                func(b []byte) string { return rows(b, "%07o ", "", "%07o\n") },
+	"od -Ad -tx1":            func(b []byte) string { return rows(b, "%07d ", "", "%07d\n") },
+	"PowerShell":             func(b []byte) string { return "   Label: String\n\n" + rows(b, "%016X ", " ", "") },
+	"Wireshark":              func(b []byte) string { return rows(b, "%04x   ", "   ", "") },
+	"Netty":                  netty,
+	"Go with characters":     func(b []byte) string { return "[]byte{" + joined(b, ", ", goByte) + "}" },
+	"Go variable":            func(b []byte) string { return "var request = " + fmt.Sprintf("%#v", b) },
+	"Node Buffer":            func(b []byte) string { return "<Buffer " + joined(b, " ", printf("%02x")) + ">\n" },
+	"Node JSON":              func(b []byte) string { return `{"type":"Buffer","data":[` + joined(b, ",", printf("%d")) + "]}" },
+	"Node Uint8Array": func(b []byte) string {
+		return fmt.Sprintf("Uint8Array(%d) [\n  %s\n]", len(b), joined(b, ",  ", printf("%d")))
+	},
+	"JavaScript source": func(b []byte) string { return "const b = Buffer.from([" + joined(b, ",", printf("0x%x")) + "]);" },
+	"Python bytearray":  func(b []byte) string { return "bytearray(" + pythonBytes(b) + ")" },
+	"Python tuple":      func(b []byte) string { return "(" + joined(b, ", ", printf("%d")) + ")" },
+	"Kotlin":            func(b []byte) string { return "val b = byteArrayOf(" + joined(b, ", ", signed) + ")" },
+	"Rust":              func(b []byte) string { return "let b: [u8; 9] = [" + joined(b, ", ", printf("%d")) + "];" },
+	"Rust vector":       func(b []byte) string { return "vec![" + joined(b, ", ", printf("0x%02x")) + "]" },
+	"Erlang":            func(b []byte) string { return "<<" + joined(b, ",", printf("%d")) + ">>" },
+	"C declaration": func(b []byte) string {
+		return "static const uint8_t request[] = {\n  " + joined(b, ", ", printf("0x%02x")) + "\n};\n"
+	},
+	"xxd -i": func(b []byte) string {
+		return fmt.Sprintf("unsigned char s_bin[] = {\n  %s\n};\nunsigned int s_bin_len = %d;\n", joined(b, ", ", printf("0x%02x")), len(b))
+	},
+	"od -tx1z": func(b []byte) string { return borderedRows(b) },
+	"bars":     func(b []byte) string { return rows(b, "%04x | ", " | ", "") },
+	"UTF-16":   func(b []byte) string { return inUTF16(hex.Dump(b)) },
+}
+
+// quoted returns a string literal in which bytes that are not printable are
+// escaped.
+func quoted(b []byte) string {
+	return `"` + joined(b, "", func(c byte) string {
+		if c == '"' || c == '\\' {
+			return `\` + string(rune(c))
+		}
+		if c < ' ' || c >= 0x7f {
+			return fmt.Sprintf(`\x%02x`, c)
+		}
+		return string(rune(c))
+	}) + `"`
+}
+
+func pythonBytes(b []byte) string { return "b" + quoted(b) }
+
+// goByte returns a letter in single quotes, as people write it, and other bytes as
+// numbers.
+func goByte(c byte) string {
+	if c >= 'a' && c <= 'z' {
+		return "'" + string(rune(c)) + "'"
+	}
+	return strconv.Itoa(int(c))
+}
+
+// borderedRows returns the dump of od with its option z.
+func borderedRows(b []byte) string {
+	var text strings.Builder
+	for at := 0; at < len(b); at += 16 {
+		row := b[at:min(at+16, len(b))]
+		fmt.Fprintf(&text, "%07o %-47s  >%s<\n", at, fmt.Sprintf("% x", row), printable(row))
+	}
+	fmt.Fprintf(&text, "%07o\n", len(b))
+	return text.String()
+}
+
+// rows returns a dump with 16 bytes in each line. The bytes are also printed as
+// text after gap, unless gap is empty. The last line has the offset of the end.
+func rows(b []byte, offset, gap, end string) string {
+	var text strings.Builder
+	for at := 0; at < len(b); at += 16 {
+		row := b[at:min(at+16, len(b))]
+		fmt.Fprintf(&text, offset+"%-47s", at, fmt.Sprintf("% x", row))
+		if gap != "" {
+			text.WriteString(gap + printable(row))
+		}
+		text.WriteByte('\n')
+	}
+	if end != "" {
+		fmt.Fprintf(&text, end, len(b))
+	}
+	return text.String()
+}
+
+func printable(row []byte) string {
+	return joined(row, "", func(c byte) string {
+		if c < ' ' || c >= 0x7f {
+			return "."
+		}
+		return string(rune(c))
+	})
+}
+
+func netty(b []byte) string {
+	const edge = "+--------+-------------------------------------------------+----------------+"
+	text := "         +-------------------------------------------------+\n         |  0  1  2  3  4  5  6  7  8  9  a  b  c  d  e  f |\n" + edge
+	for at := 0; at < len(b); at += 16 {
+		row := b[at:min(at+16, len(b))]
+		text += fmt.Sprintf("\n|%08x| %-47s |%-16s|", at, fmt.Sprintf("% x", row), printable(row))
+	}
+	return text + "\n" + edge
+}
+
+func inUTF16(text string) string {
+	out := []byte("\xff\xfe")
+	for _, unit := range utf16.Encode([]rune(text)) {
+		out = append(out, byte(unit), byte(unit>>8))
+	}
+	return string(out)
+}
+
+// TestForms: random bytes must be the same after printing them in each notation
+// and parsing the result.
+func TestForms(t *testing.T) {
+	rnd := rand.New(rand.NewPCG(1, 2))
+	for name, print := range printers {
+		t.Run(name, func(t *testing.T) {
+			for range 2000 {
+				// Frames begin with the upper bytes of their size, which are zeros.
+				b := append([]byte{0, 0, 0, byte(rnd.IntN(256))}, make([]byte, rnd.IntN(60))...)
+				if strings.HasPrefix(name, "base64") {
+					b = append(b, make([]byte, 20)...) // short base64 may look like hexadecimal digits
+				}
+				for i := 4; i < len(b); i++ {
+					b[i] = byte(rnd.IntN(256))
+					if rnd.IntN(2) == 0 {
+						b[i] = "0123456789abcdef .|\"\\'"[rnd.IntN(22)]
+					}
+				}
+				text := print(b)
+				got, err := input.Read([]byte(text), input.Auto)
+				if err != nil || !bytes.Equal(got, b) {
+					t.Fatalf("parsing %s\nreturned %x, error %v, want %x", text, got, err, b)
+				}
+			}
+		})
+	}
+}
+
+// TestRefused: text that may mean different bytes, or none, must be rejected.
+func TestRefused(t *testing.T) {
+	for text, want := range map[string]string{
+		"10, 20, 30, 40":  "may be decimal",
+		"0, 0, 21, 2":     "may be decimal",
+		"102 30 4 00 2":   "odd number of digits",
+		"AAA=\nAAA=":      "not hex",
+		"x = 5":           "not hex",
+		"(0, 0, 133":      "not hex",
+		"[00, 0a]":        `"00" is not a decimal number`,
+		"[10, 256]":       `"256" is not a decimal number`,
+		"[-1, 200]":       "bytes are either signed or unsigned",
+		"[1, 2] and more": "do not contain all",
+		"0 0 0 10":        "odd number of digits",
+		"0 00 0 0a":       "a group has", "AAAA47c4": "may be",
+		"00-00-0":                                "want two digits",
+		"00:00-00":                               "want two digits",
+		"0x0000 0x0021":                          "want a byte such as 0x",
+		"0x00 21":                                "want a byte such as 0x",
+		`\x00ab`:                                 "want a byte such as",
+		`"\x0"`:                                  "invalid escape",
+		`"\x00" +`:                               "must follow",
+		`"\q"`:                                   "invalid escape",
+		`b'\x00`:                                 "closing quote",
+		"00000":                                  "odd number of digits",
+		"größe":                                  "characters that are not valid",
+		`"größe"`:                                "characters that are not valid",
+		"\"\\x00\u00a0\"":                        "characters that are not valid",
+		strings.Repeat("x", 1000) + ":":          "\"" + strings.Repeat("x", 30) + "\"",
+		"\xff\xfe0\x000\x00?":                    "not valid UTF-16 at byte 6",
+		"\xff\xfe0\x000\x00\x00\x00":             "characters that are not valid",
+		"\xef\xbb\xbfhello":                      "not hex",
+		"00000000: 00 01\n*\n*\n0004 02\n":       "not hex",
+		"0000000 00 00\n*\n0000040\n":            "hexadecimal, octal or decimal",
+		"hello there":                            "not hex",
+		"AAEC AwQF":                              "not hex",
+		"AAECA===":                               "not hex",
+		"AAEC\nAwQFBg":                           "not hex",
+		"0000000 0000 2100 1500 0200\n0000008\n": "words",
+		"0000000 000000 020400 012400\n0000006\n":                           "is invalid",
+		"00000000: 0000 0021\n00000006: 0000 0002\n":                        "is invalid",
+		"00000000: 16000000 00000c00 01000000 656d0200  ..............me\n": "words", // xxd -e
+		"*\n0010 00\n":                            "not hex",
+		"0000 00 01\n*\nfffffffffe\n":             "of the dump",
+		"0000 00 01\n*\n0001 02\n":                "how often the previous",
+		"0000 00\n*\n80000 00\n*\n1000f3 00\n":    "of the dump",
+		"0000  00 01 02\n\n0000  00 01\n":         "second dump",
+		"\t0x0000:  6000\n\t0x0002:  0000\n":      "no IP header",
+		"\t0x0000:  4500 003c\n\t0x0000:  4500\n": "several packets",
+	} {
+		if got, err := input.Read([]byte(text), input.Auto); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: found %x, error %v, want an error with %q", text, got, err, want)
+		}
+	}
+}

@@ -1,0 +1,35 @@
+package input_test
+
+import (
+	"runtime"
+	"strings"
+	"testing"
+
+	"github.com/kgen-go/kgen/internal/inspect/input"
+)
+
+// TestMemory parses large texts in each form, and the same texts with a mistake
+// at the end. The memory in use must stay below the documented limit.
+func TestMemory(t *testing.T) {
+	b := make([]byte, 1<<16)
+	for i := range b {
+		b[i] = byte(i * i)
+	}
+	texts := map[string]string{"repeated lines": "0000 00\n*\nfffff 00\n", "many lines": strings.Repeat("0\n", 1<<16), "offsets": strings.Repeat("0000\n", 1<<16), "asterisks": "0000 00\n" + strings.Repeat("*\n", 1<<16)}
+	for name, print := range printers {
+		texts[name] = print(b)
+		texts[name+" with a mistake at the end"] = print(b) + "?"
+	}
+	for name, text := range texts {
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		_, err := input.Read([]byte(text), input.Auto)
+		runtime.ReadMemStats(&after)
+		if allocated, most := after.TotalAlloc-before.TotalAlloc, uint64(128*len(text)+8<<20); allocated > most {
+			t.Errorf("%s: allocated %d bytes for a text of %d, want at most %d", name, allocated, len(text), most)
+		}
+		if wrong := strings.HasSuffix(text, "?"); wrong && err == nil {
+			t.Errorf("%s: no error", name)
+		}
+	}
+}

@@ -1,0 +1,59 @@
+package input
+
+import (
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/kgen-go/kgen/internal/text/charset"
+)
+
+// kind is the result of looking for text in bytes.
+type kind uint8
+
+const (
+	binaryData  kind = iota
+	asciiText        // printable ASCII, in any encoding
+	foreignText      // text with other characters
+)
+
+// foreign replaces characters that are not valid in any form.
+const foreign = '?'
+
+// asText converts text to ASCII and replaces other characters by foreign. It
+// supports UTF-8, and UTF-16 with a byte order mark, which tools on Windows
+// write.
+func asText(text []byte) (string, kind, error) {
+	converted, err := charset.UTF8(text)
+	if err != nil {
+		return "", foreignText, err
+	}
+	if !utf8.Valid(converted) {
+		return "", binaryData, nil
+	}
+	found, spaces := asciiText, false
+	plain := strings.Map(func(c rune) rune {
+		switch {
+		case c > 0x7f && unicode.Is(unicode.Zs, c): // web pages and chats replace spaces
+			spaces = true
+			return ' '
+		case c == '\n' || c == '\r' || c == '\t' || c >= ' ' && c < 0x7f:
+			return c
+		case c < ' ':
+			found = binaryData
+		case found == asciiText:
+			found = foreignText
+		}
+		return foreign
+	}, string(converted))
+	if !strings.Contains(plain, "\n") {
+		plain = strings.ReplaceAll(plain, "\r", "\n") // old Macs end lines so
+	}
+	if spaces && found == asciiText && strings.ContainsAny(plain, `"'`) {
+		found = foreignText // the space may be one of the bytes
+	}
+	if found == binaryData && charset.IsUTF16(text) {
+		found = foreignText // a byte order mark always means text
+	}
+	return plain, found, nil
+}

@@ -1,0 +1,107 @@
+package layout
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/kgen-go/kgen/internal/model/value"
+)
+
+// partsWords has the names of [Parts] in envelopes.
+var partsWords = []string{BodyOnly: "body", WithHeader: "header", WholeFrame: "frame"}
+
+// envelope is a message as JSON, with everything that is needed to encode it.
+type envelope struct {
+	Message string          `json:"message"`
+	Version *int16          `json:"version"`
+	Parts   string          `json:"parts"` // "body", "header" or "frame"
+	Header  json.RawMessage `json:"header,omitempty"`
+	Body    json.RawMessage `json:"body"`
+}
+
+// Envelope returns the message as a JSON object in one line. [Catalog.Open] is
+// the inverse. d must have been decoded with Options.Values.
+func (d *Decoded) Envelope() ([]byte, error) {
+	if d.Fault != nil {
+		return nil, fmt.Errorf("%s v%d is damaged: %v", d.Message.Name, d.Version, d.Fault)
+	}
+	body, err := value.JSON(d.Message, d.Body, d.Version)
+	if err != nil {
+		return nil, err
+	}
+	// Written without package json, because bodies may be large. Names are ASCII.
+	text := fmt.Appendf(nil, `{"message":"%s","version":%d,"parts":"%s",`, d.Message.Name, d.Version, partsWords[d.Parts])
+	if d.Parts != BodyOnly {
+		header, err := value.JSON(d.HeaderMessage, d.Header, d.HeaderVersion)
+		if err != nil {
+			return nil, err
+		}
+		text = fmt.Appendf(text, `"header":%s,`, header)
+	}
+	return append(append(append(text, `"body":`...), body...), '}'), nil
+}
+
+// Reversible reports whether [Catalog.Open] restores the same bytes from the
+// message's envelope. It does not if they are encoded differently than Kafka
+// does it, for example with a tagged field at its default, or if a string is
+// not valid UTF-8.
+func (c *Catalog) Reversible(d *Decoded) bool {
+	again, err := c.Encode(d.Message, d.Version, d.Parts, d.Header, d.Body)
+	return err == nil && bytes.Equal(again, d.Bytes[:len(d.Bytes)-d.Leftover]) && value.FitsJSON(d.Header) && value.FitsJSON(d.Body)
+}
+
+// Open encodes the message in an envelope.
+func (c *Catalog) Open(text []byte) ([]byte, error) {
+	d := json.NewDecoder(bytes.NewReader(text))
+	d.DisallowUnknownFields()
+	var e envelope
+	if err := d.Decode(&e); err != nil {
+		var wrong *json.UnmarshalTypeError
+		switch {
+		case !errors.As(err, &wrong):
+			return nil, err
+		case wrong.Field == "":
+			return nil, fmt.Errorf("want an object, found %s", wrong.Value)
+		}
+		return nil, fmt.Errorf("invalid %q: found %s", wrong.Field, wrong.Value)
+	}
+	parts := slices.Index(partsWords, e.Parts)
+	m := c.Message(e.Message)
+	switch {
+	case e.Message == "":
+		return nil, errors.New(`"message" is missing`)
+	case m == nil:
+		return nil, fmt.Errorf("unknown message %q", e.Message)
+	case e.Version == nil:
+		return nil, errors.New(`"version" is missing`)
+	case parts < 0:
+		return nil, fmt.Errorf(`invalid "parts" %q: want body, header or frame`, e.Parts)
+	case e.Body == nil:
+		return nil, errors.New(`"body" is missing`)
+	case e.Header == nil && Parts(parts) != BodyOnly:
+		return nil, errors.New(`"header" is missing`)
+	case e.Header != nil && Parts(parts) == BodyOnly:
+		return nil, errors.New(`"header" is not allowed if "parts" is "body"`)
+	}
+	if err := CheckVersion(m, *e.Version); err != nil {
+		return nil, err
+	}
+	var header *value.Struct
+	if Parts(parts) != BodyOnly {
+		h, err := c.Header(m, *e.Version)
+		if err != nil {
+			return nil, err
+		}
+		if header, err = value.FromPart(h, e.Header, m.HeaderVersion(*e.Version)); err != nil {
+			return nil, err
+		}
+	}
+	body, err := value.FromPart(m, e.Body, *e.Version)
+	if err != nil {
+		return nil, err
+	}
+	return c.Encode(m, *e.Version, Parts(parts), header, body)
+}

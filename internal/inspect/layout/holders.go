@@ -1,0 +1,59 @@
+package layout
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kgen-go/kgen/internal/kafkadata/embedded"
+	"github.com/kgen-go/kgen/internal/model"
+)
+
+// Within returns the message that the bytes field f of m may contain, or nil.
+func (c *Catalog) Within(m *model.Message, f *model.Field) *model.Message {
+	return c.Message(bytesMessages[bytesField{m.Name, f.Name}].Holds)
+}
+
+// Holders describes where m occurs within other messages and records. The
+// result is empty for messages that are sent on their own.
+func (c *Catalog) Holders(m *model.Message) []string {
+	var list []string
+	for _, f := range embedded.Fields {
+		if f.Holds == m.Name {
+			list = append(list, f.Message+"."+f.Name)
+		}
+	}
+	slices.Sort(list)
+	switch m.Type {
+	case model.CoordinatorKey, model.CoordinatorValue:
+		for topic, name := range coordinatorTopics {
+			set := c.SetWith(name)
+			switch {
+			case set == nil || set.Message(m.Name) != m:
+			case m.Type == model.CoordinatorKey:
+				list = append(list, "keys of records in "+topic+", after their type (int16)")
+			default:
+				list = append(list, "values of records in "+topic+", after their version (int16)")
+			}
+		}
+	case model.Metadata:
+		for topic, name := range metadataTopics {
+			if set := c.SetWith(name); set != nil && set.Message(m.Name) == m {
+				list = append(list, "values of records in "+topic+", after the version of the frame, their type and version (varints)")
+			}
+		}
+	}
+	if m.Name == "EndTxnMarker" || slices.Contains(slices.Collect(maps.Values(controlValues)), m.Name) {
+		list = append(list, "values of control records")
+	}
+	return list
+}
+
+// holders returns the fact about where the page's messages occur.
+func (p *Page) holders() (fact Fact, found bool) {
+	var list []string
+	for _, d := range p.Examples {
+		list = append(list, p.catalog.Holders(d.Message)...)
+	}
+	return Fact{"Within", strings.Join(list, "; ")}, len(list) > 0
+}

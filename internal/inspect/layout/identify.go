@@ -1,0 +1,93 @@
+package layout
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/text/plural"
+)
+
+// Identify returns the message and version of a request, which it reads from the
+// request's header. src begins with the header or, with [WholeFrame], with the
+// size of the frame. If src is not a known request, the error says why.
+func (c *Catalog) Identify(src []byte, parts Parts) (m *model.Message, version int16, err error) {
+	at := 0
+	if parts == WholeFrame {
+		at = 4
+	}
+	if len(src) < at+4 {
+		return nil, 0, fmt.Errorf("%s cannot be a request", plural.Of(len(src), "byte"))
+	}
+	r := &reader{src: src, at: at}
+	key := int16(r.integer(2))
+	version = int16(r.integer(2))
+	m = c.ByKey(model.Request, key)
+	switch {
+	case m == nil:
+		return nil, 0, fmt.Errorf("unknown API key %d", key)
+	case !m.Valid.Contains(version):
+		return nil, 0, fmt.Errorf("unknown version %d of %s (known: %s)", version, m.Name, m.Valid)
+	}
+	return m, version, nil
+}
+
+// ErrNoVersion means that the version of a message cannot be found out.
+var ErrNoVersion = errors.New("the bytes do not contain the version")
+
+// VersionOf returns the version of the message m in src, if there is only one or
+// if src has the header of a request. Otherwise it returns [ErrNoVersion].
+func (c *Catalog) VersionOf(m *model.Message, src []byte, parts Parts) (int16, error) {
+	switch {
+	case m.Type == model.Request && parts != BodyOnly:
+		found, version, err := c.Identify(src, parts)
+		if err == nil && found != m {
+			err = fmt.Errorf("the API key is that of %s", found.Name)
+		}
+		return version, err
+	case m.Valid.Low == m.Valid.High:
+		return m.Valid.Low, nil
+	}
+	return 0, ErrNoVersion
+}
+
+// FrameSize returns the size of the frame at the start of src, including the
+// size field. It returns len(src) if the frame is longer or the size is invalid.
+func FrameSize(src []byte) int {
+	if len(src) < 4 {
+		return len(src)
+	}
+	size := 4 + int64(int32(binary.BigEndian.Uint32(src)))
+	if size < 4 || size > int64(len(src)) {
+		return len(src)
+	}
+	return int(size)
+}
+
+// ResponseTo returns the schema and the version of the response to a request.
+// frame is the response, and apiKey and version are those of the request. If the
+// response is not known, the schema is nil.
+//
+// Brokers answer an ApiVersions request in version 0 if they do not support its
+// version. Such a response has the error code 35.
+func (c *Catalog) ResponseTo(apiKey, version int16, frame []byte) (*model.Message, int16) {
+	m := c.ByKey(model.Response, apiKey)
+	const apiVersions, unsupportedVersion = 18, "\x00\x23"
+	if apiKey == apiVersions && len(frame) >= 10 && string(frame[8:10]) == unsupportedVersion {
+		version = 0
+	}
+	if m == nil || !m.Valid.Contains(version) {
+		return nil, 0
+	}
+	return m, version
+}
+
+// APIName returns the name of an API, or "API key" and the key if it is
+// unknown.
+func (c *Catalog) APIName(key int16) string {
+	if m := c.ByKey(model.Request, key); m != nil {
+		return m.APIName()
+	}
+	return fmt.Sprintf("API key %d", key)
+}

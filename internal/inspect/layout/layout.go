@@ -1,0 +1,150 @@
+package layout
+
+import (
+	"fmt"
+
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/value"
+	"github.com/kgen-go/kgen/internal/text/plural"
+)
+
+// Parts describes which parts of a request or response some bytes contain.
+type Parts uint8
+
+// The parts.
+const (
+	BodyOnly   Parts = iota // only the body
+	WithHeader              // the header and the body
+	WholeFrame              // the size, the header and the body
+)
+
+// Decoded is a decoded message.
+type Decoded struct {
+	Tree
+	Message *model.Message
+	Version int16
+	Parts   Parts
+	// Header and Body are set only if Options.Values is. Do not use them if the
+	// tree has a fault. Header is nil if there is only a body.
+	Header, Body *value.Struct
+	// HeaderMessage is the schema of the header, and HeaderVersion its version.
+	HeaderMessage *model.Message
+	HeaderVersion int16
+}
+
+// Decode decodes src as a message in the given version. Errors in src are in
+// the result. Decode returns an error only if the message does not have the
+// version, or no header.
+func (c *Catalog) Decode(src []byte, m *model.Message, version int16, parts Parts, opts Options) (*Decoded, error) {
+	if err := CheckVersion(m, version); err != nil {
+		return nil, err
+	}
+	d := &Decoded{Tree: Tree{Bytes: src}, Message: m, Version: version, Parts: parts}
+	if parts != BodyOnly {
+		var err error
+		if d.HeaderMessage, err = c.Header(m, version); err != nil {
+			return nil, err
+		}
+		d.HeaderVersion = m.HeaderVersion(version)
+	}
+	r := &reader{src: src, opts: opts, catalog: c}
+	root := r.begin(m.Name, fmt.Sprintf("message v%d", version), "")
+	if opts.NoTree {
+		r.hidden++
+	}
+	var size int
+	if parts == WholeFrame {
+		size = r.frame()
+	}
+	d.Header = r.rpcHeader(d.HeaderMessage, d.HeaderVersion)
+	r.message, r.version, r.category = m, version, bodyCategory(m)
+	body := r.begin(m.Name, "struct", fmt.Sprintf("message body, version %d", version))
+	d.Body = r.structure(m.Body)
+	r.end(body)
+	if size > len(src) {
+		r.fail(0, "a frame of "+plural.Of(size, "byte"), fmt.Sprint(len(src)))
+	}
+	r.finish(root, &d.Tree)
+	return d, nil
+}
+
+// frame reads the size of the frame and hides the bytes after it. It returns
+// the size of the whole frame.
+func (r *reader) frame() int {
+	r.category = Frame
+	n := r.begin("Frame", "", "length-delimited framing")
+	start := r.at
+	size := r.numberNode("size", "int32", "number of bytes that follow", func() int64 { return r.integer(4) })
+	r.end(n)
+	if size < 0 {
+		r.fail(start, "a valid frame size", fmt.Sprint(size))
+	}
+	end := r.at + int(size)
+	if r.fault == nil {
+		r.src = r.src[:min(end, len(r.src))]
+	}
+	return end
+}
+
+// rpcHeader reads the header m of a request or response. It does nothing if m
+// is nil.
+func (r *reader) rpcHeader(m *model.Message, version int16) *value.Struct {
+	if m == nil {
+		return nil
+	}
+	r.message, r.version, r.category = m, version, RPCHeader
+	about := "common response header"
+	if m.Name == "RequestHeader" {
+		about = "common request header"
+	}
+	n := r.begin(m.Name, fmt.Sprintf("v%d", version), about)
+	defer r.end(n)
+	return r.structure(m.Body)
+}
+
+func bodyCategory(m *model.Message) Category {
+	switch m.Type {
+	case model.Request:
+		return RequestBody
+	case model.Response:
+		return ResponseBody
+	case model.Header:
+		return RPCHeader
+	}
+	return Body
+}
+
+// finish closes the root and adds a node for the bytes that were not read.
+func (r *reader) finish(root *Node, t *Tree) {
+	t.Fault, t.Damaged = r.fault, r.damaged
+	if left := len(t.Bytes) - r.at; left > 0 {
+		about := "bytes after the end of the message"
+		if r.fault != nil {
+			about = "bytes that were not read"
+		}
+		t.Leftover = left
+		root.Children = append(root.Children, &Node{
+			Name: "unread", Value: r.hexText(t.Bytes[r.at:]), Offset: r.at, Length: left, About: about, Category: Unread,
+		})
+		r.at = len(t.Bytes)
+	}
+	r.end(root)
+	t.Root = root
+}
+
+// Instance encodes an example of a message and decodes the result. If body is
+// nil, the smallest example is used. The header is always the smallest one with
+// the right API key and version.
+func (c *Catalog) Instance(m *model.Message, version int16, parts Parts, body *value.Struct, opts Options) (*Decoded, error) {
+	if err := CheckVersion(m, version); err != nil {
+		return nil, err
+	}
+	if body == nil {
+		body = value.Smallest(m, version)
+	}
+	encoded, err := c.Encode(m, version, parts, nil, body)
+	if err != nil {
+		return nil, err
+	}
+	return c.Decode(encoded, m, version, parts, opts)
+}

@@ -1,0 +1,323 @@
+package layout
+
+import (
+	"encoding/hex"
+	"fmt"
+	"math"
+	"strconv"
+
+	"github.com/iancoleman/strcase"
+
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/value"
+	"github.com/kgen-go/kgen/internal/text/plural"
+)
+
+// field reads f. tagged is set if it is among the tagged fields.
+func (r *reader) field(f *model.Field, tagged bool) any {
+	nullable := f.Nullable.Contains(r.version)
+	name, typ := f.Name, ""
+	if r.hidden == 0 {
+		typ = typeName(f.Type, nullable)
+		if r.message.Type == model.Header {
+			name = strcase.ToSnake(name)
+		}
+	}
+	n := r.begin(name, typ, f.About)
+	defer r.end(n)
+	if f.Type.Kind == model.StructKind && nullable && !r.present(tagged) {
+		r.set(n, "null", "")
+		return nil
+	}
+	return r.value(n, f, f.Type, nullable)
+}
+
+// present reads the marker before a nullable struct and reports whether the
+// struct follows. In tagged fields the marker is a varint.
+func (r *reader) present(tagged bool) bool {
+	start := r.at
+	null, typ, read := int64(-1), "int8", func() int64 { return r.integer(1) }
+	if tagged {
+		null, typ, read = 0, "uvarint", r.readUvarint
+	}
+	marker := r.numberNode("present", typ, fmt.Sprintf("1 if the struct follows, %d for null", null), read)
+	if marker != 1 && marker != null {
+		r.fail(start, fmt.Sprintf("a marker of 1 or %d", null), strconv.FormatInt(marker, 10))
+	}
+	return marker == 1
+}
+
+// value reads a value of type t, which is f or one of its elements. n is its
+// node and may be nil.
+func (r *reader) value(n *Node, f *model.Field, t model.Type, nullable bool) any {
+	switch t.Kind {
+	case model.Bool:
+		isTrue := r.integer(1) != 0
+		r.set(n, strconv.FormatBool(isTrue), "")
+		return isTrue
+	case model.Float64:
+		number := math.Float64frombits(uint64(r.integer(8)))
+		r.set(n, strconv.FormatFloat(number, 'g', -1, 64), "")
+		return number
+	case model.UUID:
+		var id value.UUID
+		copy(id[:], r.take(len(id)))
+		r.set(n, id.String(), "")
+		r.rememberTopicID(f, id)
+		return id
+	case model.String:
+		return r.str(n, f, nullable)
+	case model.Bytes:
+		return r.bytes(n, f, nullable)
+	case model.Records:
+		return r.records(n, f, nullable)
+	case model.Array:
+		return r.array(n, f, *t.Elem)
+	case model.StructKind:
+		r.set(n, "struct", "")
+		return r.structure(t.Struct)
+	}
+	number := r.number(t.Kind)
+	if n != nil {
+		r.set(n, r.numberText(f, number), "")
+	}
+	return number
+}
+
+// number reads an integer of the given kind.
+func (r *reader) number(kind model.Kind) int64 {
+	switch kind {
+	case model.Int8:
+		return r.integer(1)
+	case model.Int16:
+		return r.integer(2)
+	case model.Uint16:
+		return int64(uint16(r.integer(2)))
+	case model.Int32:
+		return r.integer(4)
+	case model.Uint32:
+		return int64(uint32(r.integer(4)))
+	}
+	return r.integer(8)
+}
+
+// numberText formats a number. For an API key, it adds the name of the API.
+func (r *reader) numberText(f *model.Field, number int64) string {
+	text := strconv.FormatInt(number, 10)
+	if f.Name == "RequestApiKey" {
+		if m := r.catalog.ByKey(model.Request, int16(number)); m != nil {
+			text += " (" + m.APIName() + ")"
+		}
+	}
+	return text
+}
+
+func (r *reader) str(n *Node, f *model.Field, nullable bool) any {
+	start := r.at
+	length := r.length(f, 2, nullable)
+	if length > math.MaxInt16 {
+		r.fail(start, "a string of up to 32767 bytes", plural.Of(length, "byte"))
+	}
+	content, isNull := r.content(length)
+	if n != nil && r.fault == nil {
+		n.Form = r.lengthForm(f, 2, length, "len")
+		n.Value = "null"
+		if !isNull {
+			n.Value = r.quoted(content)
+		}
+	}
+	r.rememberString(f, content)
+	if !r.opts.Values || isNull {
+		return nil
+	}
+	return string(content)
+}
+
+func (r *reader) bytes(n *Node, f *model.Field, nullable bool) any {
+	length := r.length(f, 4, nullable)
+	start := r.at
+	content, isNull := r.content(length)
+	if n != nil && r.fault == nil {
+		n.Form = r.lengthForm(f, 4, length, "len")
+		n.Value = "null"
+		if !isNull {
+			n.Value = r.hexText(content)
+			r.openBytes(n, f, start, content)
+		}
+	}
+	if isNull {
+		return nil
+	}
+	return content
+}
+
+// content reads the given number of bytes. A length of -1 means null.
+func (r *reader) content(length int) (content []byte, isNull bool) {
+	if length < 0 {
+		return nil, true
+	}
+	return r.take(length), false
+}
+
+// array reads the count and the elements of f.
+func (r *reader) array(n *Node, f *model.Field, elem model.Type) any {
+	start := r.at
+	part := r.begin("length", "", "")
+	count := r.length(f, 4, f.Nullable.Contains(r.version))
+	if part != nil {
+		r.describeCount(part, f, count)
+	}
+	if count > r.left() {
+		// Each element has at least one byte, so some must be missing.
+		r.fail(start, "a valid number of elements", fmt.Sprintf("%d, with %s left", count, plural.Of(r.left(), "byte")))
+		r.fault.Short = true
+	}
+	r.end(part)
+	if r.fault != nil {
+		return nil
+	}
+	if count < 0 {
+		r.set(n, "null", "")
+		return nil
+	}
+	if n != nil {
+		r.set(n, plural.Of(count, "element"), "")
+	}
+	list := []any{}
+	r.elements(count, func(i int) {
+		v := r.element(f, elem, i)
+		if r.opts.Values {
+			list = append(list, v)
+		}
+	})
+	return list
+}
+
+// describeCount sets the value and the description of an array's count.
+func (r *reader) describeCount(part *Node, f *model.Field, count int) {
+	r.describeLength(part, f, count)
+	switch {
+	case r.fault != nil:
+	case count < 0:
+		part.About = "the array is null"
+	case count == 0:
+		part.About = "no elements follow"
+	case count == 1:
+		part.About = "one element follows"
+	default:
+		part.About = plural.Of(count, "element") + " follow"
+	}
+}
+
+// describeLength sets the type and the value of the length of f.
+func (r *reader) describeLength(part *Node, f *model.Field, length int) {
+	if f.Flexible.Contains(r.version) {
+		part.Type = "uvarint"
+		r.set(part, strconv.Itoa(length+1), "compact, n+1")
+		return
+	}
+	part.Type = "int32"
+	r.set(part, strconv.Itoa(length), "")
+}
+
+// element reads element i of f. Elements are never null.
+func (r *reader) element(f *model.Field, elem model.Type, i int) any {
+	if r.hidden > 0 {
+		return r.value(nil, f, elem, false)
+	}
+	name := f.Name
+	if elem.Kind == model.StructKind {
+		name = elem.Struct.Name
+	}
+	n := r.begin(fmt.Sprintf("%s[%d]", name, i), typeName(elem, false), "")
+	defer r.end(n)
+	return r.value(n, f, elem, false)
+}
+
+// length reads the length of f, either as a varint or as a number of width
+// bytes. It returns -1 for null.
+func (r *reader) length(f *model.Field, width int, nullable bool) int {
+	start := r.at
+	var n int
+	if f.Flexible.Contains(r.version) {
+		// Kafka subtracts in 32 bits, so that 2^31 becomes the greatest length.
+		n = int(int32(r.uvarint() - 1))
+	} else {
+		n = int(r.integer(width))
+	}
+	switch {
+	case n < -1:
+		r.fail(start, "a valid length", strconv.Itoa(n))
+	case n < 0 && !nullable:
+		r.fail(start, fmt.Sprintf("a value, because %s cannot be null in version %d", f.Name, r.version), "null")
+	}
+	return n
+}
+
+// lengthForm describes how the length n of f is encoded. name is the name of
+// the length.
+func (r *reader) lengthForm(f *model.Field, width, n int, name string) string {
+	if f.Flexible.Contains(r.version) {
+		return fmt.Sprintf("compact, %s+1=%d", name, n+1)
+	}
+	return fmt.Sprintf("int%d %s=%d", 8*width, name, n)
+}
+
+// set sets the value of n, unless n is nil or there was a fault.
+func (r *reader) set(n *Node, text, form string) {
+	if n != nil && r.fault == nil {
+		n.Value, n.Form = text, form
+	}
+}
+
+// numberNode reads a number and creates a node for it.
+func (r *reader) numberNode(name, typ, about string, read func() int64) int64 {
+	n := r.begin(name, typ, about)
+	number := read()
+	r.set(n, strconv.FormatInt(number, 10), "")
+	r.end(n)
+	return number
+}
+
+func (r *reader) readUvarint() int64 { return int64(r.uvarint()) }
+
+// quoted returns content in quotes. Long texts are shortened, unless
+// Options.Full is set.
+func (r *reader) quoted(content []byte) string {
+	if r.opts.Full || len(content) <= maxText {
+		return strconv.Quote(string(content))
+	}
+	return fmt.Sprintf("%s... (%d bytes)", strconv.Quote(string(content[:maxText])), len(content))
+}
+
+// hexText returns content as hexadecimal digits. Long contents are shortened,
+// unless Options.Full is set.
+func (r *reader) hexText(content []byte) string {
+	switch {
+	case len(content) == 0:
+		return "empty"
+	case r.opts.Full || len(content) <= maxText:
+		return hex.EncodeToString(content)
+	}
+	return fmt.Sprintf("%x... (%d bytes)", content[:maxText], len(content))
+}
+
+// typeName returns the name of t in the protocol's documentation.
+func typeName(t model.Type, nullable bool) string {
+	name := t.Kind.String()
+	switch t.Kind {
+	case model.StructKind:
+		name = t.Struct.Name
+	case model.Array:
+		name = "[]" + typeName(*t.Elem, false)
+	case model.String, model.Bytes, model.Records:
+		if nullable {
+			return "nullable_" + name
+		}
+		return name
+	}
+	if nullable {
+		return "nullable " + name
+	}
+	return name
+}

@@ -1,0 +1,177 @@
+package layout
+
+import (
+	"encoding/binary"
+	"fmt"
+	"strconv"
+
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/text/plural"
+)
+
+// Options limit the size of the tree.
+type Options struct {
+	// Full includes every element and complete texts. Otherwise long arrays and
+	// texts are shortened, which limits the memory for the tree.
+	Full bool
+	// NoTree creates only the root, for callers that need only the values. Records
+	// are not decoded then.
+	NoTree bool
+	// Values also returns the message as values of package value.
+	Values bool
+}
+
+const (
+	// maxElements limits the elements shown for each array, unless Options.Full is
+	// set.
+	maxElements = 100
+	// maxNodes is the approximate limit for the nodes of a tree, unless
+	// Options.Full is set. Above it, the elements of arrays are only counted.
+	maxNodes = 50_000
+	// maxText limits the bytes shown for a value, unless Options.Full is set.
+	maxText = 64
+)
+
+// reader reads bytes in order and builds a tree. After a fault, its methods read
+// nothing more. So callers must check for a fault only before they decide what to
+// read next.
+type reader struct {
+	src      []byte
+	at       int // offset of the next byte
+	opts     Options
+	catalog  *Catalog
+	message  *model.Message // the message being read
+	version  int16
+	category Category // of new nodes
+
+	open  []*Node // the nodes being read, outermost first
+	nodes int     // number of nodes so far
+	// hidden is above 0 while bytes are read without creating nodes, such as the
+	// elements that the tree does not show.
+	hidden int
+	fault  *Fault
+
+	damaged  []*Fault // errors within records, which do not end reading
+	inflated int      // total size of decompressed records
+	// topic is the topic of the next records, and protocol the type of the group
+	// that the message is about. Both are empty if unknown.
+	topic, protocol string
+}
+
+// begin creates a node at the next byte. It returns nil while nodes are hidden;
+// all functions in this package accept a nil node.
+func (r *reader) begin(name, typ, about string) *Node {
+	if r.hidden > 0 || r.fault != nil {
+		return nil
+	}
+	n := &Node{Name: name, Type: typ, About: about, Offset: r.at, Category: r.category}
+	if len(r.open) > 0 {
+		outer := r.open[len(r.open)-1]
+		outer.Children = append(outer.Children, n)
+	}
+	r.open = append(r.open, n)
+	r.nodes++
+	return n
+}
+
+// end closes n, the last open node, at the next byte.
+func (r *reader) end(n *Node) {
+	if n == nil {
+		return
+	}
+	n.Length = r.at - n.Offset
+	r.open = r.open[:len(r.open)-1]
+}
+
+// fail records a fault in the part that begins at offset at. Later faults are
+// ignored.
+func (r *reader) fail(at int, want, have string) {
+	if r.fault != nil {
+		return
+	}
+	r.fault = &Fault{Offset: at, Want: want, Have: have}
+	if len(r.open) > 0 && r.hidden == 0 {
+		r.open[len(r.open)-1].Fault = r.fault
+	}
+}
+
+// left returns the number of bytes that have not been read.
+func (r *reader) left() int { return len(r.src) - r.at }
+
+// take reads n bytes. It returns nil if there are fewer.
+func (r *reader) take(n int) []byte {
+	if r.fault != nil {
+		return nil
+	}
+	if r.left() < n {
+		r.fail(r.at, plural.Of(n, "byte"), strconv.Itoa(r.left()))
+		r.fault.Short = true
+		return nil
+	}
+	b := r.src[r.at : r.at+n]
+	r.at += n
+	return b
+}
+
+// integer reads a signed number with 1, 2, 4 or 8 bytes.
+func (r *reader) integer(width int) int64 {
+	b := r.take(width)
+	if b == nil {
+		return 0
+	}
+	switch width {
+	case 1:
+		return int64(int8(b[0]))
+	case 2:
+		return int64(int16(binary.BigEndian.Uint16(b)))
+	case 4:
+		return int64(int32(binary.BigEndian.Uint32(b)))
+	}
+	return int64(binary.BigEndian.Uint64(b))
+}
+
+// uvarint reads an unsigned varint of up to 32 bits.
+func (r *reader) uvarint() uint32 {
+	start := r.at
+	n := r.varbits(5)
+	if n > 1<<32-1 {
+		r.fail(start, "a varint of up to 32 bits", fmt.Sprintf("%x, which is %d", r.src[start:r.at], n))
+		return 0
+	}
+	return uint32(n)
+}
+
+// zigzag reads a signed varint. With maxBytes 5 it has up to 32 bits, with 10
+// up to 64.
+func (r *reader) zigzag(maxBytes int) int64 {
+	start := r.at
+	n := r.varbits(maxBytes)
+	if maxBytes == 5 && n > 1<<32-1 {
+		r.fail(start, "a varint of up to 32 bits", fmt.Sprintf("%x", r.src[start:r.at]))
+		return 0
+	}
+	return int64(n>>1) ^ -int64(n&1)
+}
+
+// varbits reads the bits of a varint. Each byte has seven bits, lowest first,
+// and a flag that is set if another byte follows.
+func (r *reader) varbits(maxBytes int) uint64 {
+	var n uint64
+	start := r.at
+	for i := range maxBytes {
+		b := r.take(1)
+		if b == nil {
+			return 0
+		}
+		// The tenth byte may have only one bit.
+		if i == 9 && b[0] > 1 {
+			break
+		}
+		n |= uint64(b[0]&0x7f) << (7 * i)
+		if b[0] < 0x80 {
+			return n
+		}
+	}
+	r.fail(start, "a varint of up to "+plural.Of(maxBytes, "byte"), fmt.Sprintf("%x", r.src[start:r.at]))
+	return 0
+}

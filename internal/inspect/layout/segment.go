@@ -1,0 +1,135 @@
+package layout
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/kgen-go/kgen/internal/text/plural"
+)
+
+const (
+	// maxBatch limits the size of a batch in a log segment. Kafka's own limit is
+	// 1 MiB, unless configured otherwise.
+	maxBatch = 256 << 20
+	// segmentBuffer is the number of bytes that are searched for the end of zeros.
+	segmentBuffer = 1 << 16
+)
+
+// SegmentReader has functions that receive the contents of a log segment.
+type SegmentReader struct {
+	// Batch receives each batch and its offset in bytes. If it returns an error,
+	// reading ends.
+	Batch func(at int64, batch []byte) error
+	// Damage receives a description of each fault in the segment.
+	Damage func(text string)
+	// Zeros receives the offset of the zeros at the end of the segment. Brokers
+	// leave them if they allocate segments in advance.
+	Zeros func(at int64)
+}
+
+// ReadSegment reads a log segment batch by batch, so the segment may be larger
+// than the memory. If there are zeros between batches, it reports them as
+// damage and continues. It returns the errors of src and of r.Batch.
+func ReadSegment(src io.Reader, r *SegmentReader) error {
+	b := bufio.NewReaderSize(src, segmentBuffer)
+	for at := int64(0); ; {
+		head, err := b.Peek(batchPrefix)
+		switch {
+		case len(head) == 0 && errors.Is(err, io.EOF):
+			return nil
+		case err != nil && !errors.Is(err, io.EOF):
+			return err
+		case len(bytes.Trim(head, "\x00")) == 0:
+			n, found, err := skipZeros(b)
+			switch {
+			case err != nil:
+				return err
+			case !found && n > 0:
+				r.Damage(fmt.Sprintf("at byte %d: zeros, followed by bytes that are not a batch; cannot read the rest", at))
+				return nil
+			case !found:
+				r.Zeros(at)
+				return nil
+			}
+			r.Damage(fmt.Sprintf("at byte %d: %s of zeros before the next batch", at, plural.Of(int(n), "byte")))
+			at += n
+			continue
+		case err != nil:
+			r.Damage(fmt.Sprintf("at byte %d: the segment ends with %s of a batch%s", at, plural.Of(len(head), "byte"), offsetOf(head)))
+			return nil
+		}
+		size, _ := BatchStart(head).Size()
+		if size < magicEnd || size > maxBatch {
+			r.Damage(fmt.Sprintf("at byte %d: invalid batch size %d; cannot read the rest", at, size))
+			return nil
+		}
+		// The size may be wrong, so memory grows only with the data that exists.
+		batch, err := io.ReadAll(io.LimitReader(b, size))
+		if err != nil {
+			return err
+		}
+		if int64(len(batch)) < size {
+			r.Damage(fmt.Sprintf("at byte %d: the segment ends within a batch, with %d of %d bytes%s", at, len(batch), size, offsetOf(batch)))
+			return nil
+		}
+		if err := r.Batch(at, batch); err != nil {
+			return err
+		}
+		at += size
+	}
+}
+
+// offsetOf returns a remark with the base offset of an incomplete batch, if it has one.
+func offsetOf(batch []byte) string {
+	if len(batch) < 8 {
+		return ""
+	}
+	return fmt.Sprintf("; its base offset is %d", int64(binary.BigEndian.Uint64(batch)))
+}
+
+// skipZeros skips zeros up to the next batch and returns their number. If no
+// batch follows, found is false, and n is 0 if the segment ends with the zeros.
+func skipZeros(b *bufio.Reader) (n int64, found bool, err error) {
+	for {
+		buffer, err := b.Peek(segmentBuffer)
+		if err != nil && !errors.Is(err, io.EOF) {
+			return n, false, err
+		}
+		rest := bytes.TrimLeft(buffer, "\x00")
+		// The last zeros may belong to the next batch, to its offset and length. So the
+		// search begins batchPrefix bytes before the first other byte.
+		first := len(buffer) - len(rest)
+		start := first - batchPrefix
+		if len(rest) == 0 {
+			if err != nil {
+				return 0, false, nil
+			}
+			skipped, _ := b.Discard(start)
+			n += int64(skipped)
+			continue
+		}
+		for _, cut := range []bool{false, true} {
+			for i := start; i <= first; i++ {
+				if mayBeLogBatch(buffer[i:], cut) {
+					skipped, _ := b.Discard(i)
+					return n + int64(skipped), true, nil
+				}
+			}
+		}
+		return n + int64(first), false, nil
+	}
+}
+
+// mayBeLogBatch reports whether a batch may begin like data: either a whole batch with
+// the right checksum or, if cut is set, the start of one that has no end.
+func mayBeLogBatch(data BatchStart, cut bool) bool {
+	size, _ := data.Size()
+	if !data.IsPlausible() || size > maxBatch || cut != (size > int64(len(data))) {
+		return false
+	}
+	return cut || data[:size].checksumMatches()
+}

@@ -1,0 +1,66 @@
+// Package packet finds the TCP segment in a packet, and builds packets with a
+// segment.
+package packet
+
+import (
+	"encoding/binary"
+	"net/netip"
+	"time"
+
+	"github.com/kgen-go/kgen/internal/inspect/pcap"
+)
+
+// A Segment is a TCP segment.
+type Segment struct {
+	From, To           netip.AddrPort
+	Seq, Ack           uint32
+	SYN, ACK, FIN, RST bool
+	Data               []byte
+}
+
+// Result is the kind of content that Decode finds in a packet.
+type Result uint8
+
+// The results.
+const (
+	NotTCP Result = iota
+	TCP
+	Fragment    // a part of an IP packet that is not complete yet
+	UnknownLink // the link type is unknown, so the packet cannot be read
+)
+
+// A decoder holds what the layers of a packet have in common.
+type decoder struct {
+	order     binary.ByteOrder // of the machine that captured the packet
+	time      time.Time        // of the packet
+	fragments *Fragments
+	from, to  netip.Addr // of the innermost IP header so far
+	segment   Segment
+	result    Result
+}
+
+// A layer reads a header. It returns the layer after it with its data, or nil if
+// the rest does not matter.
+type layer func(d *decoder, b []byte) (layer, []byte)
+
+// Decode returns the TCP segment in a packet. The segment in a tunnel has the
+// addresses of the connection, not those of the tunnel. Its data may be a part of
+// the packet's data. If the packet is a fragment, Decode adds it to f, and returns
+// the segment with the last missing fragment.
+func Decode(p pcap.Packet, f *Fragments) (Segment, Result) {
+	d := decoder{order: p.Order, time: p.Time, fragments: f}
+	b := p.Data
+	next := linkLayer(p.Link)
+	if next == nil {
+		return Segment{}, UnknownLink
+	}
+	for next != nil {
+		next, b = next(&d, b)
+	}
+	return d.segment, d.result
+}
+
+// after returns the data after the first n bytes, or nothing if there are fewer.
+func after(b []byte, n int) []byte { return b[min(n, len(b)):] }
+
+func uint16At(b []byte, i int) int { return int(binary.BigEndian.Uint16(b[i:])) }

@@ -1,0 +1,321 @@
+package markup
+
+import (
+	"bytes"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"html"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"github.com/kgen-go/kgen/internal/inspect/capture"
+	"github.com/kgen-go/kgen/internal/inspect/datadir"
+	"github.com/kgen-go/kgen/internal/inspect/input"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/model"
+)
+
+// Question has bytes to explain in a browser.
+type Question struct {
+	// Name is the name of the file with the bytes. It is empty if they were typed
+	// or pasted.
+	Name string
+	Data []byte
+	// Message is the name of the message. It is empty for request frames and for
+	// files whose content shows what they are.
+	Message string
+	// Version is the version of the message, or negative if it is unknown.
+	Version int
+	// Parts are the parts of the message in Data. Without Message, BodyOnly means
+	// WholeFrame, because a body does not identify its message.
+	Parts layout.Parts
+}
+
+// Answer is the result for a [Question].
+type Answer struct {
+	// HTML has the explanation. It is empty if there is a Problem.
+	HTML, Problem string
+	// Link is the fragment of a URL that contains the question. It is empty if the
+	// question is too long.
+	Link string
+}
+
+const (
+	// maxLink limits the number of bytes in a link.
+	maxLink = 6 << 10
+	// The next limits keep pages usable: the bytes shown of a file with batches,
+	// the calls of a capture, and the entries of other files.
+	maxShown   = 128 << 10
+	maxCalls   = 100
+	maxEntries = 5000
+)
+
+// Explain answers a question.
+func Explain(catalog *layout.Catalog, q *Question) *Answer {
+	a := &Answer{}
+	var out bytes.Buffer
+	var err error
+	kind := datadir.Unknown
+	if q.Message == "" {
+		kind = datadir.Recognise(q.Name, q.Data)
+	}
+	switch kind {
+	case datadir.Unknown:
+		err = explainMessages(&out, catalog, q, a)
+	case datadir.Capture:
+		err = explainCapture(&out, catalog, q.Data)
+	case datadir.Segment, datadir.MetadataSnapshot, datadir.ProducerState:
+		err = explainFile(&out, catalog, kind, q)
+	default:
+		explainEntries(&out, kind, q)
+	}
+	if err != nil {
+		a.Problem = err.Error()
+		return a
+	}
+	a.HTML = out.String()
+	return a
+}
+
+// explainMessages explains a message, or several request frames.
+func explainMessages(out *bytes.Buffer, catalog *layout.Catalog, q *Question, a *Answer) error {
+	data, err := input.Read(q.Data, input.Auto)
+	switch {
+	case err != nil:
+		return err
+	case len(data) == 0:
+		return errors.New("the input is empty")
+	}
+	a.Link = link(q, data)
+	parts := q.Parts
+	if q.Message == "" && parts == layout.BodyOnly {
+		parts = layout.WholeFrame
+	}
+	for first := true; first || len(data) > 0; first = false {
+		m, version, err := which(catalog, q, data, parts)
+		if err != nil {
+			return err
+		}
+		size := len(data)
+		if parts == layout.WholeFrame {
+			size = layout.FrameSize(data)
+		}
+		d, err := catalog.Decode(data[:size], m, version, parts, layout.Options{})
+		if err != nil {
+			return err
+		}
+		Example(out, layout.Title(d.Message), d.Summary(), &d.Tree)
+		data = data[size:]
+	}
+	return nil
+}
+
+// which returns the message in data and its version.
+func which(catalog *layout.Catalog, q *Question, data []byte, parts layout.Parts) (*model.Message, int16, error) {
+	if q.Message == "" {
+		m, version, err := catalog.Identify(data, parts)
+		if err != nil {
+			err = fmt.Errorf("not a known request (%w); for anything else, enter the message and its version", err)
+		}
+		return m, version, err
+	}
+	m := catalog.Message(q.Message)
+	switch {
+	case m == nil:
+		return nil, 0, fmt.Errorf("unknown message %q", q.Message)
+	case parts != layout.BodyOnly && m.Type != model.Request && m.Type != model.Response:
+		return nil, 0, fmt.Errorf("%s is not a request or response, so it has neither header nor frame", m.Name)
+	case q.Version >= 0 && q.Version <= model.MaxVersion:
+		return m, int16(q.Version), nil
+	}
+	version, err := catalog.VersionOf(m, data, parts)
+	if errors.Is(err, layout.ErrNoVersion) {
+		err = fmt.Errorf("%w; enter it (%s)", err, m.Valid)
+	}
+	return m, version, err
+}
+
+// link returns the fragment for a question. [ParseLink] is the inverse.
+func link(q *Question, data []byte) string {
+	if len(data) > maxLink {
+		return ""
+	}
+	values := url.Values{"d": {base64.RawURLEncoding.EncodeToString(data)}}
+	if q.Message != "" || q.Parts == layout.WithHeader {
+		values.Set("p", strconv.Itoa(int(q.Parts)))
+	}
+	if q.Message != "" {
+		values.Set("m", q.Message)
+		if q.Version >= 0 {
+			values.Set("v", strconv.Itoa(q.Version))
+		}
+	}
+	return "#" + values.Encode()
+}
+
+// ParseLink returns the question in the fragment of a URL. Its bytes are
+// hexadecimal digits.
+func ParseLink(fragment string) (*Question, error) {
+	values, err := url.ParseQuery(strings.TrimPrefix(fragment, "#"))
+	if err != nil {
+		return nil, err
+	}
+	data, err := base64.RawURLEncoding.DecodeString(values.Get("d"))
+	if err != nil {
+		return nil, fmt.Errorf("the link is damaged: %w", err)
+	}
+	q := &Question{Message: values.Get("m"), Version: -1, Data: fmt.Appendf(nil, "%x", data)}
+	if v := values.Get("v"); v != "" {
+		if q.Version, err = strconv.Atoi(v); err != nil {
+			return nil, fmt.Errorf("the link is damaged: %w", err)
+		}
+	}
+	if p := values.Get("p"); p != "" {
+		n, err := strconv.ParseUint(p, 10, 8)
+		if err != nil || layout.Parts(n) > layout.WholeFrame {
+			return nil, fmt.Errorf("the link is damaged: unknown parts %q", p)
+		}
+		q.Parts = layout.Parts(n)
+	}
+	return q, nil
+}
+
+// explainEntries lists the first entries and problems of a file.
+func explainEntries(out *bytes.Buffer, kind datadir.Kind, q *Question) {
+	var lines, problems []string
+	more := 0
+	keep := func(list *[]string) func(string) {
+		return func(text string) {
+			if len(*list) == maxEntries {
+				more++
+				return
+			}
+			*list = append(*list, text)
+		}
+	}
+	datadir.Lines(kind, q.Name, q.Data, keep(&lines), keep(&problems))
+	fmt.Fprintf(out, "<h2>%s</h2>\n", kind)
+	for _, text := range problems {
+		problem(out, text)
+	}
+	fmt.Fprintf(out, "<pre>%s</pre>\n", html.EscapeString(strings.Join(lines, "\n")))
+	if more > 0 {
+		fmt.Fprintf(out, "<p>%d more lines are not shown; kgen decode -log prints all.</p>\n", more)
+	}
+}
+
+// explainFile explains a file as a single tree.
+func explainFile(out *bytes.Buffer, catalog *layout.Catalog, kind datadir.Kind, q *Question) error {
+	summary := fmt.Sprintf("%d bytes", len(q.Data))
+	if kind == datadir.ProducerState {
+		t, err := catalog.Versioned(q.Data, "ProducerSnapshot", layout.Options{})
+		if err == nil {
+			Example(out, string(kind), summary, t)
+		}
+		return err
+	}
+	topic := ""
+	if kind == datadir.MetadataSnapshot {
+		topic = layout.MetadataTopic
+	}
+	data, err := beginning(q.Data)
+	if err != nil {
+		return err
+	}
+	if len(data) < len(bytes.TrimRight(q.Data, "\x00")) {
+		summary += fmt.Sprintf("; only the first %d are shown, and kgen decode -log prints all", len(data))
+	}
+	Example(out, string(kind), summary, catalog.Batches(data, topic, layout.Options{}))
+	return nil
+}
+
+// beginning returns the first batches of a file: at least one, and more up to
+// the limit. It omits zeros at the end.
+func beginning(file []byte) ([]byte, error) {
+	end := 0
+	full := errors.New("enough")
+	err := layout.ReadSegment(bytes.NewReader(file), &layout.SegmentReader{
+		Batch: func(at int64, batch []byte) error {
+			next := int(at) + len(batch)
+			if end > 0 && next > maxShown {
+				return full
+			}
+			end = next
+			return nil
+		},
+		Damage: func(string) { end = min(len(file), end+maxShown) }, // the tree will show the damage
+		Zeros:  func(int64) {},
+	})
+	if err != nil && !errors.Is(err, full) {
+		return nil, err
+	}
+	return file[:end], nil
+}
+
+// callCollector writes the first calls of a capture.
+type callCollector struct {
+	catalog *layout.Catalog
+	calls   bytes.Buffer
+	shown   int
+	more    int
+	notes   []string
+}
+
+// explainCapture lists the calls of a capture.
+func explainCapture(out *bytes.Buffer, catalog *layout.Catalog, data []byte) error {
+	c := &callCollector{catalog: catalog}
+	if err := capture.Read(bytes.NewReader(data), catalog, c); err != nil {
+		return err
+	}
+	out.WriteString("<h2>packet capture</h2>\n")
+	for _, text := range c.notes {
+		problem(out, text)
+	}
+	out.Write(c.calls.Bytes())
+	if c.more > 0 {
+		fmt.Fprintf(out, "<p>%d more calls are not shown; kgen decode -pcap prints all.</p>\n", c.more)
+	}
+	return nil
+}
+
+// Note implements [capture.Handler].
+func (c *callCollector) Note(text string) error {
+	c.notes = append(c.notes, text)
+	return nil
+}
+
+// Call implements [capture.Handler].
+func (c *callCollector) Call(call *capture.Call) error {
+	if c.shown == maxCalls {
+		c.more++
+		return nil
+	}
+	c.shown++
+	fmt.Fprintf(&c.calls, "<details class=\"call\"><summary>%s</summary>\n", html.EscapeString(call.Summary(c.catalog)))
+	if !call.Token {
+		if err := c.message(call.Request, call.Message, call.Version); err != nil {
+			return err
+		}
+		m, version := c.catalog.ResponseTo(call.APIKey, call.Version, call.Response)
+		if err := c.message(call.Response, m, version); err != nil {
+			return err
+		}
+	}
+	c.calls.WriteString("</details>\n")
+	return nil
+}
+
+// message writes a message of a call. frame is nil if it is missing, and m is
+// nil if it is unknown.
+func (c *callCollector) message(frame []byte, m *model.Message, version int16) error {
+	if frame == nil || m == nil {
+		return nil
+	}
+	d, err := c.catalog.Decode(frame, m, version, layout.WholeFrame, layout.Options{})
+	if err == nil {
+		Example(&c.calls, layout.Title(m), d.Summary(), &d.Tree)
+	}
+	return err
+}

@@ -1,0 +1,150 @@
+package markup_test
+
+import (
+	"bytes"
+	"encoding/hex"
+	"net/netip"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/inspect/packet"
+	"github.com/kgen-go/kgen/internal/inspect/pcap"
+	"github.com/kgen-go/kgen/internal/inspect/site/markup"
+	"github.com/kgen-go/kgen/kwire/records"
+	"github.com/kgen-go/kgen/schemas"
+)
+
+var catalog = sync.OnceValue(func() *layout.Catalog {
+	c, err := layout.Load(schemas.FS())
+	if err != nil {
+		panic(err)
+	}
+	return c
+})
+
+// offsetDelete is a request frame with the group "<g>" and no topics.
+const offsetDelete = "00000013 002f0000 00000007 0000 00033c673e 00000000"
+
+func batch(t *testing.T) []byte {
+	t.Helper()
+	b, err := records.NewBuilder(nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := b.Append(records.Record{Value: []byte("v"), Timestamp: 1}); err != nil {
+		t.Fatal(err)
+	}
+	out, err := b.Finish()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return out
+}
+
+// packets returns a capture with the request in one packet.
+func packets(t *testing.T) []byte {
+	t.Helper()
+	content, err := hex.DecodeString(strings.ReplaceAll(offsetDelete, " ", ""))
+	if err != nil {
+		t.Fatal(err)
+	}
+	data := packet.Append(nil, packet.Segment{
+		From: netip.MustParseAddrPort("10.0.0.1:1"), To: netip.MustParseAddrPort("10.0.0.2:9092"), ACK: true, Data: content,
+	})
+	var file bytes.Buffer
+	w := pcap.NewWriter(&file)
+	w.Write(pcap.Packet{Link: pcap.RawIP, Time: time.Unix(0, 0), Data: data, Size: len(data)})
+	if err := w.Flush(); err != nil {
+		t.Fatal(err)
+	}
+	return file.Bytes()
+}
+
+func TestExplain(t *testing.T) {
+	snapshot, err := hex.DecodeString("000148674bc700000000") // no producers; CRC-32C of the count
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, test := range map[string]struct {
+		q       markup.Question
+		html    []string
+		problem string
+	}{
+		"a request":       {q: markup.Question{Data: []byte(offsetDelete)}, html: []string{"OffsetDeleteRequest v0", "&lt;g&gt;"}},
+		"two requests":    {q: markup.Question{Data: []byte(offsetDelete + offsetDelete)}, html: []string{`</section>` + "\n" + `<section class="example">`}},
+		"without a size":  {q: markup.Question{Data: []byte(offsetDelete[8:]), Parts: layout.WithHeader}, html: []string{"OffsetDeleteRequest v0", "&lt;g&gt;"}},
+		"a cut request":   {q: markup.Question{Data: []byte(offsetDelete[:40])}, html: []string{`<p class="problem">at byte 0x0010: want 3 bytes, have 2</p>`}},
+		"a body":          {q: markup.Question{Data: []byte("0001 67 00000000"), Message: "OffsetDeleteRequest"}, html: []string{"OffsetDeleteRequest v0, 7 bytes"}},
+		"with a version":  {q: markup.Question{Data: []byte("0000 00000000"), Message: "HeartbeatResponse", Version: 0}, problem: ""},
+		"no bytes":        {q: markup.Question{Data: []byte(" ")}, problem: "the input is empty"},
+		"no such message": {q: markup.Question{Data: []byte("00"), Message: "Nothing"}, problem: `unknown message "Nothing"`},
+		"no version":      {q: markup.Question{Data: []byte("00"), Message: "FetchResponse", Version: -1}, problem: "the bytes do not contain the version; enter it ("},
+		"no header":       {q: markup.Question{Data: []byte("00"), Message: "OffsetCommitKey", Parts: layout.WholeFrame}, problem: "neither header nor frame"},
+		"another message": {q: markup.Question{Data: []byte(offsetDelete), Message: "FetchRequest", Version: -1, Parts: layout.WholeFrame}, problem: "the API key is that of OffsetDeleteRequest"},
+		"words":           {q: markup.Question{Data: []byte("<b>no bytes</b>")}, problem: "not hex"},
+		"a segment":       {q: markup.Question{Data: append(batch(t), make([]byte, 1000)...)}, html: []string{"<h3>log segment</h3>", "RecordBatch[0]"}},
+		"a cut segment":   {q: markup.Question{Data: append(batch(t), batch(t)[:30]...)}, html: []string{"RecordBatch[1]</b> = cut off"}},
+		"a snapshot":      {q: markup.Question{Name: "7.snapshot", Data: snapshot}, html: []string{"<h3>producer state snapshot</h3>", "ProducerEntries"}},
+		"an index":        {q: markup.Question{Name: "7.index", Data: []byte("\x00\x00\x00\x01\x00\x00\x00\x02")}, html: []string{"offset 8 at byte 2"}},
+		"a capture":       {q: markup.Question{Data: packets(t)}, html: []string{"#7 OffsetDelete v0, 23 bytes, no response</summary>", "&lt;g&gt;"}},
+	} {
+		a := markup.Explain(catalog(), &test.q)
+		if strings.Contains(a.Problem, " -in") {
+			t.Errorf("%s: the problem mentions a flag of the command: %q", name, a.Problem)
+		}
+		if !strings.Contains(a.Problem, test.problem) || test.problem == "" && a.Problem != "" || (a.HTML == "") != (test.problem != "") {
+			t.Errorf("%s: problem %q, want %q", name, a.Problem, test.problem)
+		}
+		for _, want := range test.html {
+			if !strings.Contains(a.HTML, want) {
+				t.Errorf("%s: want %q in\n%s", name, want, a.HTML)
+			}
+		}
+		if strings.Contains(a.HTML, "<g>") {
+			t.Errorf("%s: text is not escaped", name)
+		}
+	}
+}
+
+// TestLinks: the link of an answer must contain the same question.
+func TestLinks(t *testing.T) {
+	for _, q := range []markup.Question{
+		{Data: []byte("002f0000"), Version: -1},
+		{Data: []byte("002f0000"), Version: -1, Parts: layout.WithHeader},
+		{Data: []byte("0001"), Message: "FetchResponse", Version: 12, Parts: layout.WholeFrame},
+		{Data: []byte("ff"), Message: "OffsetCommitKey", Version: -1},
+	} {
+		got, err := markup.ParseLink(markup.Explain(catalog(), &q).Link)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if d := cmp.Diff(&q, got); d != "" {
+			t.Errorf("-want +got:\n%s", d)
+		}
+	}
+	if a := markup.Explain(catalog(), &markup.Question{Data: []byte(strings.Repeat("00", 10_000)), Message: "FetchResponse"}); a.Link != "" {
+		t.Errorf("found a link of %d characters, want none", len(a.Link))
+	}
+	for _, fragment := range []string{"#%", "#d=!", "#d=AA&v=x", "#d=AA&p=9"} {
+		if q, err := markup.ParseLink(fragment); err == nil {
+			t.Errorf("%s: found %v, want an error", fragment, q)
+		}
+	}
+}
+
+func FuzzExplain(f *testing.F) {
+	f.Add("", []byte(offsetDelete), "", -1, uint8(2))
+	f.Add("7.index", []byte("\x00\x00\x00\x01\x00\x00\x00\x02"), "", 0, uint8(0))
+	f.Add("", []byte("0001"), "FetchResponse", 12, uint8(2))
+	f.Fuzz(func(t *testing.T, name string, data []byte, message string, version int, parts uint8) {
+		q := &markup.Question{Name: name, Data: data, Message: message, Version: version, Parts: layout.Parts(parts % 3)}
+		if a := markup.Explain(catalog(), q); (a.HTML == "") == (a.Problem == "") {
+			t.Errorf("found %d bytes of HTML and the problem %q, want one of them", len(a.HTML), a.Problem)
+		}
+	})
+}

@@ -1,0 +1,196 @@
+package site_test
+
+import (
+	"bytes"
+	"fmt"
+	"io/fs"
+	"regexp"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/inspect/site"
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/schema"
+	"github.com/kgen-go/kgen/schemas"
+)
+
+func catalogOf(t *testing.T, fsys fs.FS, sets ...string) *layout.Catalog {
+	t.Helper()
+	c, err := layout.Load(fsys, sets...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return c
+}
+
+// wholeSite returns the files of a site by name.
+func wholeSite(t *testing.T, catalog *layout.Catalog) map[string]string {
+	t.Helper()
+	list, err := site.Files(catalog, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	files := map[string]string{}
+	for _, f := range list {
+		files[f.Name] = string(f.Content)
+	}
+	return files
+}
+
+var links = regexp.MustCompile(`(?:href|src)="([^"]*)"`)
+
+// TestSite checks the site of several sets. All links must have a target within
+// the site, and each message must have a page with all its versions.
+func TestSite(t *testing.T) {
+	catalog := catalogOf(t, schemas.FS(), "kafka", "metadata", "streams")
+	files := wholeSite(t, catalog)
+	for name, content := range files {
+		if !strings.HasSuffix(name, ".html") {
+			continue
+		}
+		for _, link := range links.FindAllStringSubmatch(content, -1) {
+			target, fragment, _ := strings.Cut(link[1], "#")
+			if strings.HasPrefix(target, "data:") {
+				continue
+			}
+			page := content
+			if target != "" {
+				page = files[target]
+			}
+			if page == "" || fragment != "" && !strings.Contains(page, ` id="`+fragment+`"`) {
+				t.Errorf("%s links to %s, which does not exist", name, link[1])
+			}
+		}
+		if !strings.Contains(content, site.Generator) {
+			t.Errorf("%s does not have the generator tag", name)
+		}
+	}
+	for _, set := range catalog.Sets {
+		for _, m := range set.Messages {
+			name := m.APIName() + ".html"
+			if _, found := files[name]; found == m.Valid.Empty() {
+				t.Errorf("page %s exists: %v; the message has the versions %s", name, found, m.Valid)
+			}
+			for version := m.Valid.Low; version <= m.Valid.High; version++ {
+				if !strings.Contains(files[name], fmt.Sprintf(`id="v%d"`, version)) {
+					t.Errorf("%s does not have version %d", name, version)
+				}
+			}
+		}
+	}
+}
+
+// TestPages: pages must contain all facts about a message.
+func TestPages(t *testing.T) {
+	files := wholeSite(t, catalogOf(t, schemas.FS(), "kafka"))
+	for file, want := range map[string]string{
+		"JoinGroup.html":                    `<td>holds <a href="ConsumerProtocolSubscription.html">ConsumerProtocolSubscription</a></td>`,
+		"Envelope.html":                     `<td>nullable 0, holds <a href="DefaultPrincipalData.html">`,
+		"ConsumerProtocolSubscription.html": "<dt>Within</dt><dd>ConsumerGroupMemberMetadataValue.Metadata; DescribeGroupsResponse.MemberMetadata; ",
+	} {
+		if !strings.Contains(files[file], want) {
+			t.Errorf("%s: want %q", file, want)
+		}
+	}
+	page := files["DeleteRecords.html"]
+	for _, want := range []string{
+		`<section class="version latest" id="v2">`,
+		`<dt>Request size</dt><dd>43 bytes</dd>`, `<dt>Response size</dt><dd>39 bytes</dd>`,
+		`<b class="c-frame" data-n="2" tabindex="-1">27</b>`,         // the size, the third line of the tree
+		`<b class="c-tagged-fields" data-n="8" tabindex="-1">00</b>`, // tagged fields of the header
+		`<li class="c-request-body" style="--d:6" tabindex="-1" data-o="28" data-l="8"><code><b>Offset</b> <i>int64</i> = 2</code>`,
+		`<td style="--d:2"><code>PartitionIndex</code></td><td><code>int32</code></td><td>0-2</td>`,
+		`title="TimeoutMs is in version 2">&#43;</td>`,
+		"Version 2 switches to flexible encoding", // history
+		`&#34;validVersions&#34;: &#34;0-2&#34;`,  // schema
+	} {
+		if !strings.Contains(page, want) {
+			t.Errorf("want %s", want)
+		}
+	}
+	// Fields that exist only in some versions, or are nullable or tagged.
+	page = files["Fetch.html"]
+	for _, want := range []string{
+		`title="ReplicaId is in version 14">&#43;</td>`, `<td class="no" title="ReplicaId is not in version 15"></td>`,
+		`<td class="tag" title="ClusterId is tag 0 in version 12">t0</td>`,
+		`<td class="null" title="AbortedTransactions is nullable in version 4">n</td>`,
+	} {
+		if !strings.Contains(page, want) {
+			t.Errorf("want %s", want)
+		}
+	}
+}
+
+// TestCommonStructs: a struct that two fields use must have the right versions
+// in each place.
+func TestCommonStructs(t *testing.T) {
+	page := wholeSite(t, catalogOf(t, schemas.FS(), "kafka"))["AddPartitionsToTxn.html"]
+	request, _, _ := strings.Cut(page, "<h2>AddPartitionsToTxnResponse</h2>")
+	for _, want := range []string{
+		`<td style="--d:2"><code>Name</code></td><td><code>string</code></td><td>4-5</td>`, // in Transactions
+		`<td style="--d:1"><code>Name</code></td><td><code>string</code></td><td>0-3</td>`, // in V3AndBelowTopics
+		`<td style="--d:2"><code>Name</code></td><td class="no" title="Name is not in version 0">`,
+	} {
+		if !strings.Contains(request, want) {
+			t.Errorf("want %s", want)
+		}
+	}
+}
+
+// TestHostileTexts: HTML in schemas must be escaped.
+func TestHostileTexts(t *testing.T) {
+	const text = `{"type": "data", "name": "Evil", "validVersions": "0", "flexibleVersions": "none",
+		// </pre><script>alert(1)</script>
+		"fields": [{"name": "F", "type": "string", "versions": "0+", "default": "<&>", "about": "<img src=x onerror=alert(2)>\"'"}]}`
+	file, findings := schema.Parse("Evil.json", "Evil.json", []byte(text))
+	if file == nil {
+		t.Fatal(findings)
+	}
+	set, findings := model.Build([]*schema.File{file}, model.Options{})
+	if set == nil {
+		t.Fatal(findings)
+	}
+	catalog := &layout.Catalog{Sets: []layout.Set{{Name: "<b>evil</b>", Set: set, Files: []*schema.File{file}}}}
+	for name, content := range wholeSite(t, catalog) {
+		if strings.HasSuffix(name, ".html") && (strings.Contains(content, "<script>alert") || strings.Contains(content, "<img") || strings.Contains(content, "<b>evil")) {
+			t.Errorf("%s contains unescaped HTML from a schema:\n%s", name, content)
+		}
+	}
+	if page := wholeSite(t, catalog)["Evil.html"]; !strings.Contains(page, `<td>default &#34;&lt;&amp;&gt;&#34;</td>`) {
+		t.Errorf("want the default as in the schema:\n%s", page)
+	}
+	var single bytes.Buffer
+	page, err := catalog.Page("Evil", []*model.Message{set.Messages[0]}, 0, nil, layout.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := site.Single(&single, catalog, page); err != nil {
+		t.Fatal(err)
+	}
+	if strings.Contains(single.String(), "<script>alert") || strings.Contains(single.String(), "<img") {
+		t.Errorf("the single page contains unescaped HTML from a schema:\n%s", single.String())
+	}
+	for _, link := range links.FindAllStringSubmatch(single.String(), -1) {
+		if link[1] != "data:," && !strings.HasPrefix(link[1], "#") {
+			t.Errorf("the single page links to %s", link[1])
+		}
+	}
+}
+
+// TestNameClash: it must be an error if two messages, or a message and a page
+// of the site, need the same file. Upper and lower case do not count.
+func TestNameClash(t *testing.T) {
+	for _, name := range []string{"Index", "Decoder"} {
+		text := fmt.Sprintf(`{"type": "data", "name": %q, "validVersions": "0", "flexibleVersions": "none", "fields": []}`, name)
+		files := fstest.MapFS{"own/" + name + ".json": {Data: []byte(text)}}
+		if _, err := site.Files(catalogOf(t, files, "own"), &site.Program{}); err == nil || !strings.Contains(err.Error(), "need the same file name") {
+			t.Errorf("%s: found the error %v", name, err)
+		}
+	}
+	catalog := catalogOf(t, schemas.FS(), "streams", "streams")
+	if _, err := site.Files(catalog, nil); err == nil || !strings.Contains(err.Error(), "need the same file name") {
+		t.Errorf("two equal sets: found the error %v", err)
+	}
+}

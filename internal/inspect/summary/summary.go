@@ -1,0 +1,311 @@
+// Package summary counts the contents of captures and logs: calls by API and
+// version, errors by code, and record batches by codec.
+package summary
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/kgen-go/kgen/internal/inspect/capture"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/value"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire/records"
+)
+
+// Summary holds the counters. Its memory grows only with the number of
+// different APIs, versions, codes and codecs. It counts up to 1,000 unknown
+// ones separately, so it stays below 16 MiB, not counting the message that is
+// being read.
+type Summary struct {
+	catalog     *layout.Catalog
+	first, last time.Time
+	calls       map[callKey]*Calls
+	errors      map[errorKey]int
+	batches     map[batchKey]*Batches
+	notes       int
+	report      func(text string)
+}
+
+// maxUnknown limits the number of entries for calls and for errors. Above it,
+// unknown APIs and codes share one entry, because damaged data could create any
+// number of them.
+const maxUnknown = 1000
+
+// unknownCode is the code of the entry that unknown codes share.
+const unknownCode = math.MinInt16
+
+type callKey struct {
+	key, version int16
+	token        bool
+}
+
+type errorKey struct {
+	api  string
+	code int16
+}
+
+type batchKey struct {
+	codec records.Codec
+	magic int8
+}
+
+// Calls counts the calls of one API in one version.
+type Calls struct {
+	API     string `json:"api"`
+	Version int16  `json:"version"`
+	Count   int    `json:"count"`
+	// The bytes are the sizes of whole frames.
+	RequestBytes  int64 `json:"requestBytes"`
+	ResponseBytes int64 `json:"responseBytes"`
+	// The next three count requests without a response, by the reason.
+	NoResponse  int `json:"noResponse,omitempty"`
+	NotExpected int `json:"notExpected,omitempty"`
+	Missing     int `json:"missing,omitempty"`
+	// Seconds has the times from the end of a request to the end of its response.
+	Seconds *Quantiles `json:"latencySeconds,omitempty"`
+	// Latency has the histogram of the same times.
+	Latency Histogram `json:"-"`
+}
+
+// Error counts how often an error code occurs in the responses of an API.
+type Error struct {
+	API   string `json:"api"`
+	Code  int16  `json:"code"`
+	Name  string `json:"name"`
+	Count int    `json:"count"`
+}
+
+// Batches counts the record batches with the same codec and format.
+type Batches struct {
+	Codec   string `json:"codec"`
+	Magic   int8   `json:"magic"`
+	Count   int    `json:"batches"`
+	Records int64  `json:"records"`
+	Bytes   int64  `json:"bytes"` // size of the batches, as compressed
+	// Unpacked is the size of all keys, values and headers.
+	Unpacked int64 `json:"unpackedBytes"`
+	Damaged  int   `json:"damaged,omitempty"`
+	// Sizes has the sizes of the batches in bytes.
+	Sizes *Quantiles `json:"batchBytes,omitempty"`
+	sizes Histogram
+}
+
+// New returns an empty Summary. It calls report for each problem in the data.
+func New(catalog *layout.Catalog, report func(text string)) *Summary {
+	return &Summary{catalog: catalog, report: report, calls: map[callKey]*Calls{}, errors: map[errorKey]int{}, batches: map[batchKey]*Batches{}}
+}
+
+// Remark counts and reports a problem: data that is missing or damaged.
+func (s *Summary) Remark(text string) {
+	s.notes++
+	s.report(text)
+}
+
+// Call counts a call with its errors and batches. The error is always nil.
+func (s *Summary) Call(c *capture.Call) error {
+	counted := s.countersFor(c)
+	if s.first.IsZero() || !c.Time.IsZero() && c.Time.Before(s.first) {
+		s.first = c.Time
+	}
+	if c.Time.After(s.last) {
+		s.last = c.Time
+	}
+	counted.Count++
+	counted.RequestBytes += int64(c.RequestSize)
+	counted.ResponseBytes += int64(len(c.Response))
+	switch c.Outcome {
+	case capture.Answered:
+		if latency, known := c.Latency(); known {
+			counted.Latency.Add(latency.Seconds())
+		}
+	case capture.NoResponse:
+		counted.NoResponse++
+	case capture.NotExpected:
+		counted.NotExpected++
+	case capture.Missing, capture.GivenUp:
+		counted.Missing++
+	}
+	if c.Token {
+		return nil
+	}
+	s.message(c, counted.API, c.Request, c.Message, c.Version)
+	m, version := s.catalog.ResponseTo(c.APIKey, c.Version, c.Response)
+	s.message(c, counted.API, c.Response, m, version)
+	return nil
+}
+
+// countersFor returns the counters for the API and version of a call.
+func (s *Summary) countersFor(c *capture.Call) *Calls {
+	key := callKey{c.APIKey, c.Version, c.Token}
+	isKnown := c.Token || c.Message != nil
+	if !isKnown && s.calls[key] == nil && len(s.calls) >= maxUnknown {
+		key = callKey{-1, -1, false}
+	}
+	counted := s.calls[key]
+	if counted == nil {
+		counted = &Calls{API: s.catalog.APIName(key.key), Version: key.version}
+		switch {
+		case c.Token:
+			counted.API = "SASL token"
+		case !isKnown && len(s.calls) >= maxUnknown:
+			counted.API = "other unknown APIs"
+		}
+		s.calls[key] = counted
+	}
+	return counted
+}
+
+// message counts the contents of a request or response. frame is nil if it is
+// missing, and m is nil if it is unknown.
+func (s *Summary) message(c *capture.Call, api string, frame []byte, m *model.Message, version int16) {
+	if frame == nil || m == nil {
+		return
+	}
+	d, err := s.catalog.Decode(frame, m, version, layout.WholeFrame, layout.Options{NoTree: true, Values: true})
+	if err != nil {
+		return
+	}
+	name := fmt.Sprintf("%s v%d, correlation id %d", m.Name, version, c.CorrelationID)
+	if !d.OK() {
+		s.Remark(name + ": " + d.Problem())
+	}
+	if d.Fault == nil {
+		s.value(name, api, m.Type == model.Response, d.Body)
+	}
+}
+
+// value counts the error codes and batches in v, a part of a message. name is
+// the message in reports.
+func (s *Summary) value(name, api string, isResponse bool, v any) {
+	switch v := v.(type) {
+	case []any:
+		for _, element := range v {
+			s.value(name, api, isResponse, element)
+		}
+	case *value.Struct:
+		if v == nil {
+			return
+		}
+		for i, f := range v.Type.Fields {
+			content := v.Fields[i]
+			code, isNumber := content.(int64)
+			batches, isBytes := content.([]byte)
+			switch {
+			case isResponse && isNumber && code != 0 && strings.HasSuffix(f.Name, "ErrorCode"):
+				s.error(errorKey{api, int16(code)})
+			case isBytes && f.Type.Kind == model.Records:
+				s.Records(name, batches)
+			default:
+				s.value(name, api, isResponse, content)
+			}
+		}
+	}
+}
+
+// error counts an error code.
+func (s *Summary) error(key errorKey) {
+	if s.errors[key] == 0 && len(s.errors) >= maxUnknown {
+		if _, known := kerror.Lookup(kerror.Code(key.code).String()); !known {
+			key = errorKey{"other unknown codes", unknownCode}
+		}
+	}
+	s.errors[key]++
+}
+
+// Records counts the record batches in src. name is their source in reports. An
+// incomplete batch at the end is ignored, because brokers cut batches off in
+// responses.
+func (s *Summary) Records(name string, src []byte) {
+	for len(src) > 0 && !isCut(src) {
+		b, rest, checksum, err := layout.ReadBatch(src)
+		if err != nil {
+			s.Remark(name + ": " + err.Error())
+			return
+		}
+		if checksum != nil {
+			s.Remark(name + ": " + checksum.Error())
+		}
+		if err := s.batch(&b, len(src)-len(rest)); err != nil {
+			s.Remark(name + ": " + err.Error())
+		}
+		src = rest
+	}
+}
+
+// isCut reports whether src ends within its first batch.
+func isCut(src []byte) bool {
+	size, ok := layout.BatchStart(src).Size()
+	return !ok || size > int64(len(src))
+}
+
+// batch counts a batch. It returns the error of the first invalid record.
+func (s *Summary) batch(b *records.Batch, size int) error {
+	key := batchKey{b.Attributes.Codec(), b.Magic}
+	counted := s.batches[key]
+	if counted == nil {
+		counted = &Batches{Codec: key.codec.String(), Magic: key.magic}
+		s.batches[key] = counted
+	}
+	counted.Count++
+	counted.Bytes += int64(size)
+	counted.sizes.Add(float64(size))
+	for rec, err := range b.Records() {
+		if err != nil {
+			counted.Damaged++
+			return err
+		}
+		counted.Records++
+		counted.Unpacked += int64(len(rec.Key) + len(rec.Value))
+		for _, h := range rec.Headers {
+			counted.Unpacked += int64(len(h.Key) + len(h.Value))
+		}
+	}
+	return nil
+}
+
+// Report holds the results in the order of the tables. Scripts rely on its JSON
+// form.
+type Report struct {
+	First   *time.Time `json:"first,omitempty"` // of the requests
+	Last    *time.Time `json:"last,omitempty"`
+	Calls   []*Calls   `json:"calls,omitempty"`
+	Errors  []Error    `json:"errors,omitempty"`
+	Batches []*Batches `json:"batches,omitempty"`
+	// Notes is the number of problems: missing or damaged data.
+	Notes int `json:"notes,omitempty"`
+}
+
+// Report returns the results. The most frequent calls, errors and batches come
+// first.
+func (s *Summary) Report() *Report {
+	r := &Report{Notes: s.notes}
+	if !s.first.IsZero() {
+		r.First, r.Last = &s.first, &s.last
+	}
+	r.Calls = slices.SortedFunc(maps.Values(s.calls), func(a, b *Calls) int {
+		return cmp.Or(b.Count-a.Count, cmp.Compare(a.API, b.API), int(a.Version)-int(b.Version))
+	})
+	for _, c := range r.Calls {
+		c.Seconds = c.Latency.Quantiles()
+	}
+	for key, n := range s.errors {
+		r.Errors = append(r.Errors, Error{key.api, key.code, kerror.Code(key.code).String(), n})
+	}
+	slices.SortFunc(r.Errors, func(a, b Error) int {
+		return cmp.Or(b.Count-a.Count, cmp.Compare(a.API, b.API), int(a.Code)-int(b.Code))
+	})
+	r.Batches = slices.SortedFunc(maps.Values(s.batches), func(a, b *Batches) int {
+		return cmp.Or(b.Count-a.Count, cmp.Compare(a.Codec, b.Codec), int(a.Magic)-int(b.Magic))
+	})
+	for _, b := range r.Batches {
+		b.Sizes = b.sizes.Quantiles()
+	}
+	return r
+}

@@ -1,0 +1,201 @@
+package tap
+
+import (
+	"bufio"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"sync"
+	"time"
+
+	"github.com/kgen-go/kgen/internal/inspect/capture"
+)
+
+const (
+	// chunk is the largest number of bytes forwarded at a time.
+	chunk = 256 << 10
+	// requestPrefix is the number of bytes that identify a request: the size, the
+	// API key, the version and the correlation id.
+	requestPrefix = 12
+	// responsePrefix is the number of bytes that identify a response: the size and
+	// the correlation id.
+	responsePrefix = 8
+	// maxRewritten limits the responses in which addresses are replaced, because
+	// these must be in memory as a whole. Larger ones are forwarded unchanged.
+	maxRewritten = 64 << 20
+	// maxAwaited limits the requests of a connection that wait for a response with
+	// addresses.
+	maxAwaited = 1 << 16
+)
+
+// forwarder forwards a connection in both directions.
+type forwarder struct {
+	tap            *Tap
+	number         int
+	client, server net.Conn
+
+	mu      sync.Mutex
+	awaited map[int32]request // requests whose response may have addresses
+}
+
+// request has what is needed to decode its response.
+type request struct{ key, version int16 }
+
+func newForwarder(t *Tap, number int, client, server net.Conn) *forwarder {
+	return &forwarder{tap: t, number: number, client: client, server: server, awaited: map[int32]request{}}
+}
+
+// requests forwards the data of the client. It remembers the requests whose
+// responses may have addresses.
+func (f *forwarder) requests() {
+	s := f.stream(true, f.client, f.server)
+	defer s.close()
+	for {
+		head, size := s.head(requestPrefix)
+		if len(head) == requestPrefix {
+			f.remember(head)
+		}
+		if !s.forward(size) {
+			return
+		}
+	}
+}
+
+// remember stores a request if its response may have addresses.
+func (f *forwarder) remember(head []byte) {
+	r := request{int16(binary.BigEndian.Uint16(head[4:])), int16(binary.BigEndian.Uint16(head[6:]))}
+	if !hasAddresses(f.tap.catalog, r.key) {
+		return
+	}
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if len(f.awaited) < maxAwaited {
+		f.awaited[int32(binary.BigEndian.Uint32(head[8:]))] = r
+	}
+}
+
+// responses forwards the data of the server. It replaces the addresses of
+// brokers with those of the tap.
+func (f *forwarder) responses() {
+	s := f.stream(false, f.server, f.client)
+	defer s.close()
+	for {
+		head, size := s.head(responsePrefix)
+		r, found := f.awaitedRequest(head)
+		if found && size > maxRewritten {
+			f.tap.log(fmt.Sprintf("%v: kept the addresses in a response of %d bytes, because it is too large", f.client.RemoteAddr(), size))
+			found = false
+		}
+		switch {
+		case found:
+			if !s.rewrite(int(size), func(frame []byte) []byte { return f.rewriteAddresses(frame, r) }) {
+				return
+			}
+		case !s.forward(size):
+			return
+		}
+	}
+}
+
+// awaitedRequest returns the remembered request for a response and removes it.
+func (f *forwarder) awaitedRequest(head []byte) (request, bool) {
+	if len(head) < responsePrefix {
+		return request{}, false
+	}
+	id := int32(binary.BigEndian.Uint32(head[4:]))
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	r, found := f.awaited[id]
+	delete(f.awaited, id)
+	return r, found
+}
+
+// stream is one direction of a connection.
+type stream struct {
+	f        *forwarder
+	byClient bool
+	r        *bufio.Reader
+	to       net.Conn
+	buffer   []byte
+}
+
+func (f *forwarder) stream(byClient bool, from, to net.Conn) *stream {
+	return &stream{f, byClient, bufio.NewReaderSize(from, chunk), to, make([]byte, chunk)}
+}
+
+// head returns the first n bytes of the next frame, or fewer if the frame is
+// shorter, and the size of the frame. The size is -1 at the end of the data,
+// and if the data is not a frame.
+func (s *stream) head(n int) (head []byte, size int64) {
+	head, err := s.r.Peek(4)
+	if err != nil {
+		return nil, -1
+	}
+	size = int64(int32(binary.BigEndian.Uint32(head)))
+	if size < 0 || capture.IsTLS(head) { // waiting for n bytes would block, since TLS records may be shorter
+		return nil, -1
+	}
+	size += 4
+	// Tokens of an authentication may be shorter than n, and their sender waits for
+	// an answer. So do not read beyond the frame.
+	if head, err = s.r.Peek(int(min(int64(n), size))); err != nil {
+		return nil, size
+	}
+	return head, size
+}
+
+// close ends the data for the receiver.
+func (s *stream) close() {
+	if tcp, ok := s.to.(*net.TCPConn); ok {
+		tcp.CloseWrite()
+	}
+	if !s.byClient {
+		s.f.client.Close() // the broker will not answer any more requests
+	}
+}
+
+// forward forwards n bytes, or all remaining data if n is negative. It returns
+// false if the connection ended or failed.
+func (s *stream) forward(n int64) bool {
+	for n != 0 {
+		part := s.buffer
+		if n > 0 {
+			part = part[:min(n, chunk)]
+		}
+		got, err := s.r.Read(part)
+		if got > 0 {
+			if !s.send(part[:got], part[:got]) {
+				return false
+			}
+			n -= int64(got)
+		}
+		if err != nil {
+			return false
+		}
+	}
+	return true
+}
+
+// rewrite forwards a frame of n bytes after changing it.
+func (s *stream) rewrite(n int, change func(frame []byte) []byte) bool {
+	// The size may be wrong, so memory grows only with the data received.
+	frame, err := io.ReadAll(io.LimitReader(s.r, int64(n)))
+	if err != nil || len(frame) < n {
+		s.send(frame, frame)
+		return false
+	}
+	return s.send(frame, change(frame))
+}
+
+// send sends forwarded to the receiver. The watcher gets received, the original
+// data. It gets them first, so that it sees the receiver's reaction later.
+func (s *stream) send(received, forwarded []byte) bool {
+	s.f.tap.watch.sent(s.f.number, s.byClient, received, time.Now())
+	_, err := s.to.Write(forwarded)
+	if err != nil && !errors.Is(err, net.ErrClosed) {
+		s.f.tap.log(fmt.Sprintf("%v: %v", s.f.client.RemoteAddr(), err))
+	}
+	return err == nil
+}
