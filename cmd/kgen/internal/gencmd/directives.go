@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kgen-go/kgen/internal/gotool/gogenerate"
+	"github.com/kgen-go/kgen/internal/gotool/directive"
 )
 
 // checkDirectives rejects, under go generate, a second directive that writes to
@@ -25,7 +25,7 @@ func checkDirectives(out string) error {
 	}
 	var places []string
 	for _, dir := range dirs {
-		directives, _ := gogenerate.ReadFolder(dir) // go generate reports invalid ones
+		directives, _ := directive.ReadFolder(dir) // go generate reports invalid ones
 		for _, d := range directives {
 			if opts, err := generatesBy(&d); err == nil && opts != nil && isSameFolder(opts.out, out) {
 				places = append(places, d.Place())
@@ -49,14 +49,14 @@ var kgenName = regexp.MustCompile(`(^|[^A-Za-z0-9_-])kgen($|[^A-Za-z0-9_-])`)
 
 // namesKgen reports whether a command names kgen anywhere, as in
 // sh -c "cd .. && go tool kgen".
-func namesKgen(d *gogenerate.Directive) bool {
+func namesKgen(d *directive.Directive) bool {
 	return slices.ContainsFunc(d.Words, kgenName.MatchString)
 }
 
 // plainArguments returns the arguments of kgen in a directive that runs nothing
 // else: "kgen", a path to it, "go tool kgen" or "go run PATH/kgen". These can be
 // checked without running them.
-func plainArguments(d *gogenerate.Directive) (arguments []string, plain bool) {
+func plainArguments(d *directive.Directive) (arguments []string, plain bool) {
 	words := d.Words
 	if isKgen(words[0]) {
 		return words[1:], true
@@ -84,7 +84,7 @@ func programName(word string) string {
 // generatesBy returns the options of a directive that runs kgen in a plain way,
 // with paths from the working directory. They are nil for a directive that does
 // not generate, such as "kgen version".
-func generatesBy(d *gogenerate.Directive) (*generateOptions, error) {
+func generatesBy(d *directive.Directive) (*generateOptions, error) {
 	args, plain := plainArguments(d)
 	if !plain {
 		return nil, nil
@@ -111,7 +111,7 @@ func generatesBy(d *gogenerate.Directive) (*generateOptions, error) {
 
 // packageOf returns the package that a directive belongs to. A directive in an
 // external test belongs to the package under test.
-func packageOf(d *gogenerate.Directive) string {
+func packageOf(d *directive.Directive) string {
 	name := d.Package
 	if strings.HasSuffix(d.File, "_test.go") {
 		name = strings.TrimSuffix(name, "_test")

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/codegen/output"
-	"github.com/kgen-go/kgen/internal/gotool/gogenerate"
+	"github.com/kgen-go/kgen/internal/gotool/directive"
 )
 
 // notGenerated is the last line of each registry in a copy of a repository, until
@@ -22,8 +22,8 @@ const notGenerated = "\n// not generated again\n"
 // job for each package that they generate there. A directive that does not name
 // kgen may still run it, in a script, if kgen has made its package and no plain
 // directive does.
-func (all jobs) addIndirect(directives []gogenerate.Directive, made map[string]madePackage) error {
-	byRepository := map[string][]gogenerate.Directive{}
+func (all jobs) addIndirect(directives []directive.Directive, made map[string]madePackage) error {
+	byRepository := map[string][]directive.Directive{}
 	for _, d := range directives {
 		dir := filepath.Dir(d.File)
 		if _, plain := plainArguments(&d); plain {
@@ -31,7 +31,7 @@ func (all jobs) addIndirect(directives []gogenerate.Directive, made map[string]m
 		}
 		_, wasMade := made[dir]
 		if namesKgen(&d) || !all.has(dir) && (wasMade || hasOwnFiles(dir)) {
-			root := gogenerate.RepositoryRoot(absolute(dir))
+			root := directive.RepositoryRoot(absolute(dir))
 			byRepository[root] = append(byRepository[root], d)
 		}
 	}
@@ -43,8 +43,8 @@ func (all jobs) addIndirect(directives []gogenerate.Directive, made map[string]m
 }
 
 // runIndirect runs directives in a copy of the repository in the folder root.
-func (all jobs) runIndirect(root string, directives []gogenerate.Directive) error {
-	replica, err := gogenerate.NewReplica(root)
+func (all jobs) runIndirect(root string, directives []directive.Directive) error {
+	replica, err := directive.NewReplica(root)
 	if err != nil {
 		return err
 	}

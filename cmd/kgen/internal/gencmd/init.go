@@ -14,7 +14,7 @@ import (
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/codegen/output"
-	"github.com/kgen-go/kgen/internal/gotool/gogenerate"
+	"github.com/kgen-go/kgen/internal/gotool/directive"
 	"github.com/kgen-go/kgen/internal/gotool/gomod"
 )
 
@@ -109,7 +109,7 @@ func checkNewPackage(dir string) error {
 // leaves the package out of ./...
 func skippedFolder(path string) (name string, skipped bool) {
 	for name := range strings.SplitSeq(path, "/") {
-		if gogenerate.IsSkipped(name) {
+		if directive.IsSkipped(name) {
 			return name, true
 		}
 	}
@@ -143,6 +143,6 @@ package %[1]s
 // directiveLine returns the go:generate line for kgen with the given arguments. In
 // these go generate would replace variables.
 func directiveLine(arguments []string) string {
-	words := gogenerate.JoinWords(append([]string{"go", "tool", "kgen"}, arguments...))
+	words := directive.JoinWords(append([]string{"go", "tool", "kgen"}, arguments...))
 	return "//go:" + "generate " + strings.ReplaceAll(words, "$", "${DOLLAR}")
 }

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/codegen/export"
+	"github.com/kgen-go/kgen/internal/codegen/templatedata"
 	"github.com/kgen-go/kgen/internal/model/prune"
 	"github.com/kgen-go/kgen/internal/schema"
 )
@@ -62,5 +62,5 @@ func (opts *modelOptions) Run(std base.Stdio) error {
 	encoder := json.NewEncoder(std.Out)
 	encoder.SetEscapeHTML(false)
 	encoder.SetIndent("", "\t")
-	return encoder.Encode(export.Describe(set, ""))
+	return encoder.Encode(templatedata.Describe(set, ""))
 }

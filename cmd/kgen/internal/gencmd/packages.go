@@ -14,7 +14,7 @@ import (
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/codegen/output"
-	"github.com/kgen-go/kgen/internal/gotool/gogenerate"
+	"github.com/kgen-go/kgen/internal/gotool/directive"
 )
 
 // A packageJob checks or updates one package.
@@ -113,7 +113,7 @@ func (all jobs) has(dir string) bool { return all[target(absolute(dir))] != nil 
 // findJobs returns the jobs for the packages that patterns match, in order of
 // their folders. The error is about packages without a job.
 func findJobs(patterns []string, std base.Stdio) ([]*packageJob, error) {
-	listing := gogenerate.List(patterns)
+	listing := directive.List(patterns)
 	for _, warning := range listing.Warnings {
 		fmt.Fprintf(std.Err, "kgen: warning: %s\n", warning)
 	}
@@ -136,7 +136,7 @@ func findJobs(patterns []string, std base.Stdio) ([]*packageJob, error) {
 	}
 	sorted := slices.SortedFunc(maps.Values(all), func(a, b *packageJob) int { return strings.Compare(a.dir, b.dir) })
 	for _, pattern := range patterns {
-		matches := func(dir string) bool { return gogenerate.Matches(pattern, dir) }
+		matches := func(dir string) bool { return directive.Matches(pattern, dir) }
 		if !slices.ContainsFunc(sorted, func(job *packageJob) bool { return slices.ContainsFunc(job.from, matches) }) {
 			failure = errors.Join(failure, fmt.Errorf("%s: no package there was made by kgen", pattern))
 		}
@@ -146,7 +146,7 @@ func findJobs(patterns []string, std base.Stdio) ([]*packageJob, error) {
 
 // addPlain adds a job for each package that a plain directive generates. An
 // invalid directive counts for the folder that it is in.
-func (all jobs) addPlain(directives []gogenerate.Directive) {
+func (all jobs) addPlain(directives []directive.Directive) {
 	for _, d := range directives {
 		from := filepath.Dir(d.File)
 		opts, err := generatesBy(&d)

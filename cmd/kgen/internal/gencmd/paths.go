@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/kgen-go/kgen/internal/gotool/gogenerate"
+	"github.com/kgen-go/kgen/internal/gotool/directive"
 	"github.com/kgen-go/kgen/internal/schema"
 )
 
@@ -41,7 +41,7 @@ func pathFrom(dir, path string) (string, error) {
 		return path, nil
 	}
 	if filepath.IsAbs(path) {
-		root := gogenerate.RepositoryRoot(target(absolute(dir)))
+		root := directive.RepositoryRoot(target(absolute(dir)))
 		if way, err := filepath.Rel(root, target(path)); err != nil || !filepath.IsLocal(way) {
 			return filepath.ToSlash(filepath.Clean(path)), nil
 		}

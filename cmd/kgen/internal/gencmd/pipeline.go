@@ -10,11 +10,11 @@ import (
 	"unicode/utf8"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/codegen/custom"
-	"github.com/kgen-go/kgen/internal/codegen/export"
 	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
-	"github.com/kgen-go/kgen/internal/codegen/proof"
+	"github.com/kgen-go/kgen/internal/codegen/templatedata"
+	"github.com/kgen-go/kgen/internal/codegen/testgen"
+	"github.com/kgen-go/kgen/internal/codegen/usertemplate"
 	"github.com/kgen-go/kgen/internal/model/findings"
 	"github.com/kgen-go/kgen/internal/model/prune"
 	"github.com/kgen-go/kgen/internal/schema"
@@ -44,9 +44,9 @@ func generateFiles(opts *generateOptions, std base.Stdio) ([]output.File, error)
 	if err != nil {
 		return nil, base.Usagef("%w", err)
 	}
-	own := &custom.Templates{}
+	own := &usertemplate.Templates{}
 	if opts.templates != "" {
-		if own, err = custom.Load(opts.templates); err != nil {
+		if own, err = usertemplate.Load(opts.templates); err != nil {
 			return nil, err
 		}
 	}
@@ -73,13 +73,13 @@ func generateFiles(opts *generateOptions, std base.Stdio) ([]output.File, error)
 	for i, f := range generated {
 		files[i] = output.File(f)
 	}
-	further, err := own.Render(export.Describe(set, goPackage))
+	further, err := own.Render(templatedata.Describe(set, goPackage))
 	if err != nil {
 		return nil, err
 	}
 	files = append(files, further...)
 	if opts.tests {
-		tests, err := proof.File(set, goPackage)
+		tests, err := testgen.File(set, goPackage)
 		if err != nil {
 			return nil, fmt.Errorf("internal error: %w", err)
 		}

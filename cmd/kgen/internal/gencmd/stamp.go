@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/codegen/output"
-	"github.com/kgen-go/kgen/internal/gotool/gogenerate"
+	"github.com/kgen-go/kgen/internal/gotool/directive"
 )
 
 // registryFile is a generated file in every package. It records the arguments that the
@@ -44,7 +44,7 @@ func stampedArguments(registry []byte) (arguments []string, found bool, err erro
 			break
 		}
 		if rest, ok := strings.CutPrefix(line, ArgumentsPrefix); ok && (rest == "" || rest[0] == ' ') {
-			arguments, err := gogenerate.SplitWords(rest)
+			arguments, err := directive.SplitWords(rest)
 			return arguments, true, err
 		}
 	}
@@ -71,5 +71,5 @@ func keepPaths(dir string, files []output.File, arguments []string) {
 
 // argumentsLine returns the line of the registry that holds the arguments.
 func argumentsLine(arguments []string) []byte {
-	return []byte(strings.TrimSpace(ArgumentsPrefix+" "+gogenerate.JoinWords(arguments)) + "\n")
+	return []byte(strings.TrimSpace(ArgumentsPrefix+" "+directive.JoinWords(arguments)) + "\n")
 }

@@ -11,7 +11,7 @@ import (
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/codegen/output"
-	"github.com/kgen-go/kgen/internal/gotool/gogenerate"
+	"github.com/kgen-go/kgen/internal/gotool/directive"
 	"github.com/kgen-go/kgen/internal/model/findings"
 	"github.com/kgen-go/kgen/internal/schema"
 )
@@ -107,7 +107,7 @@ func hasPackagesBelow(dir string) bool {
 		if err != nil || !e.IsDir() {
 			return nil // only an advice depends on it
 		}
-		if path != dir && gogenerate.IsSkipped(e.Name()) {
+		if path != dir && directive.IsSkipped(e.Name()) {
 			return fs.SkipDir
 		}
 		if _, found = readPackage(path); found {

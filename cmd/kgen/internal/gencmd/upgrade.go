@@ -10,7 +10,7 @@ import (
 	"github.com/kgen-go/kgen/internal/compare"
 	"github.com/kgen-go/kgen/internal/compare/report"
 	"github.com/kgen-go/kgen/internal/compare/upgrade"
-	"github.com/kgen-go/kgen/internal/gotool/gogenerate"
+	"github.com/kgen-go/kgen/internal/gotool/directive"
 )
 
 // reportUpgrade prints what the changes in plan mean for code that uses the package,
@@ -54,7 +54,7 @@ func argumentsDiffer(plan *output.Plan, dir string) (compare.Finding, bool) {
 					if opts, err := parseGenerate(arguments); err == nil {
 						side = opts.need.side
 					}
-					return strings.TrimSpace("kgen " + gogenerate.JoinWords(arguments)), side, true
+					return strings.TrimSpace("kgen " + directive.JoinWords(arguments)), side, true
 				}
 			}
 		}

@@ -1,5 +1,5 @@
-// Package custom generates files from the templates of users. The data for the
-// templates comes from package export.
+// Package usertemplate generates files from the templates of users. The data for the
+// templates comes from package templatedata.
 //
 // A folder of templates can have three subfolders. Templates in the folder
 // itself contain definitions that those in message/ and set/ can use.
@@ -8,7 +8,7 @@
 //	          their file name is replaced by the name of the message
 //	set/      templates that generate one file for all messages
 //	override/ definitions that replace those of kgen's own templates
-package custom
+package usertemplate
 
 import (
 	"bytes"
@@ -28,9 +28,9 @@ import (
 	"text/template"
 
 	"github.com/iancoleman/strcase"
-	"github.com/kgen-go/kgen/internal/codegen/export"
 	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/codegen/templatedata"
 	"github.com/kgen-go/kgen/internal/text/charset"
 )
 
@@ -54,9 +54,9 @@ const placeholder = "MESSAGE"
 
 // Page is the data for templates in message/.
 type Page struct {
-	*export.Message
+	*templatedata.Message
 	Package string
-	Set     *export.Set
+	Set     *templatedata.Set
 }
 
 // functions are the functions for templates, in addition to those of
@@ -139,7 +139,7 @@ func (t *Templates) each(folder fs.FS, sub string, do func(path, text string) er
 }
 
 // Render generates the files for a set, sorted by name. It formats Go files.
-func (t *Templates) Render(set *export.Set) ([]output.File, error) {
+func (t *Templates) Render(set *templatedata.Set) ([]output.File, error) {
 	var files []output.File
 	add := func(tmpl namedTemplate, name string, data any) error {
 		f, err := render(tmpl, name, data)

@@ -1,4 +1,4 @@
-package gogenerate
+package directive
 
 import (
 	"bytes"

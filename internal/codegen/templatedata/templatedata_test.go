@@ -1,4 +1,4 @@
-package export
+package templatedata
 
 import (
 	"encoding/json"

@@ -1,9 +1,9 @@
-// Package export describes a set of messages for the templates of users, and as
+// Package templatedata describes a set of messages for the templates of users, and as
 // JSON for tools in other languages.
 //
 // Users depend on the types in this package. New members can be added, but an
 // incompatible change needs a new value of [Format].
-package export
+package templatedata
 
 import (
 	"cmp"

@@ -1,7 +1,7 @@
-// Package proof generates tests for the generated code. They contain the
+// Package testgen generates tests for the generated code. They contain the
 // expected bytes of every message in every version. Package layout makes these
 // bytes from the schemas, without using the generated code.
-package proof
+package testgen
 
 import (
 	"bytes"
