@@ -8,8 +8,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-
-	"github.com/kgen-go/kgen/cmd/kgen/internal/gencmd"
+	"github.com/kgen-go/kgen/internal/codegen"
 )
 
 // Without -schemas, kgen must generate the same files as in gen/kafka, apart from the
@@ -56,7 +55,7 @@ func goFiles(t *testing.T, dir string, generatedOnly bool) map[string]string {
 
 // withoutArguments removes the line with the arguments of kgen.
 func withoutArguments(text string) string {
-	before, after, found := strings.Cut(text, gencmd.ArgumentsPrefix)
+	before, after, found := strings.Cut(text, codegen.ArgumentsPrefix)
 	if !found {
 		return text
 	}

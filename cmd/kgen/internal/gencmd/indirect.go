@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/kgen-go/kgen/internal/codegen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/gotool/directive"
 )
@@ -49,7 +50,7 @@ func (all jobs) runIndirect(root string, directives []directive.Directive) error
 		return err
 	}
 	defer replica.Close()
-	registries, err := replica.Files(registryFile)
+	registries, err := replica.Files(codegen.RegistryFile)
 	if err != nil {
 		return err
 	}
@@ -70,7 +71,7 @@ func (all jobs) runIndirect(root string, directives []directive.Directive) error
 			all.add(&packageJob{dir: dir, from: []string{dir}, err: err})
 		}
 	}
-	if registries, err = replica.Files(registryFile); err != nil {
+	if registries, err = replica.Files(codegen.RegistryFile); err != nil {
 		return err
 	}
 	for _, file := range registries {
@@ -78,7 +79,7 @@ func (all jobs) runIndirect(root string, directives []directive.Directive) error
 		if err != nil {
 			return err
 		}
-		if !output.IsOwn(registryFile, text) || bytes.HasSuffix(text, []byte(notGenerated)) {
+		if !output.IsOwn(codegen.RegistryFile, text) || bytes.HasSuffix(text, []byte(notGenerated)) {
 			continue
 		}
 		dir, err := replica.Original(filepath.Dir(file))
@@ -96,7 +97,7 @@ func (all jobs) runIndirect(root string, directives []directive.Directive) error
 
 func markNotGenerated(file string) error {
 	text, err := os.ReadFile(file)
-	if err != nil || !output.IsOwn(registryFile, text) {
+	if err != nil || !output.IsOwn(codegen.RegistryFile, text) {
 		return err
 	}
 	info, err := os.Stat(file)

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/codegen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/gotool/directive"
 )
@@ -181,7 +182,7 @@ func (p madePackage) job() *packageJob {
 		return job
 	}
 	if job.opts, job.err = optionsFrom(p.dir, p.arguments); job.err != nil {
-		job.err = fmt.Errorf("%s: %w", filepath.Join(p.dir, registryFile), job.err)
+		job.err = fmt.Errorf("%s: %w", filepath.Join(p.dir, codegen.RegistryFile), job.err)
 		return job
 	}
 	job.opts.fallback = p.name
@@ -191,7 +192,7 @@ func (p madePackage) job() *packageJob {
 // readPackage reads the registry of a folder. It returns false if kgen has not
 // generated a package there.
 func readPackage(dir string) (p madePackage, found bool) {
-	path := filepath.Join(dir, registryFile)
+	path := filepath.Join(dir, codegen.RegistryFile)
 	text, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return p, false
@@ -201,10 +202,10 @@ func readPackage(dir string) (p madePackage, found bool) {
 		p.err = err
 		return p, true
 	}
-	if !output.IsOwn(registryFile, text) {
+	if !output.IsOwn(codegen.RegistryFile, text) {
 		return p, false
 	}
-	arguments, stamped, err := stampedArguments(text)
+	arguments, stamped, err := codegen.StampedArguments(text)
 	if err == nil && !stamped {
 		err = errors.New("this package is from a kgen that did not record its flags; generate it once with them")
 	}

@@ -2,6 +2,7 @@ package gencmd
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -10,13 +11,11 @@ import (
 	"unicode/utf8"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/codegen"
 	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
-	"github.com/kgen-go/kgen/internal/codegen/templatedata"
-	"github.com/kgen-go/kgen/internal/codegen/testgen"
 	"github.com/kgen-go/kgen/internal/codegen/usertemplate"
 	"github.com/kgen-go/kgen/internal/model/findings"
-	"github.com/kgen-go/kgen/internal/model/prune"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/internal/text/charset"
 )
@@ -40,83 +39,77 @@ func generateFiles(opts *generateOptions, std base.Stdio) ([]output.File, error)
 		found = schema.SortFindings(append(found, gogen.CheckNames(set)...))
 		return nil, failWith(std.Err, found, opts.format)
 	}
-	set, err = prune.Set(set, opts.need.selection(opts.only))
+	cfg, err := opts.config(goPackage)
 	if err != nil {
+		return nil, err
+	}
+	files, clashes, err := codegen.Generate(set, cfg)
+	if errors.As(err, new(codegen.SelectionError)) {
 		return nil, base.Usagef("%w", err)
 	}
-	own := &usertemplate.Templates{}
-	if opts.templates != "" {
-		if own, err = usertemplate.Load(opts.templates); err != nil {
-			return nil, err
-		}
-	}
-	generated, more, err := gogen.Generate(set, gogen.Options{Package: goPackage, Side: gogen.Side(opts.need.side), Overrides: own.Overrides})
-	if err != nil && len(own.Overrides) > 0 {
-		return nil, err // most likely a mistake in the user's templates
-	}
 	if err != nil {
-		return nil, fmt.Errorf("internal error, please report this: %w", err)
+		return nil, err
 	}
-	found = schema.SortFindings(append(found, more...))
+	found = schema.SortFindings(append(found, clashes...))
 	if schema.HasErrors(found) {
 		return nil, failWith(std.Err, found, opts.format)
 	}
-	// Only warnings are left. Users cannot fix those about kgen's own schemas, and
-	// have seen the others when they generated the package.
-	found = slices.DeleteFunc(found, func(f schema.Finding) bool {
-		return strings.HasPrefix(f.Path, schema.EmbeddedPrefix) || opts.forPackage && !opts.verbose
-	})
-	if err := findings.Print(std.Err, found, opts.format); err != nil {
-		return nil, err
-	}
-	files := make([]output.File, len(generated))
-	for i, f := range generated {
-		files[i] = output.File(f)
-	}
-	further, err := own.Render(templatedata.Describe(set, goPackage))
-	if err != nil {
-		return nil, err
-	}
-	files = append(files, further...)
-	if opts.tests {
-		tests, err := testgen.File(set, goPackage)
-		if err != nil {
-			return nil, fmt.Errorf("internal error: %w", err)
-		}
-		files = append(files, tests)
-	}
-	arguments, err := opts.arguments()
-	if err != nil {
-		return nil, err
-	}
-	stamp(files, arguments)
-	// A user who generates by hand chooses the paths to record. All other runs
-	// compare with the existing package, or repeat a go:generate line.
-	if !opts.otherSchemas && (opts.check || opts.diff || opts.update || os.Getenv("GOFILE") != "") {
-		keepPaths(opts.out, files, arguments)
-	}
-	return files, opts.addLicence(files)
+	return files, opts.printWarnings(std.Err, found)
 }
 
-// addLicence begins each file with the text of -licence.
-func (opts *generateOptions) addLicence(files []output.File) error {
-	if opts.licence == "" {
-		return nil
+// config returns the generator's configuration. It reads the files that flags name.
+func (opts *generateOptions) config(goPackage string) (cfg codegen.Config, err error) {
+	cfg = codegen.Config{
+		Package:   goPackage,
+		Selection: opts.need.selection(opts.only),
+		Side:      gogen.Side(opts.need.side),
+		Tests:     opts.tests,
 	}
-	text, err := os.ReadFile(opts.licence)
+	if opts.templates != "" {
+		templates, err := usertemplate.Load(opts.templates)
+		if err != nil {
+			return cfg, err
+		}
+		cfg.Templates = *templates
+	}
+	if opts.licence != "" {
+		if cfg.License, err = readLicense(opts.licence); err != nil {
+			return cfg, err
+		}
+	}
+	if cfg.Arguments, err = opts.arguments(); err != nil {
+		return cfg, err
+	}
+	// A user who generates by hand chooses the paths to record. All other runs
+	// compare with the existing package, or repeat a directive.
+	if !opts.otherSchemas && (opts.check || opts.diff || opts.update || os.Getenv("GOFILE") != "") {
+		cfg.Arguments = keepPaths(opts.out, cfg.Arguments)
+	}
+	return cfg, nil
+}
+
+// readLicense returns the text of a license file.
+func readLicense(path string) (string, error) {
+	text, err := os.ReadFile(path)
 	if err != nil {
-		return err
+		return "", err
 	}
 	if text, err = charset.UTF8(text); err != nil {
-		return fmt.Errorf("%s: %w", opts.licence, err)
+		return "", fmt.Errorf("%s: %w", path, err)
 	}
 	if !utf8.Valid(text) || len(bytes.TrimSpace(text)) == 0 {
-		return fmt.Errorf("%s is not a text", opts.licence)
+		return "", fmt.Errorf("%s is not a text", path)
 	}
-	for i, f := range files {
-		files[i].Content = output.Below(string(text), f.Name, f.Content)
-	}
-	return nil
+	return string(text), nil
+}
+
+// printWarnings prints the warnings that the user can act on and has not seen yet.
+func (opts *generateOptions) printWarnings(w io.Writer, warnings []schema.Finding) error {
+	seenWhenGenerated := opts.forPackage && !opts.verbose
+	warnings = slices.DeleteFunc(warnings, func(f schema.Finding) bool {
+		return seenWhenGenerated || strings.HasPrefix(f.Path, schema.EmbeddedPrefix)
+	})
+	return findings.Print(w, warnings, opts.format)
 }
 
 // failWith prints findings with at least one error, and the result of the run.

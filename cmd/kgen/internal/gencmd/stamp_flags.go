@@ -2,11 +2,13 @@ package gencmd
 
 import (
 	"flag"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/codegen"
 )
 
 // notStamped lists the flags that the registry does not record, because they do not
@@ -91,6 +93,20 @@ func optionsFrom(dir string, arguments []string) (*generateOptions, error) {
 		f.Value.Set(pathIn(dir, f.Value.String()))
 	})
 	return opts, nil
+}
+
+// keepPaths returns the arguments recorded in dir if they differ from the new ones only
+// in paths, so that a package is the same on every machine, wherever its schemas are.
+func keepPaths(dir string, arguments []string) []string {
+	registry, err := os.ReadFile(filepath.Join(dir, codegen.RegistryFile))
+	if err != nil {
+		return arguments
+	}
+	recorded, found, err := codegen.StampedArguments(registry)
+	if err != nil || !found || !slices.Equal(withoutPaths(recorded), withoutPaths(arguments)) {
+		return arguments
+	}
+	return recorded
 }
 
 // withoutPaths returns arguments without the flags whose values are paths.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/codegen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/compare"
 	"github.com/kgen-go/kgen/internal/compare/report"
@@ -49,8 +50,8 @@ func reportUpgrade(plan *output.Plan, form string, written bool, std base.Stdio)
 func argumentsDiffer(plan *output.Plan, dir string) (compare.Finding, bool) {
 	find := func(files []output.File) (text, side string, found bool) {
 		for _, f := range files {
-			if f.Name == registryFile {
-				if arguments, found, err := stampedArguments(f.Content); found && err == nil {
+			if f.Name == codegen.RegistryFile {
+				if arguments, found, err := codegen.StampedArguments(f.Content); found && err == nil {
 					if opts, err := parseGenerate(arguments); err == nil {
 						side = opts.need.side
 					}
@@ -65,7 +66,7 @@ func argumentsDiffer(plan *output.Plan, dir string) (compare.Finding, bool) {
 	if !wasFound || !isFound || was == is {
 		return compare.Finding{}, false
 	}
-	f := upgrade.ArgumentsFinding(was, is, path.Join(dir, registryFile))
+	f := upgrade.ArgumentsFinding(was, is, path.Join(dir, codegen.RegistryFile))
 	if side != oldSide && side != "" {
 		f.Class = compare.Source // methods for the other side now fail
 	}

@@ -1,0 +1,93 @@
+// Package codegen turns a set of messages into the files of a Go package.
+//
+// [Generate] is the generator's entry point. Its input comes from packages schema
+// and model, and package output writes its result to disk.
+package codegen
+
+import (
+	"fmt"
+
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/codegen/templatedata"
+	"github.com/kgen-go/kgen/internal/codegen/testgen"
+	"github.com/kgen-go/kgen/internal/codegen/usertemplate"
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/prune"
+	"github.com/kgen-go/kgen/internal/schema"
+)
+
+// A Config describes the package to generate. Only Package is required.
+type Config struct {
+	Package   string                 // name of the Go package
+	Selection prune.Selection        // messages and versions to keep
+	Side      gogen.Side             // if set, omit the code that only the other side needs
+	Templates usertemplate.Templates // the user's templates and overrides
+	Tests     bool                   // also generate kgen_test.go
+	License   string                 // text for the top of each file
+	Arguments []string               // flags to record in [RegistryFile]
+}
+
+// A SelectionError reports a [Config.Selection] that does not match the set.
+type SelectionError struct{ error }
+
+// Generate returns the files of the package for set. It does no I/O.
+//
+// If the schemas cannot be expressed in Go, for example because two names
+// clash, Generate returns diagnostics and no files.
+func Generate(set *model.Set, cfg Config) ([]output.File, []schema.Finding, error) {
+	set, err := prune.Set(set, cfg.Selection)
+	if err != nil {
+		return nil, nil, SelectionError{err}
+	}
+	files, diagnostics, err := codecFiles(set, cfg)
+	if err != nil || len(diagnostics) > 0 {
+		return nil, diagnostics, err
+	}
+	userFiles, err := cfg.Templates.Render(templatedata.Describe(set, cfg.Package))
+	if err != nil {
+		return nil, nil, err
+	}
+	files = append(files, userFiles...)
+	if cfg.Tests {
+		tests, err := testgen.File(set, cfg.Package)
+		if err != nil {
+			return nil, nil, internalError(err)
+		}
+		files = append(files, tests)
+	}
+	stamp(files, cfg.Arguments)
+	addLicense(files, cfg.License)
+	return files, nil, nil
+}
+
+// codecFiles renders the built-in templates, with the user's overrides.
+func codecFiles(set *model.Set, cfg Config) ([]output.File, []schema.Finding, error) {
+	opts := gogen.Options{Package: cfg.Package, Side: cfg.Side, Overrides: cfg.Templates.Overrides}
+	rendered, diagnostics, err := gogen.Generate(set, opts)
+	if err != nil && len(opts.Overrides) == 0 {
+		return nil, nil, internalError(err)
+	}
+	if err != nil {
+		return nil, nil, err // most likely an error in an override
+	}
+	var files []output.File
+	for _, f := range rendered {
+		files = append(files, output.File(f))
+	}
+	return files, diagnostics, nil
+}
+
+// addLicense puts the license, if there is one, in a comment at the top of each file.
+func addLicense(files []output.File, license string) {
+	if license == "" {
+		return
+	}
+	for i, f := range files {
+		files[i].Content = output.Below(license, f.Name, f.Content)
+	}
+}
+
+func internalError(err error) error {
+	return fmt.Errorf("internal error, please report this: %w", err)
+}
