@@ -120,7 +120,6 @@ var layers = map[string][]string{
 	"internal/testing/archtest":      {},
 	"internal/testing/compat":        {"gen/kafka", "kapi", "kwire", "schemas", "internal/inspect/layout", "internal/inspect/site/markup", "internal/testing/messages", "internal/testing/vectors", txtar},
 	"internal/testing/compat/record": {"internal/testing/compat"},
-	"internal/testing/english":       {},
 	"internal/testing/guards":        {},
 	"internal/testing/limits":        {},
 	"internal/testing/mutants":       {},
