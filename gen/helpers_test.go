@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -28,7 +29,7 @@ func TestAppendRequestHeader(t *testing.T) {
 	header := &kafka.RequestHeader{CorrelationId: 7} // a null client id
 	header.UnknownTags.Set(1, []byte{0xaa})
 	got, err := kafka.AppendRequestHeader(nil, header, &kafka.ListGroupsRequest{}, 3)
-	want := unhex(t,
+	want := hextest.Bytes(t,
 		"0000000f",  // size
 		"0010 0003", // API key 16, version 3
 		"00000007",  // correlation id
@@ -49,14 +50,14 @@ func TestAppendRequestHeader(t *testing.T) {
 }
 
 func TestDecodeWithFlags(t *testing.T) {
-	trailing := unhex(t, "0010 0000 00000007 ffff", "00")
+	trailing := hextest.Bytes(t, "0010 0000 00000007 ffff", "00")
 	if _, _, err := kafka.DecodeRequestWith(trailing, 0); !errors.Is(err, kwire.ErrTrailingBytes) {
 		t.Errorf("strict: %v", err)
 	}
 	if _, _, err := kafka.DecodeRequestWith(trailing, kwire.Lenient); err != nil {
 		t.Errorf("lenient: %v", err)
 	}
-	trailing = unhex(t, "00000007", "0000 00000000", "00")
+	trailing = hextest.Bytes(t, "00000007", "0000 00000000", "00")
 	resp := (*kafka.ListGroupsRequest)(nil).NewResponse()
 	if id, err := kwire.PeekResponse(trailing); id != 7 || err != nil {
 		t.Errorf("correlation id %d, %v", id, err)

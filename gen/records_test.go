@@ -1,7 +1,6 @@
 package gen_test
 
 import (
-	"encoding/hex"
 	"errors"
 	"strings"
 	"testing"
@@ -13,18 +12,9 @@ import (
 	"github.com/kgen-go/kgen/gen/sharecoordinator"
 	"github.com/kgen-go/kgen/gen/storage"
 	"github.com/kgen-go/kgen/gen/transactioncoordinator"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 )
-
-// unhex reads bytes written in hexadecimal, with blanks for the eye.
-func unhex(t *testing.T, parts ...string) []byte {
-	t.Helper()
-	b, err := hex.DecodeString(strings.ReplaceAll(strings.Join(parts, ""), " ", ""))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b
-}
 
 var topicID = kwire.UUID{0x10, 0x11, 0x12, 0x13, 0x14, 0x15, 0x16, 0x17, 0x18, 0x19, 0x1a, 0x1b, 0x1c, 0x1d, 0x1e, 0x1f}
 
@@ -48,7 +38,7 @@ func TestMetadataRecords(t *testing.T) {
 		append  func([]byte, kwire.Message, int16) ([]byte, error)
 		decode  func([]byte) (kwire.Message, int16, error)
 	}{
-		{"TopicRecord", unhex(t,
+		{"TopicRecord", hextest.Bytes(t,
 			"01",         // frame version
 			"02",         // type: TopicRecord
 			"00",         // version
@@ -56,7 +46,7 @@ func TestMetadataRecords(t *testing.T) {
 			topicIDBytes, // TopicId
 			"00",         // no tagged fields
 		), &metadata.TopicRecord{Name: "foo", TopicId: topicID}, 0, metadata.AppendRecord, metadata.DecodeRecord},
-		{"FenceBrokerRecord", unhex(t,
+		{"FenceBrokerRecord", hextest.Bytes(t,
 			"01",               // frame version
 			"07",               // type: FenceBrokerRecord
 			"00",               // version
@@ -64,13 +54,13 @@ func TestMetadataRecords(t *testing.T) {
 			"0000000000000009", // Epoch
 			"00",               // no tagged fields
 		), &metadata.FenceBrokerRecord{Id: 3, Epoch: 9}, 0, metadata.AppendRecord, metadata.DecodeRecord},
-		{"NoOpRecord", unhex(t,
+		{"NoOpRecord", hextest.Bytes(t,
 			"01", // frame version
 			"14", // type: NoOpRecord
 			"00", // version
 			"00", // no tagged fields
 		), &metadata.NoOpRecord{}, 0, metadata.AppendRecord, metadata.DecodeRecord},
-		{"RemotePartitionDeleteMetadataRecord", unhex(t,
+		{"RemotePartitionDeleteMetadataRecord", hextest.Bytes(t,
 			"01",               // frame version
 			"02",               // type: RemotePartitionDeleteMetadataRecord
 			"00",               // version
@@ -128,7 +118,7 @@ func TestMetadataRecordErrors(t *testing.T) {
 		{"cut body", "010200 04 666f6f 1011", kwire.ErrShortBuffer, "TopicId"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			_, _, err := metadata.DecodeRecord(unhex(t, c.bytes))
+			_, _, err := metadata.DecodeRecord(hextest.Bytes(t, c.bytes))
 			if !errors.Is(err, c.want) || !strings.Contains(err.Error(), c.text) {
 				t.Errorf("got %v, want %v with %q", err, c.want, c.text)
 			}
@@ -139,7 +129,7 @@ func TestMetadataRecordErrors(t *testing.T) {
 // TestLenientMetadataRecord reads a frame version whose varint has more than 32
 // bits, which Kafka drops, and a byte behind the record.
 func TestLenientMetadataRecord(t *testing.T) {
-	value := unhex(t, "8180808070 14 00 00", "ff")
+	value := hextest.Bytes(t, "8180808070 14 00 00", "ff")
 	record, version, err := kwire.DecodeMetadataRecord(metadata.NewMetadataRecord, value, kwire.Lenient)
 	if d := cmp.Diff(kwire.Message(&metadata.NoOpRecord{}), record, sameTags); err != nil || d != "" || version != 0 {
 		t.Errorf("version %d, %v (-want +got):\n%s", version, err, d)
@@ -167,12 +157,12 @@ func TestCoordinatorRecords(t *testing.T) {
 		decodeKey            func([]byte) (kwire.Message, error)
 		decodeValue          func(kwire.Message, []byte) (kwire.Message, int16, error)
 	}{
-		{"OffsetCommit", unhex(t,
+		{"OffsetCommit", hextest.Bytes(t,
 			"0001",     // type: OffsetCommit
 			"0001 67",  // group "g"
 			"0001 74",  // topic "t"
 			"00000007", // partition
-		), unhex(t,
+		), hextest.Bytes(t,
 			"0003",             // version
 			"000000000000002a", // offset
 			"00000006",         // leaderEpoch
@@ -180,19 +170,19 @@ func TestCoordinatorRecords(t *testing.T) {
 			"0000000000000003", // commitTimestamp
 		), &groupcoordinator.OffsetCommitKey{Group: "g", Topic: "t", Partition: 7}, offset, 3,
 			groupcoordinator.AppendKey, groupcoordinator.AppendValue, groupcoordinator.DecodeKey, groupcoordinator.DecodeValue},
-		{"OffsetCommit tombstone", unhex(t,
+		{"OffsetCommit tombstone", hextest.Bytes(t,
 			"0001",     // type: OffsetCommit
 			"0001 67",  // group "g"
 			"0001 74",  // topic "t"
 			"00000007", // partition
 		), nil, &groupcoordinator.OffsetCommitKey{Group: "g", Topic: "t", Partition: 7}, nil, -1,
 			groupcoordinator.AppendKey, nil, groupcoordinator.DecodeKey, groupcoordinator.DecodeValue},
-		{"ShareUpdate", unhex(t,
+		{"ShareUpdate", hextest.Bytes(t,
 			"0001",       // type: ShareUpdate
 			"0001 73",    // GroupId "s"
 			topicIDBytes, // TopicId
 			"00000002",   // Partition
-		), unhex(t,
+		), hextest.Bytes(t,
 			"0000",             // version
 			"00000001",         // SnapshotEpoch
 			"00000002",         // LeaderEpoch
@@ -232,7 +222,7 @@ func TestCoordinatorRecords(t *testing.T) {
 
 func TestTransactionRecords(t *testing.T) {
 	wantKey := &transactioncoordinator.TransactionLogKey{TransactionalId: "tx"}
-	keyBytes := unhex(t,
+	keyBytes := hextest.Bytes(t,
 		"0000",      // type: TransactionLog
 		"0002 7478", // TransactionalId "tx"
 	)
@@ -242,7 +232,7 @@ func TestTransactionRecords(t *testing.T) {
 	wantValue.TransactionPartitions = []transactioncoordinator.TransactionLogValuePartitionsSchema{{Topic: "t", PartitionIds: []int32{2}}}
 	wantValue.TransactionLastUpdateTimestampMs, wantValue.TransactionStartTimestampMs = 4, 3
 	wantValue.ClientTransactionVersion = 2
-	valueBytes := unhex(t,
+	valueBytes := hextest.Bytes(t,
 		"0001",             // version
 		"0000000000000008", // ProducerId
 		"0001",             // ProducerEpoch
@@ -283,13 +273,13 @@ func TestCoordinatorRecordErrors(t *testing.T) {
 	key := groupcoordinator.NewOffsetCommitKey()
 	value := func(text string) func() error {
 		return func() error {
-			_, _, err := groupcoordinator.DecodeValue(key, unhex(t, text))
+			_, _, err := groupcoordinator.DecodeValue(key, hextest.Bytes(t, text))
 			return err
 		}
 	}
 	decodeKey := func(text string) func() error {
 		return func() error {
-			_, err := groupcoordinator.DecodeKey(unhex(t, text))
+			_, err := groupcoordinator.DecodeKey(hextest.Bytes(t, text))
 			return err
 		}
 	}
@@ -307,11 +297,11 @@ func TestCoordinatorRecordErrors(t *testing.T) {
 		{"value of an unknown version", value("0005 00"), kwire.ErrUnsupportedVersion},
 		{"value of a negative version", value("ffff 00"), kwire.ErrUnsupportedVersion},
 		{"transaction value cut", func() error {
-			_, _, err := transactioncoordinator.DecodeValue(unhex(t, "0000 00"))
+			_, _, err := transactioncoordinator.DecodeValue(hextest.Bytes(t, "0000 00"))
 			return err
 		}, kwire.ErrShortBuffer},
 		{"transaction key of another type", func() error {
-			_, err := transactioncoordinator.DecodeKey(unhex(t, "0001 0000"))
+			_, err := transactioncoordinator.DecodeKey(hextest.Bytes(t, "0001 0000"))
 			return err
 		}, kwire.ErrUnknownKey},
 		{"key in place of a value", func() error {

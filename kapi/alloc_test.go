@@ -8,6 +8,7 @@ import (
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/alloc"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
 )
@@ -23,7 +24,7 @@ func TestRequestAllocations(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer l.Close()
-	go answerWithoutAllocating(l, unhex(t, "00000010 00000000 0000 00000001 0012 0000 0000"))
+	go answerWithoutAllocating(l, hextest.Bytes(t, "00000010 00000000 0000 00000001 0012 0000 0000"))
 	c, err := kapi.Connect(t.Context(), l.Addr().String(), "test")
 	if err != nil {
 		t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
@@ -41,7 +42,7 @@ func TestDialOldBroker(t *testing.T) {
 			if _, err := kwire.ReadFrame(theirs, nil, 1<<10); err != nil {
 				return
 			}
-			theirs.Write(unhex(t, answer))
+			theirs.Write(hextest.Bytes(t, answer))
 		}
 	}()
 	conn, err := kapi.NewConn(ours, "test")
@@ -65,7 +66,7 @@ func TestDialRejectingBroker(t *testing.T) {
 				return
 			}
 			asked++
-			theirs.Write(unhex(t, fmt.Sprintf("00000010 %08x 0023 00000001 0012 0000 0004", id)))
+			theirs.Write(hextest.Bytes(t, fmt.Sprintf("00000010 %08x 0023 00000001 0012 0000 0004", id)))
 		}
 	}()
 	if _, err := kapi.NewConn(ours, "test"); !errors.Is(err, kerror.UnsupportedVersion.Err()) {
@@ -116,7 +117,7 @@ func TestDialTLS(t *testing.T) {
 	go func() {
 		defer theirs.Close()
 		kwire.ReadFrame(theirs, nil, 1<<10)
-		theirs.Write(unhex(t, "15 0303 0002 0250"))
+		theirs.Write(hextest.Bytes(t, "15 0303 0002 0250"))
 	}()
 	if _, err := kapi.NewConn(ours, "test"); !errors.Is(err, kwire.ErrBadLength) || !strings.Contains(err.Error(), "TLS") {
 		t.Error(err)
@@ -131,7 +132,7 @@ func TestEmptyResponse(t *testing.T) {
 	go func() {
 		defer theirs.Close()
 		kwire.ReadFrame(theirs, nil, 1<<10)
-		theirs.Write(unhex(t, "00000000"))
+		theirs.Write(hextest.Bytes(t, "00000000"))
 	}()
 	if _, err := kapi.NewConn(ours, "test"); !errors.Is(err, kwire.ErrShortBuffer) {
 		t.Error(err)
@@ -156,7 +157,7 @@ func TestInvalidResponse(t *testing.T) {
 				if _, err := kwire.ReadFrame(theirs, nil, 1<<10); err != nil {
 					return
 				}
-				theirs.Write(unhex(t, answer))
+				theirs.Write(hextest.Bytes(t, answer))
 			}
 		}()
 		conn, err := kapi.NewConn(ours, "test")

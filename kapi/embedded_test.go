@@ -13,6 +13,7 @@ import (
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/kafkadata/embedded"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -148,13 +149,13 @@ func TestLogShowsEmbedded(t *testing.T) {
 func TestVersioned(t *testing.T) {
 	sub := &kafka.ConsumerProtocolSubscription{Topics: []string{"a"}}
 	data, err := kapi.AppendVersioned(nil, sub, 0)
-	want := unhex(t, "0000", "00000001", "0001 61", "ffffffff")
+	want := hextest.Bytes(t, "0000", "00000001", "0001 61", "ffffffff")
 	if err != nil || !bytes.Equal(data, want) {
 		t.Errorf("got  %x, %v\nwant %x", data, err, want)
 	}
 	// An unknown newer version must be decoded like version 3, and the rest
 	// ignored.
-	newer := unhex(t, "0063", "00000001", "0001 61", "ffffffff", "00000000", "00000005", "0001 72", "cafe")
+	newer := hextest.Bytes(t, "0063", "00000001", "0001 61", "ffffffff", "00000000", "00000005", "0001 72", "cafe")
 	var back kafka.ConsumerProtocolSubscription
 	version, err := kapi.DecodeVersioned(newer, &back)
 	if err != nil || version != 3 || back.Topics[0] != "a" || back.RackId.Value != "r" || back.GenerationId != 5 {
@@ -168,7 +169,7 @@ func TestVersioned(t *testing.T) {
 }
 
 func TestEmbedded(t *testing.T) {
-	sub := unhex(t, "0000", "00000001", "0001 61", "ffffffff")
+	sub := hextest.Bytes(t, "0000", "00000001", "0001 61", "ffffffff")
 	count := func(m kwire.Message) (n int) {
 		theirs := sent(m)
 		defer convert(m, theirs)
@@ -194,7 +195,7 @@ func TestEmbedded(t *testing.T) {
 	if n := count(join); n != 2 {
 		t.Errorf("found %d subscriptions, want 2", n)
 	}
-	if want := unhex(t, "0000", "00000001", "0002 6263", "ffffffff"); !bytes.Equal(join.Protocols[1].Metadata, want) {
+	if want := hextest.Bytes(t, "0000", "00000001", "0002 6263", "ffffffff"); !bytes.Equal(join.Protocols[1].Metadata, want) {
 		t.Errorf("got %x, want %x", join.Protocols[1].Metadata, want)
 	}
 	for _, c := range []struct {
@@ -203,10 +204,10 @@ func TestEmbedded(t *testing.T) {
 	}{
 		{&kafka.JoinGroupRequest{ProtocolType: "connect", Protocols: []kafka.JoinGroupRequestProtocol{{Metadata: []byte("other")}}}, 0},
 		{&kafka.JoinGroupResponse{Members: []kafka.JoinGroupResponseMember{{Metadata: sub}}}, 1},
-		{&kafka.SyncGroupRequest{Assignments: []kafka.SyncGroupRequestAssignment{{Assignment: unhex(t, "0000 00000000 ffffffff")}}}, 1},
+		{&kafka.SyncGroupRequest{Assignments: []kafka.SyncGroupRequestAssignment{{Assignment: hextest.Bytes(t, "0000 00000000 ffffffff")}}}, 1},
 		{&kafka.SyncGroupResponse{}, 0},
 		{&kafka.DescribeGroupsResponse{Groups: []kafka.DescribeGroupsResponseDescribedGroup{{
-			ProtocolType: "consumer", Members: []kafka.DescribeGroupsResponseDescribedGroupMember{{MemberMetadata: sub, MemberAssignment: unhex(t, "0000 00000000 ffffffff")}},
+			ProtocolType: "consumer", Members: []kafka.DescribeGroupsResponseDescribedGroupMember{{MemberMetadata: sub, MemberAssignment: hextest.Bytes(t, "0000 00000000 ffffffff")}},
 		}}}, 2},
 		{kafka.NewFetchRequest(), 0},
 	} {

@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -26,21 +27,21 @@ func TestForms(t *testing.T) {
 		version int16
 		wire    []byte
 	}{
-		{&kafka.FindCoordinatorRequest{CoordinatorKeys: []string{"g"}}, 0, unhex(t, "0001 67")},
-		{&kafka.FindCoordinatorRequest{KeyType: 1, CoordinatorKeys: []string{"x"}}, 2, unhex(t, "0001 78", "01")},
+		{&kafka.FindCoordinatorRequest{CoordinatorKeys: []string{"g"}}, 0, hextest.Bytes(t, "0001 67")},
+		{&kafka.FindCoordinatorRequest{KeyType: 1, CoordinatorKeys: []string{"x"}}, 2, hextest.Bytes(t, "0001 78", "01")},
 		{&kafka.FindCoordinatorResponse{Coordinators: []kafka.FindCoordinatorResponseCoordinator{{NodeId: 2, Host: "h", Port: 9092, ErrorMessage: kwire.StringOf("")}}}, 0,
-			unhex(t, "0000", "00000002", "0001 68", "00002384")},
+			hextest.Bytes(t, "0000", "00000002", "0001 68", "00002384")},
 		{&kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{group}}, 1,
-			unhex(t, "0001 67", "00000001", "0001 74", "00000001 00000003")},
-		{&kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{all}}, 2, unhex(t, "0001 67", "ffffffff")},
+			hextest.Bytes(t, "0001 67", "00000001", "0001 74", "00000001 00000003")},
+		{&kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{all}}, 2, hextest.Bytes(t, "0001 67", "ffffffff")},
 		{&kafka.OffsetFetchResponse{Groups: []kafka.OffsetFetchResponseGroup{{ErrorCode: 14, Topics: []kafka.OffsetFetchResponseTopics{{
 			Name: "t", Partitions: []kafka.OffsetFetchResponsePartitions{{
 				PartitionIndex: 3, CommittedOffset: 7, CommittedLeaderEpoch: -1, Metadata: kwire.StringOf("m"), ErrorCode: 5}},
-		}}}}}, 2, unhex(t, "00000001", "0001 74", "00000001", "00000003", "0000000000000007", "0001 6d", "0005", "000e")},
+		}}}}}, 2, hextest.Bytes(t, "00000001", "0001 74", "00000001", "00000003", "0000000000000007", "0001 6d", "0005", "000e")},
 		{&kafka.DeleteTopicsRequest{TimeoutMs: 5, Topics: []kafka.DeleteTopicsRequestDeleteTopicState{{Name: kwire.StringOf("t")}}}, 1,
-			unhex(t, "00000001", "0001 74", "00000005")},
+			hextest.Bytes(t, "00000001", "0001 74", "00000005")},
 		{&kafka.LeaveGroupRequest{GroupId: "g", Members: []kafka.LeaveGroupRequestMemberIdentity{{MemberId: "m"}}}, 0,
-			unhex(t, "0001 67", "0001 6d")},
+			hextest.Bytes(t, "0001 67", "0001 6d")},
 	} {
 		name := c.m.Info().Name
 		given := kreflect.Clone(c.m)
@@ -65,7 +66,7 @@ func TestForms(t *testing.T) {
 		}
 	}
 	left := &kafka.LeaveGroupResponse{Members: []kafka.LeaveGroupResponseMemberResponse{{MemberId: "m", ErrorCode: 25}}}
-	if wire, err := kapi.OldForm(left, 0).Encode(nil, 0); err != nil || !bytes.Equal(wire, unhex(t, "0019")) {
+	if wire, err := kapi.OldForm(left, 0).Encode(nil, 0); err != nil || !bytes.Equal(wire, hextest.Bytes(t, "0019")) {
 		t.Errorf("LeaveGroupResponse v0: got %x, %v, want 0019", wire, err)
 	}
 }

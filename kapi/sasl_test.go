@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
@@ -216,7 +217,7 @@ func TestMissingLogin(t *testing.T) {
 				if err != nil || frame[1] != byte(kafka.KeyApiVersions) {
 					return
 				}
-				theirs.Write(unhex(t, "00000010 00000001 0000 00000001 0003 0000 0005"))
+				theirs.Write(hextest.Bytes(t, "00000010 00000001 0000 00000001 0003 0000 0005"))
 			}
 		}()
 		return ours, nil

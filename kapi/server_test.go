@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
@@ -102,9 +103,9 @@ func TestAnswer(t *testing.T) {
 	var s kapi.Server
 	handle(&s, func(*kafka.RequestHeader, *kafka.ProduceRequest, *kafka.ProduceResponse) error { return nil })
 	// ApiVersions in version 99. The server can only read the header.
-	newer := unhex(t, "0012 0063 00000007 ffff 00", "01020304")
+	newer := hextest.Bytes(t, "0012 0063 00000007 ffff 00", "01020304")
 	got, err := s.Answer(newer)
-	want := unhex(t, "00000016", "00000007", "0023", "00000002", "0000 0000 000d", "0012 0000 0005")
+	want := hextest.Bytes(t, "00000016", "00000007", "0023", "00000002", "0000 0000 000d", "0012 0000 0005")
 	if err != nil || !bytes.Equal(got, want) {
 		t.Errorf("got  %x, %v\nwant %x", got, err, want)
 	}
@@ -124,10 +125,10 @@ func TestAnswer(t *testing.T) {
 	if got := ask(&kafka.ProduceRequest{Acks: 0}, 9); len(got) > 0 {
 		t.Errorf("Produce with Acks 0: got %x, want no response", got)
 	}
-	if got, want := ask(kafka.NewHeartbeatRequest(), 0), unhex(t, "00000006", "00000007", "0023"); !bytes.Equal(got, want) {
+	if got, want := ask(kafka.NewHeartbeatRequest(), 0), hextest.Bytes(t, "00000006", "00000007", "0023"); !bytes.Equal(got, want) {
 		t.Errorf("request without a handler: got %x, want %x", got, want)
 	}
-	for _, bad := range [][]byte{nil, unhex(t, "7fff 0000 00000007 ffff"), unhex(t, "0000 0009 00000007 ffff 00 07")} {
+	for _, bad := range [][]byte{nil, hextest.Bytes(t, "7fff 0000 00000007 ffff"), hextest.Bytes(t, "0000 0009 00000007 ffff 00 07")} {
 		if got, err := s.Answer(bad); err == nil {
 			t.Errorf("invalid request %x: got %x, want an error", bad, got)
 		}
@@ -203,7 +204,7 @@ func TestOldClientOfNewHandler(t *testing.T) {
 func TestOfferedProduceVersions(t *testing.T) {
 	var s kapi.Server
 	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.ProduceRequest, *kafka.ProduceResponse) error { return nil })
-	got, err := s.Answer(unhex(t, "0012 0000", "00000007 ffff"))
+	got, err := s.Answer(hextest.Bytes(t, "0012 0000", "00000007 ffff"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -230,7 +231,7 @@ func TestHandleApiVersions(t *testing.T) {
 		return nil
 	})
 	for _, version := range []string{"0003", "0063"} {
-		got, err := s.Answer(unhex(t, "0012", version, "00000007 ffff 00", "01 01 00"))
+		got, err := s.Answer(hextest.Bytes(t, "0012", version, "00000007 ffff 00", "01 01 00"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -278,7 +279,7 @@ func TestTooLargeRequest(t *testing.T) {
 	logged := make(chan error, 1)
 	s := kapi.Server{MaxFrame: 100, Log: func(err error) { logged <- err }}
 	conn := serve(t, &s)
-	if _, err := conn.Write(unhex(t, "00000065")); err != nil {
+	if _, err := conn.Write(hextest.Bytes(t, "00000065")); err != nil {
 		t.Fatal(err)
 	}
 	select {

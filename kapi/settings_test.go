@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -60,7 +61,7 @@ func TestInvalidFirstResponse(t *testing.T) {
 		go func() {
 			defer theirs.Close()
 			kwire.ReadFrame(theirs, nil, 1<<10)
-			theirs.Write(unhex(t, answer))
+			theirs.Write(hextest.Bytes(t, answer))
 		}()
 		if conn, err := kapi.NewConn(ours, "test"); err == nil {
 			t.Errorf("answer %s: got the versions %v", answer, conn.Versions())

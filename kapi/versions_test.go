@@ -1,13 +1,13 @@
 package kapi_test
 
 import (
-	"encoding/hex"
 	"errors"
 	"maps"
 	"strings"
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -84,19 +84,10 @@ func TestPickRefusesNewValues(t *testing.T) {
 	}
 }
 
-func unhex(t *testing.T, parts ...string) []byte {
-	t.Helper()
-	b, err := hex.DecodeString(strings.ReplaceAll(strings.Join(parts, ""), " ", ""))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b
-}
-
 // DecodeApiVersions must accept the response to a version that the broker
 // supports, and the response to a version that it does not support (KIP-511).
 func TestDecodeApiVersions(t *testing.T) {
-	known := unhex(t,
+	known := hextest.Bytes(t,
 		"00000007", "0000", // correlation id, no error
 		"02", "0012 0000 0003 00", // one key: 18, versions 0-3, no tags
 		"00000000", "00", // throttle time, no tags
@@ -105,7 +96,7 @@ func TestDecodeApiVersions(t *testing.T) {
 	if err != nil || used != 3 || resp.FindApiKey(18).MaxVersion != 3 {
 		t.Errorf("got %+v in version %d, %v", resp, used, err)
 	}
-	fallback := unhex(t, "00000007", "0023", "00000001", "0012 0000 0003")
+	fallback := hextest.Bytes(t, "00000007", "0023", "00000001", "0012 0000 0003")
 	resp, used, err = kapi.DecodeApiVersions(fallback, 5)
 	if err != nil || used != 0 || resp.ErrorCode != 35 || resp.FindApiKey(18).MaxVersion != 3 {
 		t.Errorf("got %+v in version %d, %v", resp, used, err)

@@ -2,23 +2,10 @@ package kwire_test
 
 import (
 	"encoding/binary"
-	"encoding/hex"
-	"strings"
-	"testing"
 
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
-
-// unhex decodes hexadecimal text, which can contain spaces.
-func unhex(t testing.TB, text string) []byte {
-	t.Helper()
-	b, err := hex.DecodeString(strings.ReplaceAll(text, " ", ""))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b
-}
 
 // fake is a message with the versions 0 and 1 and one field. Encoding it fails
 // if the number is negative.

@@ -9,13 +9,14 @@ import (
 	"testing"
 	"testing/iotest"
 
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 )
 
 func TestAppendFrame(t *testing.T) {
 	header, body := newFake(kwire.KindHeader, -1), newFake(kwire.KindRequest, 3)
 	header.Number, body.Number = 7, 0x01020304
-	want := unhex(t, "00000008 00000007 01020304")
+	want := hextest.Bytes(t, "00000008 00000007 01020304")
 	got, err := kwire.AppendFrame(nil, header, 0, body, 1)
 	if err != nil || !bytes.Equal(got, want) || cap(got) != len(got) {
 		t.Errorf("got %x with room for %d, %v, want %x", got, cap(got), err, want)
@@ -46,7 +47,7 @@ func TestAppendFrame(t *testing.T) {
 func TestFrameBuffers(t *testing.T) {
 	header, body := newFake(kwire.KindHeader, -1), newFake(kwire.KindRequest, 3)
 	header.Number, body.Number = 7, 0x01020304
-	want := unhex(t, "00000008 00000007 01020304")
+	want := hextest.Bytes(t, "00000008 00000007 01020304")
 	var v kwire.Vector
 	buffers, err := kwire.FrameBuffers(&v, header, 0, body, 1)
 	if err != nil || !bytes.Equal(bytes.Join(buffers, nil), want) {
@@ -54,7 +55,7 @@ func TestFrameBuffers(t *testing.T) {
 	}
 	// The size must include fields that are not copied.
 	large := vectored{body, bytes.Repeat([]byte("L"), 1000)}
-	want = append(unhex(t, "000003f4 00000007 01020304 000003e8"), large.content...)
+	want = append(hextest.Bytes(t, "000003f4 00000007 01020304 000003e8"), large.content...)
 	buffers, err = kwire.FrameBuffers(&v, header, 0, large, 1)
 	if err != nil || !bytes.Equal(bytes.Join(buffers, nil), want) || &buffers[1][0] != &large.content[0] {
 		t.Errorf("got %x, %v, want %x", buffers, err, want)
@@ -71,7 +72,7 @@ func TestFrameBuffers(t *testing.T) {
 	// After an error, the Vector must still be usable.
 	body.Number = 0x01020304
 	buffers, err = kwire.FrameBuffers(&v, header, 0, body, 1)
-	if err != nil || !bytes.Equal(bytes.Join(buffers, nil), unhex(t, "00000008 00000007 01020304")) {
+	if err != nil || !bytes.Equal(bytes.Join(buffers, nil), hextest.Bytes(t, "00000008 00000007 01020304")) {
 		t.Errorf("after an error: got %x, %v", buffers, err)
 	}
 }
@@ -96,7 +97,7 @@ func TestBuffersAfterFrame(t *testing.T) {
 		for range 2 {
 			_, _ = kwire.FrameBuffers(&v, header, 0, frame.body, frame.version)
 			buffers, err := m.EncodeBuffers(&v, 1)
-			want := append(unhex(t, "00000000 000003e8"), m.content...)
+			want := append(hextest.Bytes(t, "00000000 000003e8"), m.content...)
 			if err != nil || !bytes.Equal(bytes.Join(buffers, nil), want) {
 				t.Errorf("after %s: got %.20x, %v, want %.20x", name, bytes.Join(buffers, nil), err, want)
 			}
@@ -105,10 +106,10 @@ func TestBuffersAfterFrame(t *testing.T) {
 }
 
 func TestSplitFrame(t *testing.T) {
-	src := unhex(t, "00000002 aabb 00000000 00000001 cc 0000")
+	src := hextest.Bytes(t, "00000002 aabb 00000000 00000001 cc 0000")
 	for _, want := range []string{"aabb", "", "cc"} {
 		frame, rest, err := kwire.SplitFrame(src)
-		if err != nil || !bytes.Equal(frame, unhex(t, want)) || cap(frame) != len(frame) {
+		if err != nil || !bytes.Equal(frame, hextest.Bytes(t, want)) || cap(frame) != len(frame) {
 			t.Fatalf("got %x with room for %d, %v, want %s", frame, cap(frame), err, want)
 		}
 		src = rest
@@ -127,7 +128,7 @@ func TestSplitFrame(t *testing.T) {
 		if strings.Contains(want, "size") {
 			kind = kwire.ErrBadLength
 		}
-		input := unhex(t, text)
+		input := hextest.Bytes(t, text)
 		frame, rest, err := kwire.SplitFrame(input)
 		checkError(t, text, err, kind, want)
 		if frame != nil || len(rest) != len(input) {
@@ -137,12 +138,12 @@ func TestSplitFrame(t *testing.T) {
 }
 
 func TestReadFrame(t *testing.T) {
-	stream := unhex(t, "00000002 aabb 00000000 00000003 010203")
+	stream := hextest.Bytes(t, "00000002 aabb 00000000 00000003 010203")
 	for _, reader := range []io.Reader{bytes.NewReader(stream), iotest.OneByteReader(bytes.NewReader(stream))} {
 		var buf []byte
 		for _, want := range []string{"aabb", "", "010203"} {
 			var err error
-			if buf, err = kwire.ReadFrame(reader, buf, 3); err != nil || !bytes.Equal(buf, unhex(t, want)) {
+			if buf, err = kwire.ReadFrame(reader, buf, 3); err != nil || !bytes.Equal(buf, hextest.Bytes(t, want)) {
 				t.Fatalf("got %x, %v, want %s", buf, err, want)
 			}
 		}
@@ -153,20 +154,20 @@ func TestReadFrame(t *testing.T) {
 	for text, want := range map[string]error{
 		"0000": io.ErrUnexpectedEOF, "00000002": io.ErrUnexpectedEOF, "00000002 aa": io.ErrUnexpectedEOF,
 	} {
-		if got, err := kwire.ReadFrame(bytes.NewReader(unhex(t, text)), nil, 3); !errors.Is(err, want) {
+		if got, err := kwire.ReadFrame(bytes.NewReader(hextest.Bytes(t, text)), nil, 3); !errors.Is(err, want) {
 			t.Errorf("%s: got %x, %v, want %v", text, got, err, want)
 		}
 	}
 	// Errors of the reader must be returned.
 	broken := errors.New("broken")
-	if _, err := kwire.ReadFrame(io.MultiReader(bytes.NewReader(unhex(t, "00000002 aa")), iotest.ErrReader(broken)), nil, 3); !errors.Is(err, broken) {
+	if _, err := kwire.ReadFrame(io.MultiReader(bytes.NewReader(hextest.Bytes(t, "00000002 aa")), iotest.ErrReader(broken)), nil, 3); !errors.Is(err, broken) {
 		t.Errorf("got error %v, want %v", err, broken)
 	}
 	for text, want := range map[string]string{
 		"00000004 01020304": "at byte 0: invalid frame size 4: the limit is 3", "ffffffff": "at byte 0: invalid frame size -1: the limit is 3",
 		"7fffffff": "at byte 0: invalid frame size 2147483647: the limit is 3",
 	} {
-		_, err := kwire.ReadFrame(bytes.NewReader(unhex(t, text)), nil, 3)
+		_, err := kwire.ReadFrame(bytes.NewReader(hextest.Bytes(t, text)), nil, 3)
 		checkError(t, text, err, kwire.ErrBadLength, want)
 	}
 }
@@ -176,7 +177,7 @@ func TestReadFrame(t *testing.T) {
 // reused.
 func TestReadFrameGrows(t *testing.T) {
 	content := bytes.Repeat([]byte("0123456789"), 300000)
-	stream := append(unhex(t, "002dc6c0"), content...)
+	stream := append(hextest.Bytes(t, "002dc6c0"), content...)
 	got, err := kwire.ReadFrame(bytes.NewReader(stream), nil, len(content))
 	if err != nil || !bytes.Equal(got, content) {
 		t.Fatalf("got %d bytes, %v", len(got), err)
@@ -189,7 +190,7 @@ func TestReadFrameGrows(t *testing.T) {
 	// The frame states a size of 1 GiB, but the stream ends early.
 	const stated = 1 << 30
 	for _, sent := range []int{0, 1, 1 << 20} {
-		stream := append(unhex(t, "40000000"), content[:sent]...)
+		stream := append(hextest.Bytes(t, "40000000"), content[:sent]...)
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
 		if _, err := kwire.ReadFrame(bytes.NewReader(stream), nil, stated); !errors.Is(err, io.ErrUnexpectedEOF) {
@@ -203,29 +204,29 @@ func TestReadFrameGrows(t *testing.T) {
 }
 
 func TestPeekRequest(t *testing.T) {
-	key, version, err := kwire.PeekRequest(unhex(t, "0012 0003 ffff"))
+	key, version, err := kwire.PeekRequest(hextest.Bytes(t, "0012 0003 ffff"))
 	if key != 18 || version != 3 || err != nil {
 		t.Errorf("got %d, %d, %v", key, version, err)
 	}
-	if key, version, err := kwire.PeekRequest(unhex(t, "0012 0003")); key != 18 || version != 3 || err != nil {
+	if key, version, err := kwire.PeekRequest(hextest.Bytes(t, "0012 0003")); key != 18 || version != 3 || err != nil {
 		t.Errorf("without more data: got %d, %d, %v", key, version, err)
 	}
 	for text, want := range map[string]string{
 		"": "at byte 0: need 4 bytes, have 0", "00": "at byte 0: need 4 bytes, have 1", "001200": "at byte 0: need 4 bytes, have 3",
 	} {
-		_, _, err := kwire.PeekRequest(unhex(t, text))
+		_, _, err := kwire.PeekRequest(hextest.Bytes(t, text))
 		checkError(t, text, err, kwire.ErrShortBuffer, want)
 	}
 }
 
 func TestPeekResponse(t *testing.T) {
 	for _, text := range []string{"fffffffe", "fffffffe 00"} {
-		if id, err := kwire.PeekResponse(unhex(t, text)); id != -2 || err != nil {
+		if id, err := kwire.PeekResponse(hextest.Bytes(t, text)); id != -2 || err != nil {
 			t.Errorf("%s: got %d, %v", text, id, err)
 		}
 	}
 	for text, have := range map[string]string{"": "0", "fffffe": "3"} {
-		_, err := kwire.PeekResponse(unhex(t, text))
+		_, err := kwire.PeekResponse(hextest.Bytes(t, text))
 		checkError(t, text, err, kwire.ErrShortBuffer, "ResponseHeader v0: CorrelationId at byte 0: need 4 bytes, have "+have)
 	}
 }

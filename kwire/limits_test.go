@@ -6,6 +6,7 @@ import (
 	"testing"
 	"unsafe"
 
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -42,7 +43,7 @@ func TestFrameLimit(t *testing.T) {
 		check := func(function string, size []byte, err error) {
 			t.Helper()
 			switch {
-			case fits && (err != nil || !bytes.Equal(size, unhex(t, "7ffffffe"))):
+			case fits && (err != nil || !bytes.Equal(size, hextest.Bytes(t, "7ffffffe"))):
 				t.Errorf("%s: got frame size %x and error %v, want size 7ffffffe", function, size, err)
 			case !fits:
 				checkError(t, function, err, kwire.ErrBadLength, "Fake v1: more than 2147483646 bytes with its header")

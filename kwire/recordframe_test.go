@@ -5,13 +5,14 @@ import (
 	"errors"
 	"testing"
 
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 )
 
 func TestMetadataRecord(t *testing.T) {
 	m := newFake(kwire.KindMetadata, 3)
 	m.Number = 0x01020304
-	want := unhex(t, "01 03 01 01020304") // frame version, type, version, body
+	want := hextest.Bytes(t, "01 03 01 01020304") // frame version, type, version, body
 	got, err := kwire.AppendMetadataRecord([]byte{9}, m, 1)
 	if err != nil || !bytes.Equal(got, append([]byte{9}, want...)) {
 		t.Errorf("got %x, %v, want 09 and %x", got, err, want)
@@ -44,7 +45,7 @@ func TestMetadataRecord(t *testing.T) {
 		{"01 03 ffffffff7f 00", kwire.ErrBadVarint, "Version at byte 2: varint of more than 32 bits"},
 		{"01 03 ffffffffff01 0000", kwire.ErrBadVarint, "Version at byte 2: varint of more than 5 bytes"},
 	} {
-		_, _, err := kwire.DecodeMetadataRecord(makeFake(kwire.KindMetadata), unhex(t, test.input), 0)
+		_, _, err := kwire.DecodeMetadataRecord(makeFake(kwire.KindMetadata), hextest.Bytes(t, test.input), 0)
 		checkError(t, test.input, err, test.kind, test.text)
 	}
 }
@@ -53,7 +54,7 @@ func TestCoordinatorRecord(t *testing.T) {
 	key, value := newFake(kwire.KindCoordinatorKey, 3), newFake(kwire.KindCoordinatorValue, 3)
 	key.Number, value.Number = 5, 6
 	b, err := kwire.AppendRecordKey(nil, key)
-	if want := unhex(t, "0003 00000005"); err != nil || !bytes.Equal(b, want) { // type, body
+	if want := hextest.Bytes(t, "0003 00000005"); err != nil || !bytes.Equal(b, want) { // type, body
 		t.Errorf("got %x, %v, want %x", b, err, want)
 	}
 	back, err := kwire.DecodeRecordKey(makeFake(kwire.KindCoordinatorKey), b, 0)
@@ -61,7 +62,7 @@ func TestCoordinatorRecord(t *testing.T) {
 		t.Errorf("got %+v, %v", back, err)
 	}
 	b, err = kwire.AppendRecordValue(nil, value, 1)
-	if want := unhex(t, "0001 00000006"); err != nil || !bytes.Equal(b, want) { // version, body
+	if want := hextest.Bytes(t, "0001 00000006"); err != nil || !bytes.Equal(b, want) { // version, body
 		t.Errorf("got %x, %v, want %x", b, err, want)
 	}
 	back, version, err := kwire.DecodeRecordValue(makeFake(kwire.KindCoordinatorValue), 3, b, 0)
@@ -80,26 +81,26 @@ func TestCoordinatorRecord(t *testing.T) {
 		return key, nil
 	}
 	key.info.Highest = 0
-	if b, err := kwire.AppendRecordKey(nil, key); err != nil || !bytes.Equal(b, unhex(t, "0003 00000005")) {
+	if b, err := kwire.AppendRecordKey(nil, key); err != nil || !bytes.Equal(b, hextest.Bytes(t, "0003 00000005")) {
 		t.Errorf("a key of version 0: %x, %v", b, err)
 	}
-	if _, err := kwire.DecodeRecordKey(single, unhex(t, "0003 00000005"), 0); err != nil {
+	if _, err := kwire.DecodeRecordKey(single, hextest.Bytes(t, "0003 00000005"), 0); err != nil {
 		t.Errorf("a key of version 0: %v", err)
 	}
-	_, err = kwire.DecodeRecordKey(single, unhex(t, "0003"), 0)
+	_, err = kwire.DecodeRecordKey(single, hextest.Bytes(t, "0003"), 0)
 	checkError(t, "0003", err, kwire.ErrShortBuffer, "Fake v0: Number at byte 0: need 4 bytes, have 0")
-	_, _, err = kwire.DecodeRecordValue(makeFake(kwire.KindCoordinatorValue), 3, unhex(t, "0001"), 0)
+	_, _, err = kwire.DecodeRecordValue(makeFake(kwire.KindCoordinatorValue), 3, hextest.Bytes(t, "0001"), 0)
 	checkError(t, "0001", err, kwire.ErrShortBuffer, "Fake v1: Number at byte 0: need 4 bytes, have 0")
 	for text, want := range map[string]string{"": "at byte 0: need 2 bytes, have 0", "00": "at byte 0: need 2 bytes, have 1"} {
-		_, _, err := kwire.DecodeRecordValue(makeFake(kwire.KindCoordinatorValue), 3, unhex(t, text), 0)
+		_, _, err := kwire.DecodeRecordValue(makeFake(kwire.KindCoordinatorValue), 3, hextest.Bytes(t, text), 0)
 		checkError(t, text, err, kwire.ErrShortBuffer, want)
-		_, err = kwire.DecodeRecordKey(makeFake(kwire.KindCoordinatorKey), unhex(t, text), 0)
+		_, err = kwire.DecodeRecordKey(makeFake(kwire.KindCoordinatorKey), hextest.Bytes(t, text), 0)
 		checkError(t, text, err, kwire.ErrShortBuffer, want)
 	}
-	if m, _, err := kwire.DecodeRecordValue(makeFake(kwire.KindCoordinatorValue), 4, unhex(t, "0001 00000005"), 0); !errors.Is(err, kwire.ErrUnknownKey) {
+	if m, _, err := kwire.DecodeRecordValue(makeFake(kwire.KindCoordinatorValue), 4, hextest.Bytes(t, "0001 00000005"), 0); !errors.Is(err, kwire.ErrUnknownKey) {
 		t.Errorf("value of an unknown type: got %+v, error %v", m, err)
 	}
-	if _, err := kwire.DecodeRecordKey(makeFake(kwire.KindCoordinatorKey), unhex(t, "0004 00000005"), 0); !errors.Is(err, kwire.ErrUnknownKey) {
+	if _, err := kwire.DecodeRecordKey(makeFake(kwire.KindCoordinatorKey), hextest.Bytes(t, "0004 00000005"), 0); !errors.Is(err, kwire.ErrUnknownKey) {
 		t.Errorf("key of an unknown type: got error %v, want %v", err, kwire.ErrUnknownKey)
 	}
 }
@@ -145,14 +146,14 @@ func TestRecordFlags(t *testing.T) {
 	type decode func(flags kwire.DecodeFlags) (kwire.Message, error)
 	for name, decode := range map[string]decode{
 		"metadata": func(flags kwire.DecodeFlags) (kwire.Message, error) {
-			m, _, err := kwire.DecodeMetadataRecord(makeFake(kwire.KindMetadata), unhex(t, "01 03 01 00000005 ff"), flags)
+			m, _, err := kwire.DecodeMetadataRecord(makeFake(kwire.KindMetadata), hextest.Bytes(t, "01 03 01 00000005 ff"), flags)
 			return m, err
 		},
 		"key": func(flags kwire.DecodeFlags) (kwire.Message, error) {
-			return kwire.DecodeRecordKey(makeFake(kwire.KindCoordinatorKey), unhex(t, "0003 00000005 ff"), flags)
+			return kwire.DecodeRecordKey(makeFake(kwire.KindCoordinatorKey), hextest.Bytes(t, "0003 00000005 ff"), flags)
 		},
 		"value": func(flags kwire.DecodeFlags) (kwire.Message, error) {
-			m, _, err := kwire.DecodeRecordValue(makeFake(kwire.KindCoordinatorValue), 3, unhex(t, "0001 00000005 ff"), flags)
+			m, _, err := kwire.DecodeRecordValue(makeFake(kwire.KindCoordinatorValue), 3, hextest.Bytes(t, "0001 00000005 ff"), flags)
 			return m, err
 		},
 	} {
@@ -164,10 +165,10 @@ func TestRecordFlags(t *testing.T) {
 		}
 	}
 	// Kafka ignores the bits of a varint after the first 32.
-	if _, version, err := kwire.DecodeMetadataRecord(makeFake(kwire.KindMetadata), unhex(t, "01 03 8180808070 00000005"), kwire.Lenient); err != nil || version != 1 {
+	if _, version, err := kwire.DecodeMetadataRecord(makeFake(kwire.KindMetadata), hextest.Bytes(t, "01 03 8180808070 00000005"), kwire.Lenient); err != nil || version != 1 {
 		t.Errorf("got version %d, %v", version, err)
 	}
-	if _, _, err := kwire.DecodeMetadataRecord(makeFake(kwire.KindMetadata), unhex(t, "01 03 8180808070 00000005"), 0); !errors.Is(err, kwire.ErrBadVarint) {
+	if _, _, err := kwire.DecodeMetadataRecord(makeFake(kwire.KindMetadata), hextest.Bytes(t, "01 03 8180808070 00000005"), 0); !errors.Is(err, kwire.ErrBadVarint) {
 		t.Errorf("got error %v, want %v", err, kwire.ErrBadVarint)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/schema"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // Accept selects the rules whose violations are only warnings. These can be
@@ -47,7 +48,7 @@ func ParseAccept(words []string) (Accept, error) {
 		}
 		if !slices.Contains(acceptable(), word) {
 			return Accept{}, fmt.Errorf("%q is neither a level (%s) nor a rule that can be accepted (%s)",
-				word, enumerate(sortedKeys(levelNames)), strings.Join(acceptable(), ", "))
+				word, phrase.And(sortedKeys(levelNames)), strings.Join(acceptable(), ", "))
 		}
 		a.Rules = append(a.Rules, word)
 	}

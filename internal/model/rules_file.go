@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kgen-go/kgen/internal/schema"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // fileRules returns the rules about the syntax of a schema, its keys and the
@@ -153,5 +154,5 @@ func reportUnknownWord(c *checker, o *objectSpec, key string, word text, known [
 		c.report(word.pos, "%s: unknown %s %q, did you mean %s?", o, key, word.value, suggestion)
 		return
 	}
-	c.report(word.pos, "%s: unknown %s %q; known are %s", o, key, word.value, enumerate(known))
+	c.report(word.pos, "%s: unknown %s %q; known are %s", o, key, word.value, phrase.And(known))
 }

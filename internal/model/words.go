@@ -81,12 +81,3 @@ func editDistance(a, b string) int {
 	}
 	return row[len(b)]
 }
-
-// enumerate joins words, as in "a, b and c".
-func enumerate(words []string) string {
-	if len(words) < 2 {
-		return strings.Join(words, "")
-	}
-	last := len(words) - 1
-	return strings.Join(words[:last], ", ") + " and " + words[last]
-}

@@ -1,6 +1,10 @@
 package model
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/kgen-go/kgen/internal/text/phrase"
+)
 
 func TestNearest(t *testing.T) {
 	words := []string{"nullableVersions", "taggedVersions", "versions", "name", "tag", "string", "bytes"}
@@ -64,8 +68,8 @@ func TestIsCapital(t *testing.T) {
 
 func TestEnumerate(t *testing.T) {
 	for want, words := range map[string][]string{"": nil, "a": {"a"}, "a and b": {"a", "b"}, "a, b and c": {"a", "b", "c"}} {
-		if got := enumerate(words); got != want {
-			t.Errorf("enumerate(%q) = %q, want %q", words, got, want)
+		if got := phrase.And(words); got != want {
+			t.Errorf("phrase.And(%q) = %q, want %q", words, got, want)
 		}
 	}
 }

@@ -2,7 +2,6 @@ package capture_test
 
 import (
 	"bytes"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -15,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/internal/inspect/pcap"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 )
 
 // packetsOf returns a line for each packet of a capture: the time, the size and
@@ -66,7 +66,7 @@ func TestFormats(t *testing.T) {
 		var src []byte
 		for line := range strings.Lines(string(text)) {
 			if !strings.HasPrefix(line, "#") {
-				src = append(src, unhex(t, line)...)
+				src = append(src, hextest.Bytes(t, line)...)
 			}
 		}
 		path := filepath.Join(t.TempDir(), "capture")
@@ -77,15 +77,6 @@ func TestFormats(t *testing.T) {
 			t.Errorf("%s (-tshark +kgen):\n%s", filepath.Base(name), d)
 		}
 	}
-}
-
-func unhex(t *testing.T, text string) []byte {
-	t.Helper()
-	b, err := hex.DecodeString(strings.Join(strings.Fields(text), ""))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b
 }
 
 // kgen must read a capture in all forms of pcap and pcapng that Wireshark's

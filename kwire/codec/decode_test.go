@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -61,7 +62,7 @@ func TestArrayLen(t *testing.T) {
 		{"80", true, 1, 0, 0, kwire.ErrShortBuffer, kwire.ErrShortBuffer},
 	}
 	for _, test := range tests {
-		input := append([]byte{9}, unhex(t, test.bytes)...)
+		input := append([]byte{9}, hextest.Bytes(t, test.bytes)...)
 		for flags, want := range map[kwire.DecodeFlags]error{0: test.strict, kwire.Lenient: test.lenient} {
 			for _, form := range []codec.Form{codec.FormOf(test.compact) | codec.Nullable, codec.FormOf(test.compact)} {
 				if want == nil && test.n < 0 && form&codec.Nullable == 0 {
@@ -123,7 +124,7 @@ func TestBytes(t *testing.T) {
 		{"", true, nil, 0, kwire.ErrShortBuffer},
 	}
 	for _, test := range tests {
-		input := append([]byte{9}, unhex(t, test.bytes)...)
+		input := append([]byte{9}, hextest.Bytes(t, test.bytes)...)
 		for _, form := range []codec.Form{codec.FormOf(test.compact) | codec.Nullable, codec.FormOf(test.compact)} {
 			want := test.err
 			if want == nil && test.want == nil && form&codec.Nullable == 0 {
@@ -161,7 +162,7 @@ func TestBytesLengths(t *testing.T) {
 			content[i], content[test.n-1-i] = byte(i)^byte(i>>8), byte(i)
 		}
 		for form, length := range map[codec.Form][]byte{
-			codec.Compact: unhex(t, test.compact), codec.Classic: binary.BigEndian.AppendUint32(nil, uint32(test.n)),
+			codec.Compact: hextest.Bytes(t, test.compact), codec.Classic: binary.BigEndian.AppendUint32(nil, uint32(test.n)),
 		} {
 			whole := append(append([]byte{9, 9}, length...), content...)
 			// The result must not depend on the number of bytes that follow.
@@ -194,7 +195,7 @@ func TestBytesLengths(t *testing.T) {
 // TestArrayLens tests counts of all encoded sizes, with many bytes after them.
 func TestArrayLens(t *testing.T) {
 	for n, compact := range map[int]string{0: "01", 126: "7f", 127: "8001", 128: "8101", 255: "8002", 300: "ad02", 16383: "808001", 40000: "c1b802"} {
-		for form, count := range map[codec.Form][]byte{codec.Compact: unhex(t, compact), codec.Classic: binary.BigEndian.AppendUint32(nil, uint32(n))} {
+		for form, count := range map[codec.Form][]byte{codec.Compact: hextest.Bytes(t, compact), codec.Classic: binary.BigEndian.AppendUint32(nil, uint32(n))} {
 			input := slices.Concat([]byte{9}, count, make([]byte, 100_000))
 			var d codec.Decoder
 			if got, next := d.ArrayLen(input, 1, form, 2, "Rows"); got != n || next != 1+len(count) {
@@ -209,7 +210,7 @@ func TestArrayLens(t *testing.T) {
 func TestNullAtStart(t *testing.T) {
 	for form, null := range map[codec.Form][]byte{codec.Compact: {0}, codec.Classic: {0xff, 0xff, 0xff, 0xff}} {
 		for _, filler := range []string{"00", "0002", "000002", "01", "80", "81", "8101", "0181", "ff"} {
-			input := append(bytes.Clone(null), bytes.Repeat(unhex(t, filler), 20000)...)
+			input := append(bytes.Clone(null), bytes.Repeat(hextest.Bytes(t, filler), 20000)...)
 			var d codec.Decoder
 			got := []byte("before")
 			if next := d.Bytes(input, 0, form|codec.Nullable, &got, "Content"); next != len(null) || got != nil {
@@ -253,7 +254,7 @@ func TestMarkers(t *testing.T) {
 		{"ffffffffff01", true, false, kwire.ErrBadVarint, kwire.ErrBadVarint},
 	}
 	for _, test := range tests {
-		input := unhex(t, test.bytes)
+		input := hextest.Bytes(t, test.bytes)
 		for flags, want := range map[kwire.DecodeFlags]error{0: test.strict, kwire.Lenient: test.lenient} {
 			var d codec.Decoder
 			d.Begin(input, flags)
@@ -275,7 +276,7 @@ func TestAppendLengths(t *testing.T) {
 	for n, want := range map[int][2]string{
 		0: {"00000000", "01"}, 126: {"0000007e", "7f"}, 127: {"0000007f", "8001"}, 1<<31 - 2: {"7ffffffe", "ffffffff07"},
 	} {
-		classic, compact := unhex(t, want[0]), unhex(t, want[1])
+		classic, compact := hextest.Bytes(t, want[0]), hextest.Bytes(t, want[1])
 		if got := codec.AppendClassicLen(nil, n); !bytes.Equal(got, classic) {
 			t.Errorf("%d is written as %x, want %x", n, got, classic)
 		}
@@ -292,7 +293,7 @@ func TestAppendLengths(t *testing.T) {
 	null := codec.NullableLen([]byte(nil))
 	for form, want := range map[codec.Form]string{codec.Classic: "ffffffff", codec.Compact: "00"} {
 		got := codec.AppendLen(nil, form, null)
-		if !bytes.Equal(got, unhex(t, want)) || codec.NullWidth(form) != len(got) {
+		if !bytes.Equal(got, hextest.Bytes(t, want)) || codec.NullWidth(form) != len(got) {
 			t.Errorf("null is written as %x, NullWidth(%d) = %d", got, form, codec.NullWidth(form))
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"testing"
 
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -82,8 +83,8 @@ func TestBuffersInTags(t *testing.T) {
 	b = e.Bytes(b, codec.Compact, large)
 	got, err := e.EndBuffers(b, orders, 4)
 	// Number, size, length plus one, content.
-	want := append(unhex(t, "00 da04 d904"), large...)
-	want = append(append(want, unhex(t, "d904")...), large...)
+	want := append(hextest.Bytes(t, "00 da04 d904"), large...)
+	want = append(append(want, hextest.Bytes(t, "d904")...), large...)
 	if err != nil || len(got) != 2 || !bytes.Equal(bytes.Join(got, nil), want) {
 		t.Errorf("got %d buffers, %v: %.20x", len(got), err, bytes.Join(got, nil))
 	}
@@ -103,7 +104,7 @@ func TestBuffersInNestedTags(t *testing.T) {
 	// Number and size (605 bytes). The content is a nested field with number,
 	// size and one byte, and then length plus one and content of the bytes
 	// field.
-	want := append(unhex(t, "00 dd04 01 01 07 d904"), large...)
+	want := append(hextest.Bytes(t, "00 dd04 01 01 07 d904"), large...)
 	if err != nil || len(got) != 1 || !bytes.Equal(got[0], want) {
 		t.Errorf("got %d buffers, %v: %.20x", len(got), err, bytes.Join(got, nil))
 	}
@@ -145,7 +146,7 @@ func TestNil(t *testing.T) {
 				codec.AppendFloats(nil, form, []float64{}), codec.AppendUUIDs(nil, form, []kwire.UUID{}), e.Strings(nil, form, []string{}, "Names"), codec.AppendByteStrings(nil, form, [][]byte{})},
 		} {
 			for k, got := range all {
-				if !bytes.Equal(got, unhex(t, want[j])) {
+				if !bytes.Equal(got, hextest.Bytes(t, want[j])) {
 					t.Errorf("form %d, type %d, list %d: got %x, want %s", form, k, j, got, want[j])
 				}
 			}

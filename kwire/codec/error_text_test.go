@@ -3,6 +3,7 @@ package codec_test
 import (
 	"testing"
 
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -119,7 +120,7 @@ func TestErrorTexts(t *testing.T) {
 		{run, "01020304", "B at byte 5: need 8 bytes, have 0"},
 		{run, "010203040102030405060708", "C at byte 13: need 1 byte, have 0"},
 	} {
-		b := append([]byte{9}, unhex(t, test.input)...)
+		b := append([]byte{9}, hextest.Bytes(t, test.input)...)
 		var d codec.Decoder
 		d.Begin(b, 0)
 		next := test.read(&d, b)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -18,10 +19,10 @@ import (
 func forms(t *testing.T, n int, elements string) map[codec.Form][]byte {
 	t.Helper()
 	return map[codec.Form][]byte{
-		codec.Classic:                  unhex(t, fmt.Sprintf("%08x", uint32(n))+elements),
-		codec.Classic | codec.Nullable: unhex(t, fmt.Sprintf("%08x", uint32(n))+elements),
-		codec.Compact:                  unhex(t, fmt.Sprintf("%02x", n+1)+elements),
-		codec.Compact | codec.Nullable: unhex(t, fmt.Sprintf("%02x", n+1)+elements),
+		codec.Classic:                  hextest.Bytes(t, fmt.Sprintf("%08x", uint32(n))+elements),
+		codec.Classic | codec.Nullable: hextest.Bytes(t, fmt.Sprintf("%08x", uint32(n))+elements),
+		codec.Compact:                  hextest.Bytes(t, fmt.Sprintf("%02x", n+1)+elements),
+		codec.Compact | codec.Nullable: hextest.Bytes(t, fmt.Sprintf("%02x", n+1)+elements),
 	}
 }
 
@@ -107,7 +108,7 @@ func TestInt32Failures(t *testing.T) {
 		{"ffffffff07 00000001", true, kwire.ErrBadLength},
 		{"ffffffffff 00000001", true, kwire.ErrBadVarint},
 	} {
-		input := append([]byte{9}, unhex(t, test.bytes)...)
+		input := append([]byte{9}, hextest.Bytes(t, test.bytes)...)
 		var d codec.Decoder
 		var slab codec.Slab[int32]
 		var list []int32
@@ -176,7 +177,7 @@ func TestStringElements(t *testing.T) {
 		{codec.Compact, "04 01 02 61 03 6263", "03 02 61 00", 3},
 	} {
 		var e codec.Encoder
-		want := unhex(t, test.bytes)
+		want := hextest.Bytes(t, test.bytes)
 		if got := e.Strings(nil, test.form, words, "Words"); !bytes.Equal(got, want) || e.Failed() {
 			t.Errorf("got %x, want %x", got, want)
 		}
@@ -185,7 +186,7 @@ func TestStringElements(t *testing.T) {
 		if next := d.Strings(want, 0, test.form, &back, nil, 1, "Words"); next != len(want) || !cmp.Equal(back, words) {
 			t.Errorf("got %q up to byte %d", back, next)
 		}
-		err := failure(&d, d.Strings(unhex(t, test.null), 0, test.form, &back, nil, 1, "Words"))
+		err := failure(&d, d.Strings(hextest.Bytes(t, test.null), 0, test.form, &back, nil, 1, "Words"))
 		if e, isOurs := ourError(err); !isOurs || e.Err != kwire.ErrNullNotAllowed || e.Path != "Words[1]" || e.Offset != test.offset {
 			t.Errorf("element that is null: got error %v", err)
 		}
@@ -199,7 +200,7 @@ func TestStringElements(t *testing.T) {
 		{codec.Classic, "00000002 00000000 00000001 aa", "00000002 00000000 ffffffff"},
 		{codec.Compact, "03 01 02 aa", "03 01 00"},
 	} {
-		want := unhex(t, test.bytes)
+		want := hextest.Bytes(t, test.bytes)
 		if got := codec.AppendByteStrings(nil, test.form, blobs); !bytes.Equal(got, want) {
 			t.Errorf("got %x, want %x", got, want)
 		}
@@ -208,7 +209,7 @@ func TestStringElements(t *testing.T) {
 		if next := d.ByteStrings(want, 0, test.form, &back, nil, 1, "Blobs"); next != len(want) || !cmp.Equal(back, blobs) {
 			t.Errorf("got %x up to byte %d", back, next)
 		}
-		err := failure(&d, d.ByteStrings(unhex(t, test.null), 0, test.form, &back, nil, 1, "Blobs"))
+		err := failure(&d, d.ByteStrings(hextest.Bytes(t, test.null), 0, test.form, &back, nil, 1, "Blobs"))
 		if e, isOurs := ourError(err); !isOurs || e.Err != kwire.ErrNullNotAllowed || e.Path != "Blobs[1]" {
 			t.Errorf("element that is null: got error %v", err)
 		}
@@ -306,7 +307,7 @@ func TestInt32sAgain(t *testing.T) {
 // grow.
 func TestInt32sApart(t *testing.T) {
 	var slab codec.Slab[int32]
-	input := append(unhex(t, "03 00000001 00000002"), make([]byte, 400)...)
+	input := append(hextest.Bytes(t, "03 00000001 00000002"), make([]byte, 400)...)
 	var lists [4][]int32
 	for j := range lists {
 		var d codec.Decoder
@@ -366,7 +367,7 @@ func TestListRoom(t *testing.T) {
 			if form&codec.Compact != 0 {
 				size, content = test.compact, "01" // an empty string or bytes
 			}
-			input := append(count, unhex(t, strings.Repeat(content, 3*size))...)
+			input := append(count, hextest.Bytes(t, strings.Repeat(content, 3*size))...)
 			var d codec.Decoder
 			if next := test.read(&d, input, form); next != len(input) {
 				t.Errorf("%s, form %d: read up to byte %d of %d, %v", name, form, next, len(input), failure(&d, next))

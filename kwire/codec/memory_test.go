@@ -12,6 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -76,7 +77,7 @@ func TestAliasStrings(t *testing.T) {
 // TestKeptTags: appending to the content of an unknown field must not overwrite
 // the next one.
 func TestKeptTags(t *testing.T) {
-	input := unhex(t, "03 0501aa 0602bbcc 0700 ff")
+	input := hextest.Bytes(t, "03 0501aa 0602bbcc 0700 ff")
 	var d codec.Decoder
 	d.Begin(input, 0)
 	var tags kwire.Tags
@@ -126,7 +127,7 @@ func TestManyTags(t *testing.T) {
 // TestScalars tests fixed-width fields, and the errors if the input is too
 // short or if there was an earlier error.
 func TestScalars(t *testing.T) {
-	input := unhex(t, "fffefdfcfbfaf9f8f7f6f5f4f3f2f1f0")
+	input := hextest.Bytes(t, "fffefdfcfbfaf9f8f7f6f5f4f3f2f1f0")
 	reads := []struct {
 		width int
 		want  string

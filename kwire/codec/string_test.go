@@ -8,6 +8,7 @@ import (
 	"testing"
 	"unsafe"
 
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -34,7 +35,7 @@ func TestStringForms(t *testing.T) {
 			s = kwire.StringOf(strings.Repeat("x", test.length))
 		}
 		for form, length := range map[codec.Form]string{codec.Classic: test.classic, codec.Compact: test.compact} {
-			want := append(unhex(t, length), s.Value...)
+			want := append(hextest.Bytes(t, length), s.Value...)
 			for name, got := range encodings(form, s) {
 				if !bytes.Equal(got, want) {
 					t.Errorf("length %d by %s: got %.10x, want %.10x", test.length, name, got, want)
@@ -234,7 +235,7 @@ func TestPaddedStrings(t *testing.T) {
 	for text, want := range map[string]kwire.NullString{
 		"8000": {}, "808000": {}, "8100": kwire.StringOf(""), "8200 61": kwire.StringOf("a"), "828000 61": kwire.StringOf("a"),
 	} {
-		input := unhex(t, text)
+		input := hextest.Bytes(t, text)
 		var d codec.Decoder
 		got := kwire.StringOf("before")
 		if next := d.NullString(input, 0, codec.Compact, &got, "Name"); next != len(input) || got != want {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -24,9 +25,9 @@ func TestTagsEncoding(t *testing.T) {
 	var tags kwire.Tags
 	tags.Set(2, []byte{0xaa, 0xbb})
 	tags.Set(200, nil)
-	section := unhex(t, "09 02 02 02 aabb c801 00")
+	section := hextest.Bytes(t, "09 02 02 02 aabb c801 00")
 	var e codec.Encoder
-	if b := e.RestOfTags([]byte{9}, tags, 2); !bytes.Equal(b, unhex(t, "09 02 02 aabb c801 00")) {
+	if b := e.RestOfTags([]byte{9}, tags, 2); !bytes.Equal(b, hextest.Bytes(t, "09 02 02 aabb c801 00")) {
 		t.Errorf("RestOfTags = %x", b)
 	}
 	for _, b := range [][]byte{e.UnknownTags([]byte{9}, tags), e.Tags([]byte{9}, codec.Compact, tags)} {
@@ -43,7 +44,7 @@ func TestTagsEncoding(t *testing.T) {
 		t.Errorf("classic form: got %x, has failed: %v", b, e.Failed())
 	}
 
-	if b := e.UnknownTags(nil, tagsOf(0, 1, 3, 4)); !bytes.Equal(b, unhex(t, "04 0000 0100 0300 0400")) || e.Failed() {
+	if b := e.UnknownTags(nil, tagsOf(0, 1, 3, 4)); !bytes.Equal(b, hextest.Bytes(t, "04 0000 0100 0300 0400")) || e.Failed() {
 		t.Errorf("numbers 0, 1, 3, 4: got %x, failed: %v", b, e.Failed())
 	}
 
@@ -60,12 +61,12 @@ func TestTagsEncoding(t *testing.T) {
 	var d codec.Decoder
 	d.Begin(nil, kwire.Lenient)
 	var twice kwire.Tags
-	d.UnknownTags(unhex(t, "03 0500 0500 0600"), 0, &twice)
+	d.UnknownTags(hextest.Bytes(t, "03 0500 0500 0600"), 0, &twice)
 	refused("duplicate unknown tagged field 5", kwire.ErrTagOrder, func(e *codec.Encoder) { e.UnknownTags(nil, twice) })
 	refused("tagged field 2 has the same number as a known one", kwire.ErrTagOrder, func(e *codec.Encoder) { e.RestOfTags(nil, tags, 3) })
 	refused("this version is not flexible", kwire.ErrTagsNotInVersion, func(e *codec.Encoder) { e.Tags(nil, codec.Classic, tags) })
 	last := tagsOf(kwire.MaxTag)
-	if b := e.UnknownTags(nil, last); !bytes.Equal(b, unhex(t, "01 feffffff07 00")) || e.Failed() {
+	if b := e.UnknownTags(nil, last); !bytes.Equal(b, hextest.Bytes(t, "01 feffffff07 00")) || e.Failed() {
 		t.Errorf("highest number: got %x", b)
 	}
 	tags.Set(1<<31-1, nil)
@@ -81,7 +82,7 @@ func TestTagSizes(t *testing.T) {
 		var e codec.Encoder
 		b, start := e.BeginTag([]byte{9}, 300)
 		b = e.EndTag(append(b, content...), start)
-		want := append(unhex(t, "09 ac02"+prefix), content...)
+		want := append(hextest.Bytes(t, "09 ac02"+prefix), content...)
 		if !bytes.Equal(b, want) {
 			t.Errorf("%d bytes: got %.20x of %d bytes, want %.20x of %d", size, b, len(b), want, len(want))
 		}
@@ -111,7 +112,7 @@ func readTags(b []byte, known uint32, flags kwire.DecodeFlags) (fields map[uint3
 
 // TestTagsOfForm: only the compact form must have a tag section.
 func TestTagsOfForm(t *testing.T) {
-	input := unhex(t, "01 0500")
+	input := hextest.Bytes(t, "01 0500")
 	for form, want := range map[codec.Form]int{codec.Classic: 0, codec.Compact: 3} {
 		var d codec.Decoder
 		tags := tagsOf(8)
@@ -153,7 +154,7 @@ func TestReadTags(t *testing.T) {
 	}
 	for _, test := range tests {
 		for flags, want := range map[kwire.DecodeFlags]error{0: test.strict, kwire.Lenient: test.lenient} {
-			fields, unknown, next, err := readTags(unhex(t, test.bytes), 2, flags)
+			fields, unknown, next, err := readTags(hextest.Bytes(t, test.bytes), 2, flags)
 			if want != nil || err != nil {
 				if !errors.Is(err, want) {
 					t.Errorf("%s (flags %d): error %v, want %v", test.name, flags, err, want)
@@ -169,7 +170,7 @@ func TestReadTags(t *testing.T) {
 }
 
 func TestTagNotInVersion(t *testing.T) {
-	b := unhex(t, "01 000105")
+	b := hextest.Bytes(t, "01 000105")
 	var d codec.Decoder
 	d.Begin(b, 0)
 	var tags codec.TagReader
@@ -192,7 +193,7 @@ func TestTagNotInVersion(t *testing.T) {
 // longer than necessary.
 func FuzzTags(f *testing.F) {
 	for _, seed := range []string{"00", "02 0502aabb 0900", "01 80800200", "8100 0900", "02 0900 0900"} {
-		f.Add(unhex(f, seed))
+		f.Add(hextest.Bytes(f, seed))
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
 		readTags(b, 0, kwire.Lenient) // must not panic

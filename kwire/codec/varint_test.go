@@ -2,24 +2,13 @@ package codec_test
 
 import (
 	"encoding/binary"
-	"encoding/hex"
 	"math"
-	"strings"
 	"testing"
 
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
-
-// unhex decodes hexadecimal text, which can contain spaces.
-func unhex(t testing.TB, text string) []byte {
-	t.Helper()
-	b, err := hex.DecodeString(strings.ReplaceAll(text, " ", ""))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b
-}
 
 func TestUvarint(t *testing.T) {
 	tests := []struct {
@@ -41,7 +30,7 @@ func TestUvarint(t *testing.T) {
 		{math.MaxUint32, "ffffffff0f"},
 	}
 	for _, test := range tests {
-		want := unhex(t, test.bytes)
+		want := hextest.Bytes(t, test.bytes)
 		if got := codec.AppendUvarint([]byte{9}, test.value); string(got) != "\t"+string(want) {
 			t.Errorf("%d is written as %x, want 09 and %x", test.value, got, want)
 		}
@@ -50,7 +39,7 @@ func TestUvarint(t *testing.T) {
 		}
 		// The result must not depend on the bytes that follow.
 		for _, rest := range []string{"", "ffffff"} {
-			got, next, err := codec.Uvarint(append(append([]byte{9, 9}, want...), unhex(t, rest)...), 2, false)
+			got, next, err := codec.Uvarint(append(append([]byte{9, 9}, want...), hextest.Bytes(t, rest)...), 2, false)
 			if got != test.value || next != 2+len(want) || err != nil {
 				t.Errorf("%x is read as %d up to byte %d, %v, want %d", want, got, next, err, test.value)
 			}
@@ -78,7 +67,7 @@ func TestUvarintOddities(t *testing.T) {
 	}
 	for _, test := range tests {
 		check := func(drop bool, value uint32, want error) {
-			got, next, err := codec.Uvarint(unhex(t, test.bytes), 0, drop)
+			got, next, err := codec.Uvarint(hextest.Bytes(t, test.bytes), 0, drop)
 			if got != value || (err == nil) != (want == nil) || err != nil && err.Err != want {
 				t.Errorf("%s, dropExcess %v: got %d, %v, want %d, %v", test.name, drop, got, err, value, want)
 			}
@@ -95,7 +84,7 @@ func TestUvarintOddities(t *testing.T) {
 // varints have up to 64 bits. Kafka only allows 5 bytes and 32 bits.
 func FuzzUvarint(f *testing.F) {
 	for _, seed := range []string{"", "00", "ff7f", "ffffffff0f", "ffffffff10", "808080808000"} {
-		f.Add(unhex(f, seed))
+		f.Add(hextest.Bytes(f, seed))
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
 		want, n := binary.Uvarint(b)

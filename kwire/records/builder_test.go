@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 )
 
 func newBuilder(t testing.TB, o *BuilderOptions) *Builder {
@@ -165,7 +166,7 @@ func TestBuilderAfterData(t *testing.T) {
 	batch := finish(t, b)[20:]
 	// The records have lengths 7 and 6, no attributes, offset deltas 0 and 1,
 	// and null keys.
-	if want := fromHex(t, "0e000000010201000c000002010100"); !bytes.Equal(batch[61:], want) {
+	if want := hextest.Bytes(t, "0e000000010201000c000002010100"); !bytes.Equal(batch[61:], want) {
 		t.Errorf("got records %x, want %x", batch[61:], want)
 	}
 }

@@ -10,20 +10,12 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 )
 
 // The batches in this file were encoded by other software. Each one shows a
 // mistake that a client, broker or proxy has made.
-
-func fromHex(t testing.TB, s string) []byte {
-	t.Helper()
-	b, err := hex.DecodeString(s)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b
-}
 
 // collect returns all records of src.
 func collect(src []byte, o *Options) ([]Record, error) {
@@ -77,7 +69,7 @@ func rebuild(t testing.TB, src []byte) []byte {
 }
 
 func TestTimestampDeltaHas64Bits(t *testing.T) {
-	src := fromHex(t, "0000000000000064000000580000000002ef6121bb00000000000200000000000003e8000003bb2cc3dbe8ffffffffffffffffffffffffffff0000000314000000046b3004763000200080e09ecce5ee0102046b310476310014000904046b3204763200")
+	src := hextest.Bytes(t, "0000000000000064000000580000000002ef6121bb00000000000200000000000003e8000003bb2cc3dbe8ffffffffffffffffffffffffffff0000000314000000046b3004763000200080e09ecce5ee0102046b310476310014000904046b3204763200")
 	want := []Record{
 		{Offset: 100, Timestamp: 1000, Key: []byte("k0"), Value: []byte("v0")},
 		{Offset: 101, Timestamp: 4102444801000, Key: []byte("k1"), Value: []byte("v1")},
@@ -116,7 +108,7 @@ func TestVarlong(t *testing.T) {
 		{-9223372036854775808, "ffffffffffffffffff01"},
 		{9223372036854775807, "feffffffffffffffff01"},
 	} {
-		want := fromHex(t, c.hex)
+		want := hextest.Bytes(t, c.hex)
 		var buf [10]byte
 		if got := buf[:putVarlong(buf[:], 0, c.value)]; !bytes.Equal(got, want) {
 			t.Errorf("%d: got %x, want %s", c.value, got, c.hex)
@@ -156,7 +148,7 @@ func TestVarintForms(t *testing.T) {
 		{"padded to five bytes", short, "8480808000", 2, 5},
 		{"cut off after four", short, "80808080", 0, varintShort},
 	} {
-		v, next := c.read(fromHex(t, c.hex), 0)
+		v, next := c.read(hextest.Bytes(t, c.hex), 0)
 		if next != c.next || next > 0 && v != c.want {
 			t.Errorf("%s: got %d, next position %d, want %d, next position %d", c.name, v, next, c.want, c.next)
 		}
@@ -175,7 +167,7 @@ func TestHostileCounts(t *testing.T) {
 		{"key length", "00000000000000000000003b0000000002e3a8a4d600000000000000000000000000000000000000000000ffffffffffffffffffffffffffff0000000112000000feffffff0f78", 65},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			src := fromHex(t, c.hex)
+			src := hextest.Bytes(t, c.hex)
 			var before, after runtime.MemStats
 			runtime.ReadMemStats(&before)
 			_, err := collect(src, nil)
@@ -196,12 +188,12 @@ func TestHostileCounts(t *testing.T) {
 
 func TestChecksumCoverage(t *testing.T) {
 	const good = "00000000000000070000005100000005028cec987e0000000000010000018bcfe568000000018bcfe56803ffffffffffffffffffffffffffff000000022000000008676174650c6f70656e2d30001c0006020867617465087368757400"
-	batch, rest, err := ReadBatch(fromHex(t, good), nil)
+	batch, rest, err := ReadBatch(hextest.Bytes(t, good), nil)
 	if err != nil || len(rest) != 0 || batch.CRC != 2364315774 || batch.Size()-posAttributes != 72 {
 		t.Errorf("got %v, %d remaining bytes, CRC %d", err, len(rest), batch.CRC)
 	}
 
-	moved := fromHex(t, good)
+	moved := hextest.Bytes(t, good)
 	if err := SetBaseOffset(moved, 9000); err != nil {
 		t.Fatal(err)
 	}
@@ -222,7 +214,7 @@ func TestChecksumCoverage(t *testing.T) {
 		{"stored checksum", "00000000000000070000005100000005028cec987f0000000000010000018bcfe568000000018bcfe56803ffffffffffffffffffffffffffff000000022000000008676174650c6f70656e2d30001c0006020867617465087368757400", "stored 8cec987f"},
 		{"last byte", "00000000000000070000005100000005028cec987e0000000000010000018bcfe568000000018bcfe56803ffffffffffffffffffffffffffff000000022000000008676174650c6f70656e2d30001c0006020867617465087368757401", "computed 7e871b7d"},
 	} {
-		recs, err := collect(fromHex(t, c.hex), nil)
+		recs, err := collect(hextest.Bytes(t, c.hex), nil)
 		if !errors.Is(err, ErrChecksum) || !strings.Contains(err.Error(), c.mentions) {
 			t.Errorf("%s: got error %v, want it to contain %q", c.name, err, c.mentions)
 		}
@@ -230,7 +222,7 @@ func TestChecksumCoverage(t *testing.T) {
 			t.Errorf("%s: got %d records, want none", c.name, len(recs))
 		}
 	}
-	if recs, err := collect(fromHex(t, good), &Options{SkipChecksum: true}); err != nil || len(recs) != 2 {
+	if recs, err := collect(hextest.Bytes(t, good), &Options{SkipChecksum: true}); err != nil || len(recs) != 2 {
 		t.Errorf("SkipChecksum: got %d records, %v", len(recs), err)
 	}
 }
@@ -246,7 +238,7 @@ func TestPartialBatch(t *testing.T) {
 	}{
 		{1, 0}, {11, 0}, {12, 95}, {16, 95}, {61, 95}, {94, 95},
 	} {
-		src := append(fromHex(t, one), fromHex(t, two)[:c.cut]...)
+		src := append(hextest.Bytes(t, one), hextest.Bytes(t, two)[:c.cut]...)
 		r := NewReader(src, nil)
 		var values []string
 		for rec, err := range r.Records() {
@@ -269,7 +261,7 @@ func TestPartialBatch(t *testing.T) {
 		}
 	}
 
-	r := NewReader(fromHex(t, two)[:40], &Options{StartOffset: 11})
+	r := NewReader(hextest.Bytes(t, two)[:40], &Options{StartOffset: 11})
 	for rec, err := range r.Records() {
 		t.Errorf("got record %v, error %v from an incomplete batch", rec, err)
 	}
@@ -300,7 +292,7 @@ func TestCompressedMessageSets(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			var offsets, timestamps []int64
 			var keys []string
-			for _, rec := range mustCollect(t, fromHex(t, c.hex)) {
+			for _, rec := range mustCollect(t, hextest.Bytes(t, c.hex)) {
 				offsets = append(offsets, rec.Offset)
 				timestamps = append(timestamps, rec.Timestamp)
 				keys = append(keys, string(rec.Key))
@@ -327,18 +319,18 @@ func TestSnappyFramings(t *testing.T) {
 		"two blocks": "000000000000000300000063000000000269a3f445000200000001000000000000000a000000000000000bffffffffffffffffffffffffffff0000000282534e415050590000000001000000010000000b092016000000026108736e0000000f0d3061700012000202026204707900",
 		"bare":       "00000000000000030000004900000000029e96ee12000200000001000000000000000a000000000000000bffffffffffffffffffffffffffff00000002165416000000026108736e61700012000202026204707900",
 	} {
-		if d := cmp.Diff(want, mustCollect(t, fromHex(t, s))); d != "" {
+		if d := cmp.Diff(want, mustCollect(t, hextest.Bytes(t, s))); d != "" {
 			t.Errorf("%s (-want +got):\n%s", name, d)
 		}
 	}
 	const badLength = "000000000000000300000047000000000251e2e054000200000001000000000000000a000000000000000bffffffffffffffffffffffffffff0000000282534e41505059000000000100000001773594000000"
-	if _, err := collect(fromHex(t, badLength), nil); !errors.Is(err, ErrDecompress) {
+	if _, err := collect(hextest.Bytes(t, badLength), nil); !errors.Is(err, ErrDecompress) {
 		t.Errorf("wrong block length: got error %v, want ErrDecompress", err)
 	}
 }
 
 func TestNullAndEmpty(t *testing.T) {
-	src := fromHex(t, "0000000000000000000000560000000002087ab8c100000000000200000000000000000000000000000000ffffffffffffffffffffffffffff000000030c0000000101000c0000020000002c000004026b0276080274023102740232027501027700")
+	src := hextest.Bytes(t, "0000000000000000000000560000000002087ab8c100000000000200000000000000000000000000000000ffffffffffffffffffffffffffff000000030c0000000101000c0000020000002c000004026b0276080274023102740232027501027700")
 	want := []Record{
 		{Offset: 0},
 		{Offset: 1, Key: []byte{}, Value: []byte{}},
@@ -353,7 +345,7 @@ func TestNullAndEmpty(t *testing.T) {
 		t.Errorf("after encoding it again:\ngot  %x\nwant %x", got, src)
 	}
 
-	nullKey := fromHex(t, "00000000000000000000003d0000000002b57aade100000000000000000000000000000000000000000000ffffffffffffffffffffffffffff0000000116000000026b027602010278")
+	nullKey := hextest.Bytes(t, "00000000000000000000003d0000000002b57aade100000000000000000000000000000000000000000000ffffffffffffffffffffffffffff0000000116000000026b027602010278")
 	if _, err := collect(nullKey, nil); !errors.Is(err, kwire.ErrBadLength) || !strings.Contains(err.Error(), "header key is null") {
 		t.Errorf("null header key: got error %v", err)
 	}
@@ -361,7 +353,7 @@ func TestNullAndEmpty(t *testing.T) {
 
 // This is the smallest possible batch.
 func TestEmptyBatch(t *testing.T) {
-	want := fromHex(t, "000000000000000000000031ffffffff023830a8fa000000000000ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff00000000")
+	want := hextest.Bytes(t, "000000000000000000000031ffffffff023830a8fa000000000000ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff00000000")
 	b := Batch{
 		Magic: 2, LeaderEpoch: NoLeaderEpoch, BaseTimestamp: NoTimestamp, MaxTimestamp: NoTimestamp,
 		ProducerID: NoProducerID, ProducerEpoch: NoProducerEpoch, BaseSequence: NoSequence,

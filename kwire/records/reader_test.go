@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -119,7 +120,7 @@ func TestNegativeOffsets(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, data := range map[string][]byte{
-		"magic 0": fromHex(t, "ffffffffffffffff00000010fd6ebddb0000ffffffff000000026869"), // of a Kafka 0.8 producer
+		"magic 0": hextest.Bytes(t, "ffffffffffffffff00000010fd6ebddb0000ffffffff000000026869"), // of a Kafka 0.8 producer
 		"magic 2": batch,
 	} {
 		for _, o := range []*Options{nil, {}, {StartOffset: -1}} {

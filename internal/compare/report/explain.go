@@ -9,6 +9,7 @@ import (
 	"github.com/kgen-go/kgen/internal/compare"
 	"github.com/kgen-go/kgen/internal/compare/upgrade"
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // Explain describes a finding for people, such as "versions 0-3 are gone".
@@ -155,7 +156,7 @@ func explainListeners(was, is string) string {
 // to write instead.
 func (r *Report) explainLoss(f compare.Finding) string {
 	since := fmt.Sprintf("from version %d on", f.Lost.From)
-	instead := orList(f.Lost.Instead)
+	instead := anyOfFields(f.Lost.Instead)
 	m := r.message(1, f.Message)
 	if m != nil && m.Type == model.Response {
 		if instead == "" {
@@ -181,16 +182,13 @@ func (r *Report) explainLoss(f compare.Finding) string {
 	return text + "; " + strings.Join(ways, ", or ")
 }
 
-// orList joins Go names of fields, as in "A, B or C".
-func orList(names []string) string {
+// anyOfFields joins Go names of fields, as in "A, B or C".
+func anyOfFields(names []string) string {
 	var list []string
 	for _, name := range names {
 		list = append(list, gogen.FieldName(name))
 	}
-	if len(list) < 2 {
-		return strings.Join(list, "")
-	}
-	return strings.Join(list[:len(list)-1], ", ") + " or " + list[len(list)-1]
+	return phrase.Or(list)
 }
 
 // message returns a message of the old set (0) or the new one (1), or nil.

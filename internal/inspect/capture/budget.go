@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kgen-go/kgen/internal/text/plural"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 const (
@@ -47,7 +47,7 @@ func (o *output) enforceLimit() {
 	for ; n < len(list) && o.held > o.limit/2; n++ {
 		list[n].dropHeld()
 	}
-	o.note("more than %d MiB of frames and packets in memory; dropped those of %s", o.limit>>20, plural.Of(n, "connection"))
+	o.note("more than %d MiB of frames and packets in memory; dropped those of %s", o.limit>>20, phrase.Count(n, "connection"))
 }
 
 // dropHeld drops all data and continues without it, as after a gap.

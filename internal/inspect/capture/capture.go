@@ -16,7 +16,7 @@ import (
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/inspect/pcap"
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/text/plural"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // Call is a request and its response. It can also be a token of an
@@ -89,19 +89,19 @@ func read(r io.Reader, catalog *layout.Catalog, h Handler, limit int) error {
 	readErr := p.readAll(source)
 	p.finish()
 	for _, link := range slices.Sorted(maps.Keys(p.unknownLinks)) {
-		out.note("%s skipped: unknown link type %d", plural.Of(p.unknownLinks[link], "packet"), link)
+		out.note("%s skipped: unknown link type %d", phrase.Count(p.unknownLinks[link], "packet"), link)
 	}
 	if source.Skipped > 0 {
-		out.note("%s skipped: unknown pcapng version", plural.Of(source.Skipped, "section"))
+		out.note("%s skipped: unknown pcapng version", phrase.Count(source.Skipped, "section"))
 	}
 	if n := p.fragments.Unused; n > 0 {
-		out.note("%s skipped: other fragments of the same packets are missing", plural.Of(n, "IP fragment"))
+		out.note("%s skipped: other fragments of the same packets are missing", phrase.Count(n, "IP fragment"))
 	}
 	if p.notTCP > 0 {
-		out.note("%s skipped: not TCP over IP", plural.Of(p.notTCP, "packet"))
+		out.note("%s skipped: not TCP over IP", phrase.Count(p.notTCP, "packet"))
 	}
 	if p.truncated > 0 {
-		out.note("%s truncated by the capturing program", plural.Of(p.truncated, "packet"))
+		out.note("%s truncated by the capturing program", phrase.Count(p.truncated, "packet"))
 	}
 	if readErr != nil {
 		out.note("the capture ends within a packet: %v", readErr)

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kgen-go/kgen/internal/text/plural"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 const (
@@ -298,7 +298,7 @@ func (c *conversation) finish() {
 		case s.discarded > 0:
 			c.out.note("%s: %d bytes are not complete frames", c.name(s), left+s.discarded)
 		case left > 0:
-			c.out.note("%s: the last frame is incomplete: it has only %s", c.name(s), plural.Of(left, "byte"))
+			c.out.note("%s: the last frame is incomplete: it has only %s", c.name(s), phrase.Count(left, "byte"))
 		}
 	}
 }
@@ -307,7 +307,7 @@ func (c *conversation) finish() {
 func (c *conversation) reportGap(s *side) {
 	g := s.gap
 	s.gap = nil
-	text := fmt.Sprintf("%s: %s %s", c.name(s), plural.Of(g.bytes, "byte"), c.out.missing)
+	text := fmt.Sprintf("%s: %s %s", c.name(s), phrase.Count(g.bytes, "byte"), c.out.missing)
 	if !g.at.IsZero() {
 		text += " before " + g.at.UTC().Format("15:04:05.000000")
 	}
@@ -318,7 +318,7 @@ func (c *conversation) reportGap(s *side) {
 		text += fmt.Sprintf(", including the requests of %d responses", g.orphans)
 	}
 	if g.discarded > 0 {
-		text += fmt.Sprintf("; skipped %s of incomplete frames", plural.Of(g.discarded, "byte"))
+		text += fmt.Sprintf("; skipped %s of incomplete frames", phrase.Count(g.discarded, "byte"))
 	}
 	c.out.note("%s", text)
 }

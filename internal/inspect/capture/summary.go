@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/kgen-go/kgen/internal/inspect/layout"
-	"github.com/kgen-go/kgen/internal/text/plural"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // Latency returns the time from the end of the request to the end of the
@@ -29,7 +29,7 @@ func (c *Call) Summary(catalog *layout.Catalog) string {
 	} else {
 		line += fmt.Sprintf("#%d %s v%d", c.CorrelationID, catalog.APIName(c.APIKey), c.Version)
 	}
-	line += ", " + plural.Of(c.RequestSize, "byte")
+	line += ", " + phrase.Count(c.RequestSize, "byte")
 	if c.Request == nil {
 		line += " (incomplete in the capture)"
 	}
@@ -39,7 +39,7 @@ func (c *Call) Summary(catalog *layout.Catalog) string {
 		if latency, known := c.Latency(); known {
 			line += fmt.Sprintf(" after %v", latency.Round(time.Microsecond))
 		}
-		return line + " with " + plural.Of(len(c.Response), "byte")
+		return line + " with " + phrase.Count(len(c.Response), "byte")
 	case NotExpected:
 		return line + ", acks=0, so no response is expected"
 	case Missing:

@@ -5,22 +5,13 @@ import (
 	"compress/gzip"
 	"encoding/hex"
 	"runtime"
-	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/internal/inspect/datadir"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 )
-
-func unhex(t testing.TB, digits string) []byte {
-	t.Helper()
-	b, err := hex.DecodeString(strings.ReplaceAll(digits, " ", ""))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b
-}
 
 const batchHead = "0000000000000007 0000003d 00000000 02 11111111 0000 00000000"
 
@@ -61,7 +52,7 @@ func TestRecognise(t *testing.T) {
 		{"pasted.log", hex.EncodeToString([]byte("00000021001500020000")), datadir.Unknown},
 		{"", "", datadir.Unknown},
 	} {
-		if got := datadir.Recognise(test.name, unhex(t, test.digits)); got != test.want {
+		if got := datadir.Recognise(test.name, hextest.Bytes(t, test.digits)); got != test.want {
 			t.Errorf("file %q with %s: found %q, want %q", test.name, test.digits, got, test.want)
 		}
 	}
@@ -102,21 +93,21 @@ func TestLines(t *testing.T) {
 		data            []byte
 		lines, problems []string
 	}{
-		{"offset index", datadir.OffsetIndex, "/t-0/00000000000000000100.index", unhex(t, "00000000 00000000 00000005 00001000 0000000a 00010000"),
+		{"offset index", datadir.OffsetIndex, "/t-0/00000000000000000100.index", hextest.Bytes(t, "00000000 00000000 00000005 00001000 0000000a 00010000"),
 			[]string{"offset 100 at byte 0", "offset 105 at byte 4096", "offset 110 at byte 65536"}, nil},
-		{"zeros at the end", datadir.OffsetIndex, "renamed", unhex(t, "00000005 00001000 0000000000000000 0000000000000000"),
+		{"zeros at the end", datadir.OffsetIndex, "renamed", hextest.Bytes(t, "00000005 00001000 0000000000000000 0000000000000000"),
 			[]string{"offset +5 at byte 4096", "at byte 8: allocated in advance: zeros up to byte 24"}, nil},
-		{"out of order", datadir.OffsetIndex, "0.index", unhex(t, "00000005 00000001 00000004 00000002"),
+		{"out of order", datadir.OffsetIndex, "0.index", hextest.Bytes(t, "00000005 00000001 00000004 00000002"),
 			[]string{"offset 5 at byte 1", "offset 4 at byte 2"}, []string{"at byte 8: offset 4 is not greater than the previous one"}},
-		{"cut", datadir.OffsetIndex, "0.index", unhex(t, "00000005 00000001 000001"),
+		{"cut", datadir.OffsetIndex, "0.index", hextest.Bytes(t, "00000005 00000001 000001"),
 			[]string{"offset 5 at byte 1"}, []string{"at byte 8: incomplete entry of 3 bytes"}},
-		{"time index", datadir.TimeIndex, "7.timeindex", unhex(t, "0000018bcfe56800 00000003"), []string{"2023-11-14T22:13:20.000Z at offset 10"}, nil},
-		{"times out of order", datadir.TimeIndex, "7.timeindex", unhex(t, "0000018bcfe56800 00000003 0000018bcfe56800 00000004 0000018bcfe567ff 00000005"),
+		{"time index", datadir.TimeIndex, "7.timeindex", hextest.Bytes(t, "0000018bcfe56800 00000003"), []string{"2023-11-14T22:13:20.000Z at offset 10"}, nil},
+		{"times out of order", datadir.TimeIndex, "7.timeindex", hextest.Bytes(t, "0000018bcfe56800 00000003 0000018bcfe56800 00000004 0000018bcfe567ff 00000005"),
 			[]string{"2023-11-14T22:13:20.000Z at offset 10", "2023-11-14T22:13:20.000Z at offset 11", "2023-11-14T22:13:19.999Z at offset 12"},
 			[]string{"at byte 24: timestamp 1699999999999 is less than the previous one"}},
-		{"transactions", datadir.TxnIndex, "7.txnindex", unhex(t, "0000 0000000000000001 0000000000000002 0000000000000003 0000000000000004"),
+		{"transactions", datadir.TxnIndex, "7.txnindex", hextest.Bytes(t, "0000 0000000000000001 0000000000000002 0000000000000003 0000000000000004"),
 			[]string{"producer 1 aborted offsets 2-3, last stable offset 4"}, nil},
-		{"unknown version of transactions", datadir.TxnIndex, "7.txnindex", unhex(t, "0001 0000000000000001 0000000000000002 0000000000000003 0000000000000004"),
+		{"unknown version of transactions", datadir.TxnIndex, "7.txnindex", hextest.Bytes(t, "0001 0000000000000001 0000000000000002 0000000000000003 0000000000000004"),
 			nil, []string{"at byte 0: unknown entry version 1"}},
 		{"epochs", datadir.EpochCheckpoint, "", []byte("0\n2\n0 0\n3 17\n"), []string{"epoch 0, start offset 0", "epoch 3, start offset 17"}, nil},
 		{"epochs with other line ends", datadir.EpochCheckpoint, "", []byte("0\r\n2\r0 0\r3 17\r\n"), []string{"epoch 0, start offset 0", "epoch 3, start offset 17"}, nil},
@@ -126,7 +117,7 @@ func TestLines(t *testing.T) {
 		{"only a version", datadir.EpochCheckpoint, "", []byte("0\n"), nil, []string{"line 2: missing; it must contain the number of lines"}},
 		{"another version", datadir.EpochCheckpoint, "", []byte("1\n"), nil, []string{`line 1: unknown version "1"`}},
 		{"new checkpoint", datadir.EpochCheckpoint, "", nil, nil, nil},
-		{"index in the cache of remote segments", datadir.OffsetIndex, "100_VHBght8tQSSFEEYZgqg7IA.index", unhex(t, "00000005 00001000"), []string{"offset 105 at byte 4096"}, nil},
+		{"index in the cache of remote segments", datadir.OffsetIndex, "100_VHBght8tQSSFEEYZgqg7IA.index", hextest.Bytes(t, "00000005 00001000"), []string{"offset 105 at byte 4096"}, nil},
 		{"properties", datadir.FolderProperties, "meta.properties", []byte("#\n#Wed Dec 23\nn=2\nnode.id=1\r\n#\rcluster.id=a==\n"), []string{"n: 2", "node.id: 1", "cluster.id: a=="}, nil},
 		{"partition", datadir.PartitionMetadata, "partition.metadata", []byte("version: 0\ntopic_id: VHBght8tQSSFEEYZgqg7IA"),
 			[]string{"version: 0", "topic_id: VHBght8tQSSFEEYZgqg7IA"}, nil},

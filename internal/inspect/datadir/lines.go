@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kgen-go/kgen/internal/text/plural"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // Lines describes the contents of an index or a checkpoint. It calls line for
@@ -73,7 +73,7 @@ func (l *listing) entries(size int, each func(at int, entry []byte)) {
 	}
 	left := l.data[used:]
 	if len(bytes.Trim(left, "\x00")) > 0 {
-		l.problem("at byte %d: incomplete entry of %s", used, plural.Of(len(left), "byte"))
+		l.problem("at byte %d: incomplete entry of %s", used, phrase.Count(len(left), "byte"))
 	} else if len(left) > 0 {
 		l.line("at byte %d: allocated in advance: zeros up to byte %d", used, len(l.data))
 	}
@@ -166,7 +166,7 @@ func (l *listing) checkpoint(words ...string) {
 // checkpointLine lists one line of a checkpoint.
 func (l *listing) checkpointLine(number int, fields, words []string) {
 	if len(fields) != len(words) {
-		l.problem("line %d: found %s, want %s", number, plural.Of(len(fields), "word"), strings.Join(words, ", "))
+		l.problem("line %d: found %s, want %s", number, phrase.Count(len(fields), "word"), strings.Join(words, ", "))
 		return
 	}
 	var parts []string

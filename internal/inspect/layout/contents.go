@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/text/plural"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -107,7 +107,7 @@ func (c *Catalog) coordinatorContents(message string, key, value []byte) (k, v *
 	case set == nil:
 		return nil, nil
 	case len(key) < 2:
-		return unknown("%s is too short for a record type", plural.Of(len(key), "byte")), nil
+		return unknown("%s is too short for a record type", phrase.Count(len(key), "byte")), nil
 	}
 	number := int16(binary.BigEndian.Uint16(key))
 	m := set.ByKey(model.CoordinatorKey, number)
@@ -124,7 +124,7 @@ func versionBefore(m *model.Message, data []byte) *Content {
 	case m == nil || data == nil:
 		return nil
 	case len(data) < 2:
-		return unknown("%s is too short for a version", plural.Of(len(data), "byte"))
+		return unknown("%s is too short for a version", phrase.Count(len(data), "byte"))
 	}
 	version := int16(binary.BigEndian.Uint16(data))
 	if !m.Valid.Contains(version) {
@@ -238,7 +238,7 @@ func (r *reader) explain(part bytesPart, content *Content) {
 	inside.structure(content.Message.Body)
 	inside.end(body)
 	if inside.left() > 0 {
-		inside.fail(inside.at, "the end of the message", plural.Of(inside.left(), "byte"))
+		inside.fail(inside.at, "the end of the message", phrase.Count(inside.left(), "byte"))
 	}
 	r.join(inside)
 }

@@ -1,31 +1,21 @@
 package layout_test
 
 import (
-	"encoding/hex"
 	"strings"
 	"testing"
 
 	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
-// unhex returns the bytes of hexadecimal digits, which may contain spaces.
-func unhex(t testing.TB, digits string) []byte {
-	t.Helper()
-	b, err := hex.DecodeString(strings.ReplaceAll(digits, " ", ""))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b
-}
-
-// unhexOrNil is like unhex but returns nil, which means null, if there are no
+// unhexOrNil is like hextest.Bytes but returns nil, which means null, if there are no
 // digits.
 func unhexOrNil(t testing.TB, digits string) []byte {
 	if digits == "" {
 		return nil
 	}
-	return unhex(t, digits)
+	return hextest.Bytes(t, digits)
 }
 
 // batchOf returns a batch with one record.
@@ -110,13 +100,13 @@ func TestContents(t *testing.T) {
 // Unknown versions and types must be ignored.
 func TestDamagedContents(t *testing.T) {
 	catalog := embedded(t)
-	key := unhex(t, "0001 0001 67 0001 74 00000003")
+	key := hextest.Bytes(t, "0001 0001 67 0001 74 00000003")
 	for value, want := range map[string]string{
 		"0003 00": "want 8 bytes, have 1",
 		"0003 0000000000000005 00000009 0001 6d 00000000000000ff ee": "want the end of the message, have 1 byte",
 		"7fff 00": "", "00": "", "": "",
 	} {
-		tree := catalog.Batches(batchOf(t, nil, key, unhex(t, value)), "__consumer_offsets", layout.Options{})
+		tree := catalog.Batches(batchOf(t, nil, key, hextest.Bytes(t, value)), "__consumer_offsets", layout.Options{})
 		got := ""
 		if len(tree.Damaged) > 0 {
 			got = tree.Damaged[0].String()
@@ -170,7 +160,7 @@ func TestNotDecoded(t *testing.T) {
 func TestContentsWithoutSchemas(t *testing.T) {
 	few := own(t, map[string]string{"kafka/Plain.json": plainSchema})
 	for _, topic := range []string{"__consumer_offsets", "__cluster_metadata", "orders"} {
-		batch := batchOf(t, &records.BuilderOptions{Control: topic == "orders"}, unhex(t, "0000 0001"), unhex(t, "0000 00000007"))
+		batch := batchOf(t, &records.BuilderOptions{Control: topic == "orders"}, hextest.Bytes(t, "0000 0001"), hextest.Bytes(t, "0000 00000007"))
 		tree := few.Batches(batch, topic, layout.Options{})
 		for _, n := range []*layout.Node{named(tree.Root, "key")[0], named(tree.Root, "value")[0]} {
 			if len(n.Children) > 0 || n.About != "" {

@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 )
 
 // The parts of a MetadataRequest v9 as bytes and as JSON.
@@ -24,7 +25,7 @@ const (
 func decodeValues(t *testing.T, parts layout.Parts, digits string) *layout.Decoded {
 	t.Helper()
 	catalog := embedded(t)
-	d, err := catalog.Decode(unhex(t, digits), find(t, catalog, "MetadataRequest"), 9, parts, layout.Options{Values: true})
+	d, err := catalog.Decode(hextest.Bytes(t, digits), find(t, catalog, "MetadataRequest"), 9, parts, layout.Options{Values: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -124,7 +125,7 @@ func TestIdentify(t *testing.T) {
 		{"7fff 0000", layout.WithHeader, "unknown API key 32767"},
 		{"0003 7fff", layout.WithHeader, "unknown version 32767 of MetadataRequest (known: 0-13)"},
 	} {
-		m, version, err := embedded(t).Identify(unhex(t, test.digits), test.parts)
+		m, version, err := embedded(t).Identify(hextest.Bytes(t, test.digits), test.parts)
 		got := ""
 		if err != nil {
 			got = err.Error()

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/text/plural"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // Identify returns the message and version of a request, which it reads from the
@@ -18,7 +18,7 @@ func (c *Catalog) Identify(src []byte, parts Parts) (m *model.Message, version i
 		at = 4
 	}
 	if len(src) < at+4 {
-		return nil, 0, fmt.Errorf("%s cannot be a request", plural.Of(len(src), "byte"))
+		return nil, 0, fmt.Errorf("%s cannot be a request", phrase.Count(len(src), "byte"))
 	}
 	r := &reader{src: src, at: at}
 	key := int16(r.integer(2))

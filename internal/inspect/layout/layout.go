@@ -5,7 +5,7 @@ import (
 
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/value"
-	"github.com/kgen-go/kgen/internal/text/plural"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // Parts describes which parts of a request or response some bytes contain.
@@ -62,7 +62,7 @@ func (c *Catalog) Decode(src []byte, m *model.Message, version int16, parts Part
 	d.Body = r.structure(m.Body)
 	r.end(body)
 	if size > len(src) {
-		r.fail(0, "a frame of "+plural.Of(size, "byte"), fmt.Sprint(len(src)))
+		r.fail(0, "a frame of "+phrase.Count(size, "byte"), fmt.Sprint(len(src)))
 	}
 	r.finish(root, &d.Tree)
 	return d, nil

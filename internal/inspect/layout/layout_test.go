@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 )
 
 // TestFrames: a frame size that does not match the content must be reported.
@@ -28,7 +29,7 @@ func TestFrames(t *testing.T) {
 		{"00000014 000c 0000 0000", "want 4 bytes, have 2", 2}, // only the first fault is reported
 	} {
 		catalog := embedded(t)
-		src := slices.Clip(unhex(t, test.digits))
+		src := slices.Clip(hextest.Bytes(t, test.digits))
 		d, err := catalog.Decode(src, find(t, catalog, "HeartbeatRequest"), 0, layout.WholeFrame, layout.Options{})
 		if err != nil {
 			t.Fatal(err)
@@ -55,7 +56,7 @@ func TestUnknownKey(t *testing.T) {
 // TestNoTree: with NoTree, there must be values but no nodes.
 func TestNoTree(t *testing.T) {
 	catalog := embedded(t)
-	d, err := catalog.Decode(unhex(t, metadataHeader+metadataBody), find(t, catalog, "MetadataRequest"), 9, layout.WithHeader,
+	d, err := catalog.Decode(hextest.Bytes(t, metadataHeader+metadataBody), find(t, catalog, "MetadataRequest"), 9, layout.WithHeader,
 		layout.Options{NoTree: true, Values: true})
 	if err != nil || !d.OK() {
 		t.Fatal(err, d.Fault)

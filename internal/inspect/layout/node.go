@@ -10,7 +10,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kgen-go/kgen/internal/text/plural"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // Tree is the result of decoding bytes.
@@ -37,7 +37,7 @@ func (t *Tree) Problem() string {
 	case t.Fault != nil:
 		return fmt.Sprintf("at byte 0x%04x: %v", t.Fault.Offset, t.Fault)
 	case t.Leftover > 0:
-		return plural.Of(t.Leftover, "byte") + " left over"
+		return phrase.Count(t.Leftover, "byte") + " left over"
 	}
 	return fmt.Sprintf("damaged records at byte 0x%04x: %v", t.Damaged[0].Offset, t.Damaged[0])
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/value"
-	"github.com/kgen-go/kgen/internal/text/plural"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // Page describes one version of an API or of another message. It has an example
@@ -96,7 +96,7 @@ func (p *Page) Facts() []Fact {
 		facts = append(facts, Fact{"Deprecated versions", first.Deprecated.String()})
 	}
 	for _, d := range p.Examples {
-		facts = append(facts, Fact{Title(d.Message) + " size", plural.Of(len(d.Bytes), "byte")})
+		facts = append(facts, Fact{Title(d.Message) + " size", phrase.Count(len(d.Bytes), "byte")})
 	}
 	return facts
 }
@@ -122,7 +122,7 @@ func (d *Decoded) Summary() string {
 	if d.HeaderMessage != nil {
 		header = fmt.Sprintf(", %s header v%d", d.Message.Type, d.HeaderVersion)
 	}
-	return fmt.Sprintf("%s v%d%s, %s", d.Message.Name, d.Version, header, plural.Of(len(d.Bytes), "byte"))
+	return fmt.Sprintf("%s v%d%s, %s", d.Message.Name, d.Version, header, phrase.Count(len(d.Bytes), "byte"))
 }
 
 // WriteText writes the page for a terminal.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/value"
-	"github.com/kgen-go/kgen/internal/text/plural"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // field reads f. tagged is set if it is among the tagged fields.
@@ -116,7 +116,7 @@ func (r *reader) str(n *Node, f *model.Field, nullable bool) any {
 	start := r.at
 	length := r.length(f, 2, nullable)
 	if length > math.MaxInt16 {
-		r.fail(start, "a string of up to 32767 bytes", plural.Of(length, "byte"))
+		r.fail(start, "a string of up to 32767 bytes", phrase.Count(length, "byte"))
 	}
 	content, isNull := r.content(length)
 	if n != nil && r.fault == nil {
@@ -169,7 +169,7 @@ func (r *reader) array(n *Node, f *model.Field, elem model.Type) any {
 	}
 	if count > r.left() {
 		// Each element has at least one byte, so some must be missing.
-		r.fail(start, "a valid number of elements", fmt.Sprintf("%d, with %s left", count, plural.Of(r.left(), "byte")))
+		r.fail(start, "a valid number of elements", fmt.Sprintf("%d, with %s left", count, phrase.Count(r.left(), "byte")))
 		r.fault.Short = true
 	}
 	r.end(part)
@@ -181,7 +181,7 @@ func (r *reader) array(n *Node, f *model.Field, elem model.Type) any {
 		return nil
 	}
 	if n != nil {
-		r.set(n, plural.Of(count, "element"), "")
+		r.set(n, phrase.Count(count, "element"), "")
 	}
 	list := []any{}
 	r.elements(count, func(i int) {
@@ -205,7 +205,7 @@ func (r *reader) describeCount(part *Node, f *model.Field, count int) {
 	case count == 1:
 		part.About = "one element follows"
 	default:
-		part.About = plural.Of(count, "element") + " follow"
+		part.About = phrase.Count(count, "element") + " follow"
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 )
 
 // outlineOf decodes a message of the given schema. It returns the outline of
@@ -14,7 +15,7 @@ import (
 func outlineOf(t *testing.T, schema string, version int16, digits string) string {
 	t.Helper()
 	catalog := own(t, map[string]string{"kafka/Test.json": schema})
-	src := unhex(t, digits)
+	src := hextest.Bytes(t, digits)
 	d, err := catalog.Decode(src, find(t, catalog, "Test"), version, layout.BodyOnly, layout.Options{})
 	if err != nil {
 		t.Fatal(err)
@@ -110,7 +111,7 @@ tagged_fields uvarint = 0 [0x0032, 1B]
 func TestCutValues(t *testing.T) {
 	catalog := own(t, map[string]string{"kafka/Test.json": kinds})
 	for version, rest := range []string{"0001 61 00000001 ff 00000001 ff 00000002 05 fb", "02 61 02 ff 02 ff 03 05 fb 00"} {
-		src := unhex(t, numbers+rest)
+		src := hextest.Bytes(t, numbers+rest)
 		for cut := range src {
 			d, err := catalog.Decode(src[:cut], find(t, catalog, "Test"), int16(version), layout.BodyOnly, layout.Options{})
 			if err != nil {
@@ -197,7 +198,7 @@ func TestNullElements(t *testing.T) {
 func TestCounts(t *testing.T) {
 	catalog := embedded(t)
 	// OffsetDeleteRequest v0 with two topics, of no and of one partition.
-	src := unhex(t, "0001 67 00000002  0001 74 00000000  0001 74 00000001 00000000")
+	src := hextest.Bytes(t, "0001 67 00000002  0001 74 00000000  0001 74 00000001 00000000")
 	d, err := catalog.Decode(src, find(t, catalog, "OffsetDeleteRequest"), 0, layout.BodyOnly, layout.Options{})
 	if err != nil {
 		t.Fatal(err)

@@ -7,7 +7,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/kgen-go/kgen/internal/text/plural"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -19,7 +19,7 @@ func (r *reader) record(i int, control bool) {
 	start := r.at
 	length := r.varint("length", "number of bytes that follow in this record")
 	if length < 0 || length > int64(r.left()) {
-		r.fail(start, "a valid record length", fmt.Sprintf("%d, with %s left", length, plural.Of(r.left(), "byte")))
+		r.fail(start, "a valid record length", fmt.Sprintf("%d, with %s left", length, phrase.Count(r.left(), "byte")))
 	}
 	if r.fault != nil {
 		return
@@ -37,13 +37,13 @@ func (r *reader) record(i int, control bool) {
 	countAt := r.at
 	count := r.varint("length", "number of headers")
 	if count < 0 || count > int64(r.left()) {
-		r.fail(countAt, "a valid number of headers", fmt.Sprintf("%d, with %s left", count, plural.Of(r.left(), "byte")))
+		r.fail(countAt, "a valid number of headers", fmt.Sprintf("%d, with %s left", count, phrase.Count(r.left(), "byte")))
 	}
-	r.set(headers, plural.Of(int(count), "element"), "")
+	r.set(headers, phrase.Count(int(count), "element"), "")
 	r.elements(int(count), r.header)
 	r.end(headers)
 	if r.left() > 0 {
-		r.fail(r.at, "the end of the record", plural.Of(r.left(), "byte"))
+		r.fail(r.at, "the end of the record", phrase.Count(r.left(), "byte"))
 	}
 	if r.fault == nil && n != nil {
 		r.explainRecord(control, key, value)
@@ -144,7 +144,7 @@ func (r *reader) legacyMessage(i, size int, magic int8, depth int) {
 		r.compressed("messages", codec, whole[start:start+size], start+size, func(inside *reader) { inside.batches(depth + 1) })
 	}
 	if r.left() > 0 {
-		r.fail(r.at, "the end of the message", plural.Of(r.left(), "byte"))
+		r.fail(r.at, "the end of the message", phrase.Count(r.left(), "byte"))
 	}
 }
 

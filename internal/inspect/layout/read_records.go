@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/text/plural"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -29,7 +29,7 @@ func (r *reader) records(n *Node, f *model.Field, nullable bool) any {
 		return nil
 	}
 	if n != nil {
-		r.set(n, plural.Of(length, "byte"), "")
+		r.set(n, phrase.Count(length, "byte"), "")
 		inside := r.within(n, start, r.at)
 		if isSlice(r.message) {
 			inside.skipBatchEnd()
@@ -105,7 +105,7 @@ func (r *reader) cutBatch(i int, start BatchStart) {
 	n := r.begin(fmt.Sprintf("RecordBatch[%d]", i), "", "")
 	r.at = len(r.src)
 	r.set(n, "cut off", "")
-	n.About = fmt.Sprintf("%s of a batch", plural.Of(len(start), "byte"))
+	n.About = fmt.Sprintf("%s of a batch", phrase.Count(len(start), "byte"))
 	if size, ok := start.Size(); ok {
 		n.About += fmt.Sprintf(" of %d", size)
 	}
@@ -143,11 +143,11 @@ func (r *reader) batch(i, size int) {
 	}
 	read := func(r *reader) {
 		if count < 0 || count > r.left() {
-			r.fail(r.at, "a valid number of records", fmt.Sprintf("%d, with %s left", count, plural.Of(r.left(), "byte")))
+			r.fail(r.at, "a valid number of records", fmt.Sprintf("%d, with %s left", count, phrase.Count(r.left(), "byte")))
 		}
 		r.elements(count, func(i int) { r.record(i, attributes.IsControl()) })
 		if r.left() > 0 {
-			r.fail(r.at, "the end of the batch", plural.Of(r.left(), "byte"))
+			r.fail(r.at, "the end of the batch", phrase.Count(r.left(), "byte"))
 		}
 	}
 	if attributes.Codec() == records.None {
@@ -165,7 +165,7 @@ func (r *reader) compressed(name string, codec records.Codec, batch []byte, end 
 	defer r.end(n)
 	packed := end - r.at
 	r.at = end
-	r.set(n, plural.Of(packed, "byte"), "")
+	r.set(n, phrase.Count(packed, "byte"), "")
 
 	limit := maxInflated - r.inflated
 	b, _, err := records.ReadBatch(batch, &records.Options{SkipChecksum: true, MaxDecompressedSize: max(limit, 1)})
@@ -184,7 +184,7 @@ func (r *reader) compressed(name string, codec records.Codec, batch []byte, end 
 	}
 	r.inflated += len(unpacked)
 	n.Inner = unpacked
-	r.set(n, plural.Of(packed, "byte")+", decompressed "+strconv.Itoa(len(unpacked)), "")
+	r.set(n, phrase.Count(packed, "byte")+", decompressed "+strconv.Itoa(len(unpacked)), "")
 	n.About = "compressed; the offsets below are in the decompressed bytes"
 	if n.Inner == nil {
 		n.Inner = []byte{}

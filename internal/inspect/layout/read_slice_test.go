@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 )
 
 // snapshot decodes a FetchSnapshotResponse that contains slice. It also returns
@@ -16,7 +17,7 @@ import (
 func snapshot(t *testing.T, slice []byte) (*layout.Decoded, string) {
 	t.Helper()
 	catalog := embedded(t)
-	src := unhex(t, "00000000 0000 02 13"+hex.EncodeToString([]byte("__cluster_metadata"))+"02 00000000 0000 0000000000000001 00000001 00 0000000000000001 0000000000000000")
+	src := hextest.Bytes(t, "00000000 0000 02 13"+hex.EncodeToString([]byte("__cluster_metadata"))+"02 00000000 0000 0000000000000001 00000001 00 0000000000000001 0000000000000000")
 	src = binary.AppendUvarint(src, uint64(len(slice)+1))
 	src = append(append(src, slice...), 0, 0, 0)
 	d, err := catalog.Decode(src, find(t, catalog, "FetchSnapshotResponse"), 0, layout.BodyOnly, layout.Options{})
@@ -35,7 +36,7 @@ func snapshot(t *testing.T, slice []byte) (*layout.Decoded, string) {
 // TestSnapshotSlices cuts slices out of a file with two batches. None may have
 // a fault, and complete batches must be decoded.
 func TestSnapshotSlices(t *testing.T) {
-	one := batchOf(t, nil, nil, unhex(t, "01 14 00 00"))
+	one := batchOf(t, nil, nil, hextest.Bytes(t, "01 14 00 00"))
 	file := slices.Concat(one, one)
 	for from := range len(file) + 1 {
 		for _, to := range []int{from, from + 30, len(one) - 1, len(one), len(one) + 1, len(file) - 1, len(file)} {
@@ -60,7 +61,7 @@ func TestSnapshotSlices(t *testing.T) {
 // TestSliceBegins: the tree must show whether a slice begins with a batch or
 // within one.
 func TestSliceBegins(t *testing.T) {
-	empty := unhex(t, emptyBatch)
+	empty := hextest.Bytes(t, emptyBatch)
 	changed := func(at int, to byte) []byte {
 		b := bytes.Clone(empty)
 		b[at] = to
@@ -102,7 +103,7 @@ func TestEmptySlice(t *testing.T) {
 // TestFalseBatches: a batch must be found after others with a wrong checksum,
 // but only if these are fewer than 64.
 func TestFalseBatches(t *testing.T) {
-	one := batchOf(t, nil, nil, unhex(t, "01 14 00 00"))
+	one := batchOf(t, nil, nil, hextest.Bytes(t, "01 14 00 00"))
 	wrong := bytes.Clone(one)
 	wrong[17] ^= 1
 	for count, want := range map[int]bool{63: true, 64: false} {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/value"
-	"github.com/kgen-go/kgen/internal/text/plural"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // structure reads the fields of t. It returns nil unless Options.Values is set.
@@ -51,7 +51,7 @@ func (r *reader) tags(t *model.Struct, s *value.Struct) {
 	}
 	// Each field has at least one byte for its number and one for its size.
 	if int64(count) > int64(r.left()/2) {
-		r.fail(start, "a valid number of tagged fields", fmt.Sprintf("%d, with %s left", count, plural.Of(r.left(), "byte")))
+		r.fail(start, "a valid number of tagged fields", fmt.Sprintf("%d, with %s left", count, phrase.Count(r.left(), "byte")))
 		return
 	}
 	if section != nil {
@@ -63,7 +63,7 @@ func (r *reader) tags(t *model.Struct, s *value.Struct) {
 				Name: "count", Type: "uvarint", Value: section.Value, Offset: start, Length: r.at - start,
 				About: about, Category: TaggedFields,
 			})
-			section.Value = plural.Of(int(count), "field")
+			section.Value = phrase.Count(int(count), "field")
 		}
 	}
 	previous := int64(-1)
@@ -91,7 +91,7 @@ func (r *reader) tag(t *model.Struct, s *value.Struct, previous int64, content C
 	sizeAt := r.at
 	length := r.numberNode("size", "uvarint", "bytes of the field's value", r.readUvarint)
 	if length > int64(r.left()) { // length may be too large for an int
-		r.fail(sizeAt, "a tagged field of "+plural.Of(length, "byte"), strconv.Itoa(r.left()))
+		r.fail(sizeAt, "a tagged field of "+phrase.Count(length, "byte"), strconv.Itoa(r.left()))
 	}
 	if r.fault != nil {
 		return number
@@ -132,7 +132,7 @@ func (r *reader) knownTag(f *model.Field, size int, content Category) any {
 	r.src = whole[:start+size]
 	v := r.field(f, true)
 	if r.left() > 0 {
-		r.fail(start, fmt.Sprintf("a value of %s, the size of the tagged field", plural.Of(size, "byte")), strconv.Itoa(r.at-start))
+		r.fail(start, fmt.Sprintf("a value of %s, the size of the tagged field", phrase.Count(size, "byte")), strconv.Itoa(r.at-start))
 	}
 	return v
 }

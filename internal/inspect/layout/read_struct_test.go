@@ -9,6 +9,7 @@ import (
 
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model/value"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 )
 
 // tagged has two tagged fields of one byte. Version 0 has only the first.
@@ -41,7 +42,7 @@ func TestTags(t *testing.T) {
 		{"02 05 00 06", 0, "want a valid number of tagged fields, have 2, with 3 bytes left"},
 		{"", 0, "want 1 byte, have 0"},
 	} {
-		src := unhex(t, test.digits)
+		src := hextest.Bytes(t, test.digits)
 		d, err := catalog.Decode(src, find(t, catalog, "Test"), 0, layout.BodyOnly, layout.Options{Values: true})
 		if err != nil {
 			t.Fatal(err)
@@ -99,7 +100,7 @@ func TestValues(t *testing.T) {
 		{1, "01" + numbers[2:] + "01 01 01 01 00"},
 		{1, "01" + numbers[2:] + "00 00 00 00 00"},
 	} {
-		src := unhex(t, test.digits)
+		src := hextest.Bytes(t, test.digits)
 		for _, opts := range []layout.Options{{Values: true}, {Values: true, NoTree: true}, {}} {
 			d, err := catalog.Decode(src, m, test.version, layout.BodyOnly, opts)
 			if err != nil {

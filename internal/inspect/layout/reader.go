@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/text/plural"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // Options limit the size of the tree.
@@ -104,7 +104,7 @@ func (r *reader) take(n int) []byte {
 		return nil
 	}
 	if r.left() < n {
-		r.fail(r.at, plural.Of(n, "byte"), strconv.Itoa(r.left()))
+		r.fail(r.at, phrase.Count(n, "byte"), strconv.Itoa(r.left()))
 		r.fault.Short = true
 		return nil
 	}
@@ -172,6 +172,6 @@ func (r *reader) varbits(maxBytes int) uint64 {
 			return n
 		}
 	}
-	r.fail(start, "a varint of up to "+plural.Of(maxBytes, "byte"), fmt.Sprintf("%x", r.src[start:r.at]))
+	r.fail(start, "a varint of up to "+phrase.Count(maxBytes, "byte"), fmt.Sprintf("%x", r.src[start:r.at]))
 	return 0
 }

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -19,7 +20,7 @@ import (
 func fault(t *testing.T, name string, version int16, digits string) *layout.Fault {
 	t.Helper()
 	catalog := embedded(t)
-	src := unhex(t, digits)
+	src := hextest.Bytes(t, digits)
 	d, err := catalog.Decode(src, find(t, catalog, name), version, layout.BodyOnly, layout.Options{})
 	if err != nil {
 		t.Fatal(err)
@@ -58,7 +59,7 @@ func TestLengths(t *testing.T) {
 func rawBatch(t *testing.T, attributes uint16, record string) []byte {
 	t.Helper()
 	content := binary.BigEndian.AppendUint16(nil, attributes)
-	content = append(content, unhex(t, "00000000 0000000000000000 0000000000000000 ffffffffffffffff ffff ffffffff 00000001"+record)...)
+	content = append(content, hextest.Bytes(t, "00000000 0000000000000000 0000000000000000 ffffffffffffffff ffff ffffffff 00000001"+record)...)
 	batch := binary.BigEndian.AppendUint32(make([]byte, 8), uint32(9+len(content)))
 	batch = append(batch, 0, 0, 0, 0, 2)
 	batch = binary.BigEndian.AppendUint32(batch, crc32.Checksum(content, crc32.MakeTable(crc32.Castagnoli)))
@@ -68,7 +69,7 @@ func rawBatch(t *testing.T, attributes uint16, record string) []byte {
 // withLength adds the length before a record.
 func withLength(t *testing.T, record string) string {
 	t.Helper()
-	return hex.EncodeToString(binary.AppendVarint(nil, int64(len(unhex(t, record))))) + record
+	return hex.EncodeToString(binary.AppendVarint(nil, int64(len(hextest.Bytes(t, record))))) + record
 }
 
 // TestRecordNumbers: varints in records must have up to 64 or up to 32 bits.
@@ -145,7 +146,7 @@ func TestFaultyRecordOfKafka(t *testing.T) {
 // attributes.
 func legacy(t *testing.T, magic, attributes byte, digits string) []byte {
 	t.Helper()
-	content := append([]byte{magic, attributes}, unhex(t, digits)...)
+	content := append([]byte{magic, attributes}, hextest.Bytes(t, digits)...)
 	message := binary.BigEndian.AppendUint32(make([]byte, 8), uint32(4+len(content)))
 	message = binary.BigEndian.AppendUint32(message, crc32.ChecksumIEEE(content))
 	return append(message, content...)
@@ -162,10 +163,10 @@ func TestBatchFaults(t *testing.T) {
 	}{
 		{legacy(t, 3, 0, "ffffffff ffffffff"), 42, "want a magic of 0, 1 or 2, have 3"},
 		{legacy(t, 0xff, 0, "ffffffff ffffffff"), 42, "want a magic of 0, 1 or 2, have -1"},
-		{unhex(t, "0000000000000000 00000004 00000000 00"), 34, "want a valid batch length, have 4"},
-		{unhex(t, "0000000000000000 ffffffec 00000000 00"), 34, "want a valid batch length, have -20"},
-		{unhex(t, "0000000000000000 00000005 00000000 02"), 43, "want 4 bytes, have 0"},
-		{unhex(t, "0000000000000000 00000007 00000000 02 aabb"), 43, "want 4 bytes, have 2"},
+		{hextest.Bytes(t, "0000000000000000 00000004 00000000 00"), 34, "want a valid batch length, have 4"},
+		{hextest.Bytes(t, "0000000000000000 ffffffec 00000000 00"), 34, "want a valid batch length, have -20"},
+		{hextest.Bytes(t, "0000000000000000 00000005 00000000 02"), 43, "want 4 bytes, have 0"},
+		{hextest.Bytes(t, "0000000000000000 00000007 00000000 02 aabb"), 43, "want 4 bytes, have 2"},
 		{legacy(t, 0, 0, "fffffff6 ffffffff"), 44, "want a valid key length, have -10"},
 		{legacy(t, 0, 0, "ffffffff ffffffff 00"), 52, "want the end of the message, have 1 byte"},
 		{legacy(t, 0, 1, "ffffffff 0000000a 00"), 48, "want a valid value length, have 10"},
@@ -196,7 +197,7 @@ func gzipped(t *testing.T, record string) []byte {
 	t.Helper()
 	var packed bytes.Buffer
 	w := gzip.NewWriter(&packed)
-	w.Write(unhex(t, record))
+	w.Write(hextest.Bytes(t, record))
 	if err := w.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -295,7 +296,7 @@ func TestInflated(t *testing.T) {
 		{[][]byte{small, most}, true},
 	} {
 		// ProduceRequest v3 with one topic
-		src := binary.BigEndian.AppendUint32(unhex(t, "ffff 0001 00000001 00000001 0000"), uint32(len(test.partitions)))
+		src := binary.BigEndian.AppendUint32(hextest.Bytes(t, "ffff 0001 00000001 00000001 0000"), uint32(len(test.partitions)))
 		for _, p := range test.partitions {
 			src = append(binary.BigEndian.AppendUint32(append(src, 0, 0, 0, 0), uint32(len(p))), p...)
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/value"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -142,7 +143,7 @@ const emptyBatch = "0000000000000000" + "00000031" + "ffffffff" + "02" + "3830a8
 
 // TestEmptyBatch: every field of the batch must be at the right position.
 func TestEmptyBatch(t *testing.T) {
-	d := produce(t, unhex(t, emptyBatch), layout.Options{})
+	d := produce(t, hextest.Bytes(t, emptyBatch), layout.Options{})
 	batch := named(d.Root, "RecordBatch[0]")[0]
 	var got []string
 	for _, n := range batch.Children {
@@ -259,9 +260,9 @@ func nodes(n *layout.Node) int {
 func TestManyNodes(t *testing.T) {
 	catalog := embedded(t)
 	// CreateTopicsRequest v2 with 6 topics of 100 partitions, with 100 replicas each.
-	partition := unhex(t, "00000000 00000064"+strings.Repeat("00000001", 100))
-	topic := slices.Concat(unhex(t, "0000 ffffffff ffff 00000064"), bytes.Repeat(partition, 100), make([]byte, 4))
-	src := slices.Concat(unhex(t, "00000006"), bytes.Repeat(topic, 6), make([]byte, 5))
+	partition := hextest.Bytes(t, "00000000 00000064"+strings.Repeat("00000001", 100))
+	topic := slices.Concat(hextest.Bytes(t, "0000 ffffffff ffff 00000064"), bytes.Repeat(partition, 100), make([]byte, 4))
+	src := slices.Concat(hextest.Bytes(t, "00000006"), bytes.Repeat(topic, 6), make([]byte, 5))
 	b, err := records.NewBuilder(nil, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -286,7 +287,7 @@ func TestManyNodes(t *testing.T) {
 		"partitions": func(opts layout.Options) *layout.Tree {
 			// ProduceRequest v3 with a topic of 65 partitions, with a batch each.
 			partition := append(binary.BigEndian.AppendUint32(make([]byte, 4), uint32(len(batch))), batch...)
-			src := slices.Concat(unhex(t, "ffff 0001 00000001 00000001 0000 00000041"), bytes.Repeat(partition, 65))
+			src := slices.Concat(hextest.Bytes(t, "ffff 0001 00000001 00000001 0000 00000041"), bytes.Repeat(partition, 65))
 			d, err := catalog.Decode(src, find(t, catalog, "ProduceRequest"), 3, layout.BodyOnly, opts)
 			if err != nil {
 				t.Fatal(err)
@@ -319,7 +320,7 @@ func TestManyNodes(t *testing.T) {
 func TestManyRecordsFields(t *testing.T) {
 	// ProduceRequest v3 with a topic of 102 partitions, with an empty batch or null.
 	for content, want := range map[string]int{"0000003d" + emptyBatch: 100, "ffffffff": 0} {
-		src := unhex(t, "ffff 0001 00000001 00000001 0000 00000066"+strings.Repeat("00000000"+content, 102))
+		src := hextest.Bytes(t, "ffff 0001 00000001 00000001 0000 00000066"+strings.Repeat("00000000"+content, 102))
 		catalog := embedded(t)
 		d, err := catalog.Decode(src, find(t, catalog, "ProduceRequest"), 3, layout.BodyOnly, layout.Options{})
 		if err != nil {
@@ -340,7 +341,7 @@ func TestManyRecordsOfKafka(t *testing.T) {
 		t.Fatal(err)
 	}
 	for range 102 {
-		if err := b.Append(records.Record{Value: unhex(t, "01 14 00 00")}); err != nil {
+		if err := b.Append(records.Record{Value: hextest.Bytes(t, "01 14 00 00")}); err != nil {
 			t.Fatal(err)
 		}
 	}

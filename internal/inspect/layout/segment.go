@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/kgen-go/kgen/internal/text/plural"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 const (
@@ -55,11 +55,11 @@ func ReadSegment(src io.Reader, r *SegmentReader) error {
 				r.Zeros(at)
 				return nil
 			}
-			r.Damage(fmt.Sprintf("at byte %d: %s of zeros before the next batch", at, plural.Of(int(n), "byte")))
+			r.Damage(fmt.Sprintf("at byte %d: %s of zeros before the next batch", at, phrase.Count(int(n), "byte")))
 			at += n
 			continue
 		case err != nil:
-			r.Damage(fmt.Sprintf("at byte %d: the segment ends with %s of a batch%s", at, plural.Of(len(head), "byte"), offsetOf(head)))
+			r.Damage(fmt.Sprintf("at byte %d: the segment ends with %s of a batch%s", at, phrase.Count(len(head), "byte"), offsetOf(head)))
 			return nil
 		}
 		size, _ := BatchStart(head).Size()

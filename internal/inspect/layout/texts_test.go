@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -25,7 +26,7 @@ func TestTexts(t *testing.T) {
 	catalog := embedded(t)
 	batches := func(src []byte, opts layout.Options) *layout.Tree { return catalog.Batches(src, "orders", opts) }
 	decode := func(name string, version int16, parts layout.Parts, digits string) *layout.Tree {
-		d, err := catalog.Decode(unhex(t, digits), find(t, catalog, name), version, parts, layout.Options{})
+		d, err := catalog.Decode(hextest.Bytes(t, digits), find(t, catalog, name), version, parts, layout.Options{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -75,10 +76,10 @@ func TestTexts(t *testing.T) {
 		"cut-in-record":  batches(plain[:80], layout.Options{}),
 		"cut-in-length":  batches(plain[:10], layout.Options{}),
 		// Snappy in Java's framing; gzip around messages of magic 0 and 1.
-		"snappy":      batches(unhex(t, "000000000000000300000063000000000269a3f445000200000001000000000000000a000000000000000bffffffffffffffffffffffffffff0000000282534e415050590000000001000000010000000b092016000000026108736e0000000f0d3061700012000202026204707900"), layout.Options{}),
+		"snappy":      batches(hextest.Bytes(t, "000000000000000300000063000000000269a3f445000200000001000000000000000a000000000000000bffffffffffffffffffffffffffff0000000282534e415050590000000001000000010000000b092016000000026108736e0000000f0d3061700012000202026204707900"), layout.Options{}),
 		"messages-0":  batches(messages(0, records.Record{Offset: 3, Key: []byte("k")}, records.Record{Offset: 4, Value: []byte("v")}), layout.Options{}),
 		"messages-1":  batches(messages(1, records.Record{Offset: 3, Timestamp: 77, Value: []byte{}}), layout.Options{}),
-		"gzip-in-0":   batches(unhex(t, "000000000000002a00000053b1fe59100001ffffffff000000451f8b08000000000000ff636000030d20166a9b5ee403e631651b80c83203882483264836fcb9671e54d6102c6b0895d502c9fe6763f284ca1a81658d00ca8718145a000000"), layout.Options{}),
+		"gzip-in-0":   batches(hextest.Bytes(t, "000000000000002a00000053b1fe59100001ffffffff000000451f8b08000000000000ff636000030d20166a9b5ee403e631651b80c83203882483264836fcb9671e54d6102c6b0895d502c9fe6763f284ca1a81658d00ca8718145a000000"), layout.Options{}),
 		"request":     decode("MetadataRequest", 9, layout.WholeFrame, "0000001d 0003 0009 00000007 0002 6d65 00 02 03 6162 00 01 00 00 00"+"0000000000000000"),
 		"short-frame": decode("MetadataRequest", 9, layout.WholeFrame, "0000001c 0003 0009 00000007 ffff 00 00 01 00 00 00"),
 		"unknown-tag": decode("MetadataRequest", 9, layout.BodyOnly, "01 01 00 00 01 07 02 aabb"),

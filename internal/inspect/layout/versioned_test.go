@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 )
 
 // TestVersioned decodes a producer state snapshot: a version, a checksum and
@@ -21,7 +22,7 @@ func TestVersioned(t *testing.T) {
 		{"0001 1f5214ae" + one + "00", "unread = 00 [0x0038, 1B] bytes after the end of the message", false},
 		{"0001 1f5214ae 00000001 00", "^ at 0x000a: want 8 bytes, have 1", false},
 	} {
-		tree, err := embedded(t).Versioned(unhex(t, test.digits), "ProducerSnapshot", layout.Options{})
+		tree, err := embedded(t).Versioned(hextest.Bytes(t, test.digits), "ProducerSnapshot", layout.Options{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -35,7 +36,7 @@ func TestVersioned(t *testing.T) {
 		}
 	}
 	// Other messages have no checksum.
-	if tree, err := embedded(t).Versioned(unhex(t, "0000 00000000 ffffffff"), "ConsumerProtocolSubscription", layout.Options{}); err != nil || !tree.OK() {
+	if tree, err := embedded(t).Versioned(hextest.Bytes(t, "0000 00000000 ffffffff"), "ConsumerProtocolSubscription", layout.Options{}); err != nil || !tree.OK() {
 		t.Errorf("subscription: found %v, error %v", tree, err)
 	}
 	for _, test := range []struct {

@@ -13,6 +13,7 @@ import (
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/value"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -42,7 +43,7 @@ func decodeJSON(t *testing.T, message string, version int16, json string) (*layo
 }
 
 func base64Of(t *testing.T, digits string) string {
-	return base64.StdEncoding.EncodeToString(unhex(t, digits))
+	return base64.StdEncoding.EncodeToString(hextest.Bytes(t, digits))
 }
 
 // TestBytesWithin: messages within bytes fields must be decoded if they are
@@ -56,7 +57,7 @@ func TestBytesWithin(t *testing.T) {
 	)
 	// with returns a subscription without topics but with user data.
 	with := func(data string) string {
-		return fmt.Sprintf("0000 00000000 %08x", len(unhex(t, data))) + data
+		return fmt.Sprintf("0000 00000000 %08x", len(hextest.Bytes(t, data))) + data
 	}
 	forward := func(request string) string {
 		return fmt.Sprintf(`{"requestData":%q,"requestPrincipal":%q,"clientHostAddress":""}`, base64Of(t, request), base64Of(t, "0000 05 55736572 02 61 00 00"))
@@ -224,8 +225,8 @@ func TestHoldersWithoutTheirSets(t *testing.T) {
 // in requests and responses. The topic is known by its name or its fixed id.
 // Records of the next topic must not be decoded.
 func TestInternalTopicsInMessages(t *testing.T) {
-	offset := batchOf(t, nil, unhex(t, "0001 0001 67 0001 74 00000003"), unhex(t, "0003 0000000000000005 00000009 0000 00000000000000ff"))
-	topic := batchOf(t, nil, nil, unhex(t, "01 02 00 02 74 00000000000000000000000000000001 00"))
+	offset := batchOf(t, nil, hextest.Bytes(t, "0001 0001 67 0001 74 00000003"), hextest.Bytes(t, "0003 0000000000000005 00000009 0000 00000000000000ff"))
+	topic := batchOf(t, nil, nil, hextest.Bytes(t, "01 02 00 02 74 00000000000000000000000000000001 00"))
 	produce := func(name string) string {
 		topic := `{"name":%q,"partitionData":[{"index":0,"records":%q}]}`
 		records := base64.StdEncoding.EncodeToString(offset)
@@ -257,7 +258,7 @@ func TestTopicStays(t *testing.T) {
 	catalog.Sets = append(catalog.Sets, embedded(t).Sets...)
 	m := find(t, catalog, "Test")
 	body := value.New(m.Body)
-	body.Fields[0], body.Fields[1], body.Fields[3] = "__cluster_metadata", "note", batchOf(t, nil, nil, unhex(t, "01 14 00 00"))
+	body.Fields[0], body.Fields[1], body.Fields[3] = "__cluster_metadata", "note", batchOf(t, nil, nil, hextest.Bytes(t, "01 14 00 00"))
 	d, err := catalog.Instance(m, 0, layout.BodyOnly, body, layout.Options{})
 	if err != nil {
 		t.Fatal(err)

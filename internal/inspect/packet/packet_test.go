@@ -3,7 +3,6 @@ package packet_test
 import (
 	"bytes"
 	"encoding/binary"
-	"encoding/hex"
 	"net/netip"
 	"os"
 	"path/filepath"
@@ -16,6 +15,7 @@ import (
 
 	"github.com/kgen-go/kgen/internal/inspect/packet"
 	"github.com/kgen-go/kgen/internal/inspect/pcap"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 )
 
 // inner is an IPv4 packet of 44 bytes: from 10.0.0.1:4000 to 10.0.0.2:9092, with
@@ -27,15 +27,6 @@ func segment() packet.Segment {
 		From: netip.MustParseAddrPort("10.0.0.1:4000"), To: netip.MustParseAddrPort("10.0.0.2:9092"),
 		Seq: 7, Ack: 9, ACK: true, Data: []byte("kgen"),
 	}
-}
-
-func unhex(t testing.TB, digits string) []byte {
-	t.Helper()
-	b, err := hex.DecodeString(strings.ReplaceAll(digits, " ", ""))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b
 }
 
 // packets calls f for each line of a file in testdata, with its first column and the
@@ -55,7 +46,7 @@ func packets(t testing.TB, file, more string, f func(name string, p pcap.Packet)
 		if err != nil {
 			t.Fatal(err)
 		}
-		data := unhex(t, parts[2]+more)
+		data := hextest.Bytes(t, parts[2]+more)
 		f(strings.TrimSpace(parts[0]), pcap.Packet{Link: pcap.LinkType(link), Data: data, Size: len(data), Order: binary.LittleEndian})
 	}
 }
@@ -109,7 +100,7 @@ func TestOthers(t *testing.T) {
 		{"no data", 101, "", packet.NotTCP},
 	}
 	for _, test := range tests {
-		data := unhex(t, test.packet)
+		data := hextest.Bytes(t, test.packet)
 		if got, result := packet.Decode(pcap.Packet{Link: test.link, Data: data, Size: len(data), Order: binary.LittleEndian}, &packet.Fragments{}); result != test.want || result == packet.TCP && !cmp.Equal(got, segment(), compareAddresses) {
 			t.Errorf("%s: got result %d, want %d, with %v", test.name, result, test.want, got)
 		}
@@ -120,7 +111,7 @@ func TestOthers(t *testing.T) {
 // checksums. tshark accepts these.
 func TestAppend(t *testing.T) {
 	want := strings.NewReplacer("40060000", "400666ca", "5018ffff 00000000", "5018ffff 97bc0000").Replace(inner)
-	if d := cmp.Diff(unhex(t, want), packet.Append(nil, segment())); d != "" {
+	if d := cmp.Diff(hextest.Bytes(t, want), packet.Append(nil, segment())); d != "" {
 		t.Errorf("-want +got:\n%s", d)
 	}
 	v6 := segment()
@@ -158,7 +149,7 @@ func TestFragments(t *testing.T) {
 // TestIncomplete: fragments must not be combined if the capture has only the start of
 // one, if much time is between them, or if there were many others since.
 func TestIncomplete(t *testing.T) {
-	first, last := unhex(t, "45000024 00012000 40060000 0a000001 0a000002 0fa0238400000007000000095018ffff"), unhex(t, "4500001c 00010002 40060000 0a000001 0a000002 97bc00006b67656e")
+	first, last := hextest.Bytes(t, "45000024 00012000 40060000 0a000001 0a000002 0fa0238400000007000000095018ffff"), hextest.Bytes(t, "4500001c 00010002 40060000 0a000001 0a000002 97bc00006b67656e")
 	decode := func(fragments *packet.Fragments, data []byte, after time.Duration) packet.Result {
 		_, result := packet.Decode(pcap.Packet{Link: pcap.RawIP, Time: time.Unix(0, 0).Add(after), Data: data, Size: len(data)}, fragments)
 		return result

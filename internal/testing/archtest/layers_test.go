@@ -12,129 +12,69 @@ import (
 
 const module = "github.com/kgen-go/kgen"
 
-// layers lists the packages that each package may import, apart from the
-// standard library. A row ending in "*" is for all packages below a folder.
+// layers lists what each package may import, apart from the standard library.
+// Patterns are those of the go command, and the longest matching row applies.
 // Imports that only tests use are not checked.
 var layers = map[string][]string{
 	// Packages that users' programs link.
-	"kwire":            {"kwire/internal/*"},
-	"kwire/internal/*": {},
-	"kwire/codec":      {"kwire", "kwire/internal/*", "kerror"},
-	"kwire/records":    {"kwire", "kerror", "github.com/klauspost/compress/*", "github.com/pierrec/lz4/v4"},
-	"kreflect":         {"kwire", "kerror"},
-	"kframe":           {"kwire", "kreflect"},
-	"kerror":           {},
-	"kenum":            {},
-	"kapi":             {"kwire", "kreflect", "kframe", "kerror", "kenum", "gen/kafka", "internal/kafkadata/releases", "internal/kafkadata/embedded"},
-	"gen":              {}, // contains only tests
-	"gen/*":            {"kwire", "kwire/codec", "kerror"},
+	"kwire":              {"kwire/internal/..."},
+	"kwire/internal/...": {},
+	"kwire/codec":        {"kwire", "kwire/internal/...", "kerror"},
+	"kwire/records":      {"kwire", "kerror", compress, lz4},
+	"kreflect":           {"kwire", "kerror", "internal/text/..."},
+	"kframe":             {"kwire", "kreflect"},
+	"kerror/...":         {},
+	"kenum":              {},
+	"kenum/internal/...": {strcase},
+	"kapi/...":           {"kapi/...", "kwire", "kwire/codec", "kreflect", "kframe", "kerror", "kenum", "gen/kafka", "internal/kafkadata/..."},
+	"gen/...":            {"kwire", "kwire/codec", "kerror"},
 
-	// From schemas to files.
-	"schemas":                       {},
-	"templates":                     {},
-	"internal/text/charset":         {},
-	"internal/schema":               {"internal/text/charset"},
-	"internal/model":                {"internal/schema"},
-	"internal/codegen/gogen":        {"internal/schema", "internal/model", "templates", strcase},
-	"internal/model/prune":          {"internal/model", "internal/kafkadata/releases"},
-	"internal/kafkadata/releases":   {},
-	"internal/codegen/templatedata": {"internal/model", "internal/codegen/gogen"},
-	"internal/codegen/usertemplate": {"internal/text/charset", "internal/codegen/templatedata", "internal/codegen/gogen", "internal/codegen/output", strcase},
-	"internal/codegen/testgen":      {"internal/model", "internal/model/value", "internal/codegen/output"},
-	"internal/gotool/gomod":         {},
-	"internal/gotool/directive":     {},
-	"internal/codegen/output":       {"github.com/rogpeppe/go-internal/*"},
-	"internal/compare":              {"internal/schema", "internal/model"},
-	"internal/model/findings":       {"internal/schema", "internal/model"},
-	"internal/compare/report":       {"internal/model", "internal/codegen/gogen", "internal/compare", "internal/compare/upgrade", "internal/kafkadata/releases"},
-	"internal/compare/upgrade":      {"internal/schema", "internal/model", "internal/codegen/gogen", "internal/codegen/output", "internal/compare"},
+	// Leaves.
+	"schemas":                {},
+	"templates":              {},
+	"internal/text/...":      {},
+	"internal/kafkadata/...": {},
+	"internal/gotool/...":    {"internal/gotool/...", "internal/text/..."},
 
-	// From bytes to trees. These packages share only kwire/records with generated
-	// code, so that tests can compare the two.
-	"internal/kafkadata/embedded":  {},
-	"internal/text/plural":         {},
-	"internal/inspect/layout":      {"internal/kafkadata/embedded", "internal/text/plural", "internal/schema", "internal/model", "kwire/records", "internal/model/value", strcase},
-	"internal/model/value":         {"internal/model", "kwire/records"},
-	"internal/inspect/input":       {"internal/text/charset"},
-	"internal/inspect/pcap":        {"github.com/klauspost/compress/zstd", "github.com/pierrec/lz4/v4"},
-	"internal/inspect/packet":      {"internal/inspect/pcap"},
-	"internal/inspect/capture":     {"internal/inspect/layout", "internal/text/plural", "internal/model", "internal/inspect/packet", "internal/inspect/pcap"},
-	"internal/inspect/datadir":     {"internal/inspect/layout", "internal/text/plural", "internal/inspect/pcap"},
-	"internal/inspect/summary":     {"internal/inspect/layout", "internal/model/value", "internal/inspect/capture", "internal/model", "kwire/records", "kerror"},
-	"internal/inspect/site/markup": {"internal/inspect/layout", "internal/inspect/input", "internal/inspect/capture", "internal/inspect/datadir", "internal/model"},
-	"internal/inspect/site":        {"internal/inspect/layout", "internal/inspect/site/markup", "internal/inspect/summary", "internal/model", "internal/kafkadata/releases", "internal/schema"},
-	"internal/inspect/tap":         {"internal/inspect/layout", "internal/model/value", "internal/inspect/capture", "internal/inspect/packet", "internal/inspect/pcap", "internal/model"},
+	// From schemas to the model.
+	"internal/schema/...":  {"internal/schema/...", "internal/text/..."},
+	"internal/model/...":   modelAnd(),
+	"internal/model/value": modelAnd("kwire/records"),
 
-	// Programs. Only test programs use the packages in internal/testing.
-	"cmd/kgen": {
-		"cmd/kgen/internal/base", "cmd/kgen/internal/gencmd", "cmd/kgen/internal/inspectcmd",
-		"cmd/kgen/internal/schemacmd", "internal/model", "internal/kafkadata/releases",
-		"internal/schema", "schemas",
-	},
-	"cmd/kgen/internal/base": {
-		"internal/compare/report", "internal/model/findings", "internal/model",
-		"internal/schema", "schemas",
-	},
-	"cmd/kgen/internal/gencmd": {
-		"cmd/kgen/internal/base", "internal/text/charset", "internal/compare",
-		"internal/compare/report", "internal/codegen/usertemplate", "internal/codegen/templatedata",
-		"internal/model/findings", "internal/codegen/gogen", "internal/gotool/directive",
-		"internal/gotool/gomod", "internal/model", "internal/codegen/output",
-		"internal/codegen/testgen", "internal/model/prune", "internal/schema",
-		"internal/compare/upgrade",
-	},
-	"cmd/kgen/internal/inspectcmd": {
-		"cmd/kgen/internal/base", "internal/text/charset", "internal/inspect/datadir",
-		"internal/model/findings", "internal/gotool/gomod", "internal/inspect/layout",
-		"internal/inspect/input", "internal/model/value", "internal/model",
-		"internal/schema", "internal/inspect/site", "internal/inspect/capture",
-		"internal/inspect/summary", "internal/inspect/tap", "kwire/records",
-		"schemas",
-	},
-	"cmd/kgen/internal/schemacmd": {
-		"cmd/kgen/internal/base", "internal/compare", "internal/compare/report",
-		"internal/model/findings", "internal/codegen/gogen", "internal/model",
-		"internal/model/prune", "internal/schema", "internal/compare/upgrade",
-	},
-	"cmd/kgen-decoder":         {"schemas", "internal/schema", "internal/model", "internal/inspect/layout", "internal/inspect/site/markup"},
-	"docs":                     {}, // contains only tests
-	"examples/*":               {"gen/*", "kwire", "kwire/records", "kreflect", "kframe", "kapi", "kenum", "kerror", "examples/proxy", "examples/fakebroker"},
-	"kenum/internal/generate":  {strcase},
-	"kerror/internal/generate": {},
+	// The uses of the model. Tests compare inspect with generated code, so it
+	// imports neither the generator nor kwire/codec.
+	"internal/codegen/...": modelAnd("internal/codegen/...", "internal/gotool/directive", "templates", strcase, goInternal),
+	"internal/compare/...": modelAnd("internal/compare/...", "internal/codegen/..."),
+	"internal/inspect/...": modelAnd("internal/inspect/...", "kwire/records", "kerror", strcase, compress, lz4),
 
-	// Tools for tests. The tests build temporary programs from the packages up to
-	// samples, so these do not import the generator.
-	"internal/testing/generated":     {"internal/schema", "internal/model", "kwire", "schemas"},
-	"internal/testing/messages":      {"internal/schema", "internal/model", "kwire", "schemas", "gen/*", "internal/testing/generated"},
-	"internal/testing/values":        {"internal/model", "internal/model/value", "kwire"},
-	"internal/testing/random":        {"internal/model", "internal/model/value", "kwire", "internal/testing/values"},
-	"internal/testing/alloc":         {},
-	"internal/testing/vectors":       append(checkers, "internal/testing/frames", "internal/testing/alloc"),
-	"internal/testing/vectors/table": {"internal/testing/vectors", "internal/testing/messages", "internal/model/value"},
-	"internal/testing/cases":         append(checkers, txtar),
-	"internal/testing/frames":        {"kwire", "kreflect", "kframe", "internal/testing/alloc"},
-	"internal/testing/samples":       append(checkers, "kreflect", "internal/testing/random", "internal/testing/frames", "internal/inspect/layout"),
-	"internal/testing/program":       {"internal/model", "internal/codegen/gogen", "internal/testing/generated"},
-	"internal/testing/randomschema":  {},
-	"internal/testing/workload":      {"kwire", "kwire/records", "gen/kafka"},
-	"internal/testing/archtest":      {},
-	"internal/testing/compat":        {"gen/kafka", "kapi", "kwire", "schemas", "internal/inspect/layout", "internal/inspect/site/markup", "internal/testing/messages", "internal/testing/vectors", txtar},
-	"internal/testing/compat/record": {"internal/testing/compat"},
-	"internal/testing/guards":        {},
-	"internal/testing/limits":        {},
-	"internal/testing/mutants":       {},
-	"internal/testing/pruned/*":      {"kwire", "kwire/codec", "kerror"},
-	"internal/testing/skips":         {},
-	"internal/testing/wire":          {},
+	// Programs. The tool imports no generated code, so it builds when gen does not.
+	"cmd/kgen":                     {"cmd/kgen/internal/...", "internal/gotool/...", "internal/kafkadata/...", "internal/model/...", "internal/schema", "internal/text/...", "schemas"},
+	"cmd/kgen/internal/base":       modelAnd("schemas", "internal/compare/report"),
+	"cmd/kgen/internal/gencmd":     modelAnd(base, "internal/codegen/...", "internal/compare/...", "internal/gotool/..."),
+	"cmd/kgen/internal/schemacmd":  modelAnd(base, "internal/codegen/...", "internal/compare/..."),
+	"cmd/kgen/internal/inspectcmd": modelAnd(base, "internal/inspect/...", "internal/codegen/output", "internal/gotool/...", "kwire/records", "schemas"),
+	"cmd/kgen-decoder":             modelAnd("internal/inspect/...", "schemas"),
+
+	"examples/...": {"examples/...", "gen/...", "kwire", "kwire/records", "kreflect", "kframe", "kapi", "kenum", "kerror"},
+
+	// Tests and their tools, which no other package imports.
+	"docs":                 {},
+	"internal/testing/...": {"internal/...", "gen/...", "kwire/...", "kreflect", "kframe", "kapi", "kerror", "schemas", txtar},
 }
 
 const (
-	strcase = "github.com/iancoleman/strcase"
-	txtar   = "golang.org/x/tools/txtar"
+	base       = "cmd/kgen/internal/base"
+	compress   = "github.com/klauspost/compress/..."
+	goInternal = "github.com/rogpeppe/go-internal/..."
+	lz4        = "github.com/pierrec/lz4/v4"
+	strcase    = "github.com/iancoleman/strcase"
+	txtar      = "golang.org/x/tools/txtar"
 )
 
-// checkers are the imports that packages need to check generated code.
-var checkers = []string{"internal/model", "internal/model/value", "kwire", "internal/testing/generated", "internal/testing/values"}
+// modelAnd returns patterns for the model and all layers below it, and the others.
+func modelAnd(others ...string) []string {
+	return append(others, "internal/model/...", "internal/schema/...", "internal/kafkadata/...", "internal/text/...")
+}
 
 func TestLayers(t *testing.T) {
 	if testing.Short() {
@@ -192,18 +132,17 @@ func foreign(imports []string) (list []string) {
 	return list
 }
 
-// rowOf returns the row for a package: the one with its name, or one for all
-// packages below a folder.
+// rowOf returns the most specific row that matches a package.
 func rowOf(table map[string][]string, pkg string) (row string, allowed []string, found bool) {
 	if allowed, found = table[pkg]; found {
 		return pkg, allowed, true
 	}
-	for row, allowed = range table {
-		if matches(row, pkg) {
-			return row, allowed, true
+	for pattern := range table {
+		if matches(pattern, pkg) && len(pattern) > len(row) {
+			row = pattern
 		}
 	}
-	return "", nil, false
+	return row, table[row], row != ""
 }
 
 // breaches returns the imports that no pattern allows.
@@ -214,20 +153,20 @@ func breaches(imports, allowed []string) []string {
 }
 
 func matches(pattern, pkg string) bool {
-	prefix, isPrefix := strings.CutSuffix(pattern, "*")
-	return pattern == pkg || isPrefix && strings.HasPrefix(pkg, prefix)
+	dir, recursive := strings.CutSuffix(pattern, "/...")
+	return pkg == dir || (recursive && strings.HasPrefix(pkg, dir+"/"))
 }
 
 // Packages without a row and forbidden imports must be detected.
 func TestLayersNotice(t *testing.T) {
-	table := map[string][]string{"a": {"b", "c/*"}, "d/*": {}}
-	for pkg, want := range map[string]string{"a": "a", "d/e": "d/*", "d": "", "ab": ""} {
+	table := map[string][]string{"a": {"b", "c/..."}, "d/...": {}, "d/f/...": {}}
+	for pkg, want := range map[string]string{"a": "a", "d/e": "d/...", "d": "d/...", "d/f/g": "d/f/...", "ab": ""} {
 		if row, _, found := rowOf(table, pkg); row != want || found != (want != "") {
 			t.Errorf("%s: got row %q, want %q", pkg, row, want)
 		}
 	}
-	imports := foreign([]string{"fmt", "golang.org/x/tools/txtar", module + "/b", module + "/c/d", module + "/c", module + "/bb"})
-	if diff := cmp.Diff([]string{"golang.org/x/tools/txtar", "c", "bb"}, breaches(imports, table["a"])); diff != "" {
+	imports := foreign([]string{"fmt", "golang.org/x/tools/txtar", module + "/b", module + "/c/d", module + "/cc", module + "/bb"})
+	if diff := cmp.Diff([]string{"golang.org/x/tools/txtar", "cc", "bb"}, breaches(imports, table["a"])); diff != "" {
 		t.Errorf("breaches (-want +got):\n%s", diff)
 	}
 }

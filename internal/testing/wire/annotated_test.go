@@ -2,12 +2,12 @@ package wire
 
 import (
 	"bytes"
-	"encoding/hex"
 	"strings"
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/model/value"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/internal/testing/messages"
 	"github.com/kgen-go/kgen/internal/testing/values"
 	"github.com/kgen-go/kgen/kwire"
@@ -39,21 +39,11 @@ func fill(t *testing.T, name, text string) (kwire.Message, *value.Struct) {
 	return m, s
 }
 
-// unhex decodes hexadecimal digits and ignores spaces.
-func unhex(t testing.TB, text string) []byte {
-	t.Helper()
-	b, err := hex.DecodeString(strings.ReplaceAll(text, " ", ""))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b
-}
-
 func TestAnnotated(t *testing.T) {
 	for _, a := range annotatedValues {
 		t.Run(a.name, func(t *testing.T) {
 			m, value := fill(t, a.message, a.value)
-			want := unhex(t, strings.Join(a.pieces, ""))
+			want := hextest.Bytes(t, strings.Join(a.pieces, ""))
 			checkEncode(t, m, a.version, want)
 			if a.oneWay {
 				return

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -37,7 +38,7 @@ func TestLargeCounts(t *testing.T) {
 	}
 	for _, p := range places {
 		for _, count := range []uint32{1 << 27, 1 << 28, 1<<28 + 1, 1 << 29, 1<<29 + 1, 1 << 30, 1<<30 + 1, math.MaxInt32 - 1} {
-			input := unhex(t, p.before)
+			input := hextest.Bytes(t, p.before)
 			if p.compact {
 				input = binary.AppendUvarint(input, uint64(count)+1)
 			} else {

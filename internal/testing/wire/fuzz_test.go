@@ -9,6 +9,7 @@ import (
 
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/testing/alloc"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/internal/testing/messages"
 	"github.com/kgen-go/kgen/internal/testing/random"
 	"github.com/kgen-go/kgen/kwire"
@@ -65,10 +66,10 @@ func addSeeds(f *testing.F, messages []committedMessage) {
 		numbers[m.model.Name] = number
 	}
 	for _, a := range annotatedValues {
-		seed(numbers[a.message], a.version, unhex(f, strings.Join(a.pieces, "")))
+		seed(numbers[a.message], a.version, hextest.Bytes(f, strings.Join(a.pieces, "")))
 	}
 	for _, o := range oddities {
-		seed(numbers[o.message], o.version, unhex(f, o.input))
+		seed(numbers[o.message], o.version, hextest.Bytes(f, o.input))
 	}
 }
 

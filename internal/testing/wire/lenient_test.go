@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/internal/testing/values"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -35,7 +36,7 @@ type oddity struct {
 func TestOddities(t *testing.T) {
 	for _, o := range oddities {
 		t.Run(o.name, func(t *testing.T) {
-			input := unhex(t, o.input)
+			input := hextest.Bytes(t, o.input)
 			m := kafka.NewMessage(o.message)
 			err := m.DecodeWith(input, o.version, kwire.Lenient)
 			if o.value == "" {
@@ -83,7 +84,7 @@ func (o oddity) checkAgain(t *testing.T, m kwire.Message, input []byte) {
 		return
 	case "":
 	default:
-		want = unhex(t, o.again)
+		want = hextest.Bytes(t, o.again)
 	}
 	if err != nil || !bytes.Equal(got, want) {
 		t.Errorf("encoding again returns %x, %v, want %x", got, err, want)
@@ -192,7 +193,7 @@ var oddities = []oddity{
 // Lenient decoding must keep duplicate unknown tags, as Kafka does. Encoding
 // must then fail.
 func TestUnknownTagTwice(t *testing.T) {
-	input := unhex(t, apiVersions+"02 0901 aa 0900")
+	input := hextest.Bytes(t, apiVersions+"02 0901 aa 0900")
 	m := kafka.NewApiVersionsResponse()
 	if err := m.Decode(input, 3); !errors.Is(err, kwire.ErrTagOrder) {
 		t.Errorf("strict decoding: got error %v, want %v", err, kwire.ErrTagOrder)
@@ -209,7 +210,7 @@ func TestUnknownTagTwice(t *testing.T) {
 // The next field then starts directly after the content, and extra bytes remain
 // at the end.
 func TestSizeIgnored(t *testing.T) {
-	input := unhex(t, apiVersions+"02 0109 0000000000000005 0301 01 ff")
+	input := hextest.Bytes(t, apiVersions+"02 0109 0000000000000005 0301 01 ff")
 	m := kafka.NewApiVersionsResponse()
 	if err := m.DecodeWith(input, 3, kwire.Lenient); err != nil || m.FinalizedFeaturesEpoch != 5 || !m.ZkMigrationReady {
 		t.Errorf("got %+v, %v", m, err)
@@ -222,8 +223,8 @@ func TestSizeIgnored(t *testing.T) {
 // Strings must keep bytes that are not valid UTF-8. Kafka replaces them.
 func TestInvalidUTF8(t *testing.T) {
 	for _, text := range []string{"ff", "c080", "c3", "c328", "e282", "eda080", "f0808080", "f09f98", "f888808080", "80", "f4908080", "61ff62", "efbbbf61"} {
-		b := unhex(t, text)
-		input := append(append([]byte{0, byte(len(b))}, b...), unhex(t, "00000001 00016d ffff")...)
+		b := hextest.Bytes(t, text)
+		input := append(append([]byte{0, byte(len(b))}, b...), hextest.Bytes(t, "00000001 00016d ffff")...)
 		m := kafka.NewHeartbeatRequest()
 		if err := m.Decode(input, 3); err != nil || m.GroupId != string(b) {
 			t.Errorf("%s decodes to %x, %v", text, m.GroupId, err)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -72,7 +73,7 @@ func TestLongestString(t *testing.T) {
 		m := kafka.NewHeartbeatRequest()
 		m.GroupId, m.MemberId = strings.Repeat("a", 32767), "m"
 		b, err := m.Encode(nil, version)
-		if err != nil || len(b) != 32778 || !strings.HasPrefix(string(b), string(unhex(t, prefix))+"aaa") {
+		if err != nil || len(b) != 32778 || !strings.HasPrefix(string(b), string(hextest.Bytes(t, prefix))+"aaa") {
 			t.Fatalf("v%d: %d bytes, %v", version, len(b), err)
 		}
 		back := kafka.NewHeartbeatRequest()
@@ -86,11 +87,11 @@ func TestLongestString(t *testing.T) {
 // that callers can leave out unused fields.
 func TestNilIsEmpty(t *testing.T) {
 	topics := &kafka.DeleteTopicsRequest{}
-	checkEncode(t, topics, 1, unhex(t, "00000000 00000000"))
-	checkEncode(t, topics, 4, unhex(t, "01 00000000 00"))
+	checkEncode(t, topics, 1, hextest.Bytes(t, "00000000 00000000"))
+	checkEncode(t, topics, 4, hextest.Bytes(t, "01 00000000 00"))
 	auth := &kafka.SaslAuthenticateRequest{}
-	checkEncode(t, auth, 1, unhex(t, "00000000"))
-	checkEncode(t, auth, 2, unhex(t, "01 00"))
+	checkEncode(t, auth, 1, hextest.Bytes(t, "00000000"))
+	checkEncode(t, auth, 2, hextest.Bytes(t, "01 00"))
 }
 
 // Decode and EncodedSize must also reject unsupported versions. The error must
@@ -98,7 +99,7 @@ func TestNilIsEmpty(t *testing.T) {
 func TestUnsupportedVersion(t *testing.T) {
 	m := kafka.NewHeartbeatRequest()
 	for _, version := range []int16{-32768, -1, 5, 99, 32767} {
-		if err := m.Decode(unhex(t, "0267 00000001 026d 00 00"), version); !errors.Is(err, kwire.ErrUnsupportedVersion) {
+		if err := m.Decode(hextest.Bytes(t, "0267 00000001 026d 00 00"), version); !errors.Is(err, kwire.ErrUnsupportedVersion) {
 			t.Errorf("Decode in v%d: got error %v, want %v", version, err, kwire.ErrUnsupportedVersion)
 		}
 		if _, err := m.EncodedSize(version); !errors.Is(err, kwire.ErrUnsupportedVersion) {

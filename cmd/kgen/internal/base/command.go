@@ -185,11 +185,3 @@ func (e *UsageError) Error() string { return e.text }
 func Usagef(format string, args ...any) error {
 	return &UsageError{text: fmt.Errorf(format, args...).Error()}
 }
-
-// Count returns n and the noun in singular or plural.
-func Count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
-}

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // A Choice is a flag that takes one of a few words.
@@ -34,22 +36,13 @@ func (c *Choice) String() string {
 
 func (c *Choice) Set(text string) error {
 	if !slices.Contains(c.Words, text) && !(c.optional && text == "") {
-		return fmt.Errorf("want %s", OrList(c.Words))
+		return fmt.Errorf("want %s", phrase.Or(c.Words))
 	}
 	if c.set != nil {
 		return c.set(text)
 	}
 	*c.value = text
 	return nil
-}
-
-// OrList joins words as in "a, b or c".
-func OrList(words []string) string {
-	last := len(words) - 1
-	if last < 1 {
-		return strings.Join(words, "")
-	}
-	return strings.Join(words[:last], ", ") + " or " + words[last]
 }
 
 // A List is a flag that takes values separated by commas and may be repeated. A

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // PrintHelp describes the command or topic.
@@ -37,7 +39,7 @@ func describeFlags(flags *flag.FlagSet) string {
 		if c, ok := f.Value.(*Choice); ok {
 			if value = strings.Join(c.Words, "|"); len(value) > 50 {
 				value = strings.ToUpper(f.Name)
-				usage += ": " + OrList(c.Words)
+				usage += ": " + phrase.Or(c.Words)
 			}
 		}
 		fmt.Fprintf(&b, "\t%s\n", strings.TrimSpace("-"+f.Name+" "+value))

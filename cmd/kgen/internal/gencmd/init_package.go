@@ -12,6 +12,7 @@ import (
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/gotool/gomod"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // startPackage writes the package and adds kgen to the module. After an error both are
@@ -45,7 +46,7 @@ func startPackage(ctx context.Context, opts *generateOptions, module *gomod.Modu
 			return fmt.Errorf("go tool kgen -update %s: %w\n%s", opts.out, err, bytes.ReplaceAll(bytes.TrimSpace(out), []byte("kgen: "), nil))
 		}
 	}
-	fmt.Fprintf(std.Out, "Package %s is ready, with %s in %s.\n", path, base.Count(len(files), "file"), opts.out)
+	fmt.Fprintf(std.Out, "Package %s is ready, with %s in %s.\n", path, phrase.Count(len(files), "file"), opts.out)
 	if checkout != "" {
 		fmt.Fprintf(std.Out, "go.mod takes kgen from %s.\n", checkout)
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/kgen-go/kgen/internal/model/findings"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/internal/text/charset"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // generateFiles reads the schemas and returns all generated files. It prints the
@@ -118,7 +119,7 @@ func failWith(w io.Writer, found []schema.Finding, format string) error {
 		return err
 	}
 	if format != base.FormatJSON { // programs want only lines of JSON
-		fmt.Fprintf(w, "kgen: %s, nothing written\n", base.Count(len(found), "finding"))
+		fmt.Fprintf(w, "kgen: %s, nothing written\n", phrase.Count(len(found), "finding"))
 	}
 	return base.ErrFound
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/kgen-go/kgen/internal/gotool/directive"
 	"github.com/kgen-go/kgen/internal/model/findings"
 	"github.com/kgen-go/kgen/internal/schema"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // The words for the actions of a plan: after they are done, and for -check.
@@ -59,7 +60,7 @@ func reportCheck(plan *output.Plan, opts *generateOptions, std base.Stdio) error
 		return nil
 	}
 	advice := remedy(plan, opts)
-	fmt.Fprintf(std.Err, "kgen: %s not up to date; %s\n", base.Count(len(plan.Changes)-plan.Count(output.Keep), "file"), advice)
+	fmt.Fprintf(std.Err, "kgen: %s not up to date; %s\n", phrase.Count(len(plan.Changes)-plan.Count(output.Keep), "file"), advice)
 	if opts.format == base.FormatGitHub {
 		if err := annotate(plan, advice, std.Err); err != nil {
 			return err
@@ -148,7 +149,7 @@ func printChange(w io.Writer, plan *output.Plan, c output.Change, words map[outp
 }
 
 func printTotal(w io.Writer, plan *output.Plan, words map[output.Action]string) {
-	fmt.Fprint(w, base.Count(len(plan.Changes), "file"))
+	fmt.Fprint(w, phrase.Count(len(plan.Changes), "file"))
 	separator := ": "
 	for _, action := range []output.Action{output.Create, output.Update, output.Keep, output.Remove, output.Empty} {
 		if n := plan.Count(action); n > 0 {

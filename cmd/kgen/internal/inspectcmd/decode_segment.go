@@ -15,6 +15,7 @@ import (
 	"github.com/kgen-go/kgen/internal/inspect/datadir"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model/value"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -134,9 +135,9 @@ func batchLine(at int64, b *records.Batch) string {
 	if b.Count < 0 { // only the last offset of compressed messages is known
 		offsets = fmt.Sprintf("up to %d", b.LastOffset())
 	}
-	words := []string{fmt.Sprintf("batch at %d: offsets %s, magic %d, %s", at, offsets, b.Magic, base.Count(b.Size(), "byte"))}
+	words := []string{fmt.Sprintf("batch at %d: offsets %s, magic %d, %s", at, offsets, b.Magic, phrase.Count(b.Size(), "byte"))}
 	if b.Count >= 0 {
-		words = append(words, base.Count(int(b.Count), "record"))
+		words = append(words, phrase.Count(int(b.Count), "record"))
 	}
 	if b.Attributes.Codec() != records.None {
 		words = append(words, b.Attributes.Codec().String())

@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // maxFitted limits the size of the input for which fittingFlags tries all versions.
@@ -34,7 +34,7 @@ func (d *decoder) fittingFlags(m *model.Message, src []byte) string {
 			}
 		}
 		if len(versions) > 0 {
-			return form.flag + "-version " + base.OrList(versions)
+			return form.flag + "-version " + phrase.Or(versions)
 		}
 	}
 	return ""

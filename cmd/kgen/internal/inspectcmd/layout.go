@@ -11,6 +11,7 @@ import (
 	"github.com/kgen-go/kgen/internal/inspect/site"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/value"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 var LayoutCommand = base.Command{
@@ -56,7 +57,7 @@ func (opts *layoutOptions) AddFlags(flags *flag.FlagSet) {
 
 func (opts *layoutOptions) Complete(names []string) error {
 	if len(names) != 1 {
-		return fmt.Errorf("layout takes the name of one API or message, not %s", base.Count(len(names), "argument"))
+		return fmt.Errorf("layout takes the name of one API or message, not %s", phrase.Count(len(names), "argument"))
 	}
 	opts.name = names[0]
 	return nil

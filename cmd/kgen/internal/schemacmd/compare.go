@@ -15,6 +15,7 @@ import (
 	"github.com/kgen-go/kgen/internal/model/findings"
 	"github.com/kgen-go/kgen/internal/model/prune"
 	"github.com/kgen-go/kgen/internal/schema"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 var CompareCommand = base.Command{
@@ -75,7 +76,7 @@ func (opts *compareOptions) AddFlags(flags *flag.FlagSet) {
 
 func (opts *compareOptions) Complete(sources []string) error {
 	if len(sources) != 2 {
-		return fmt.Errorf("compare takes an old and a new set, not %s", base.Count(len(sources), "argument"))
+		return fmt.Errorf("compare takes an old and a new set, not %s", phrase.Count(len(sources), "argument"))
 	}
 	opts.sources = [2]string(sources)
 	return base.CheckAccept(opts.accept)
@@ -151,7 +152,7 @@ func (opts *compareOptions) load(i int, stderr io.Writer) (*model.Set, error) {
 	if opts.verbose {
 		size := compare.SizeOf(set)
 		fmt.Fprintf(stderr, "%s: %s, %s, %s\n", opts.sources[i],
-			base.Count(size.Messages, "message"), base.Count(size.Versions, "version"), base.Count(size.Fields, "field"))
+			phrase.Count(size.Messages, "message"), phrase.Count(size.Versions, "version"), phrase.Count(size.Fields, "field"))
 	}
 	return set, nil
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/findings"
 	"github.com/kgen-go/kgen/internal/schema"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 var LintCommand = base.Command{
@@ -98,7 +99,7 @@ func (opts *lintOptions) lint(source string, std base.Stdio) ([]schema.Finding, 
 	}
 	found = append(found, gogen.CheckNames(set)...)
 	if opts.verbose {
-		fmt.Fprintf(std.Err, "%s: %s, %s\n", source, base.Count(len(files), "message"), base.Count(len(found), "finding"))
+		fmt.Fprintf(std.Err, "%s: %s, %s\n", source, phrase.Count(len(files), "message"), phrase.Count(len(found), "finding"))
 	}
 	return found, nil
 }

@@ -1,0 +1,27 @@
+package phrase_test
+
+import (
+	"testing"
+
+	"github.com/kgen-go/kgen/internal/text/phrase"
+)
+
+func TestCount(t *testing.T) {
+	for n, want := range map[int]string{-1: "-1 bytes", 0: "0 bytes", 1: "1 byte", 2: "2 bytes"} {
+		if got := phrase.Count(n, "byte"); got != want {
+			t.Errorf("%d: found %q, want %q", n, got, want)
+		}
+	}
+}
+
+func TestLists(t *testing.T) {
+	words := []string{"a", "b", "c"}
+	for n, want := range []string{"", "a", "a or b", "a, b or c"} {
+		if got := Or(words[:n]); got != want {
+			t.Errorf("Or(%q) = %q, want %q", words[:n], got, want)
+		}
+	}
+	if got, want := And(words), "a, b and c"; got != want {
+		t.Errorf("And(%q) = %q, want %q", words, got, want)
+	}
+}
