@@ -9,10 +9,11 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/internal/testing/pruned/clientside"
-	"github.com/kgen-go/kgen/internal/testing/pruned/serverside"
-	"github.com/kgen-go/kgen/internal/testing/pruned/someversions"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kapi/internal/pruned/clientside"
+	"github.com/kgen-go/kgen/kapi/internal/pruned/serverside"
+	"github.com/kgen-go/kgen/kapi/internal/pruned/someapis"
+	"github.com/kgen-go/kgen/kapi/internal/pruned/someversions"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -24,7 +25,7 @@ import (
 
 // conditions are those of the running test.
 var conditions struct {
-	// pruned selects packages clientside and serverside.
+	// pruned selects the packages in internal/pruned.
 	pruned bool
 	// age is the number of new versions that servers do not support.
 	age int16
@@ -76,6 +77,9 @@ func converted(m kwire.Message, forClient bool) kwire.Message {
 		create = clientside.NewMessage
 	}
 	other := create(m.Info().Name)
+	if other == nil {
+		other = someapis.NewMessage(m.Info().Name)
+	}
 	if !conditions.pruned || other == nil {
 		return m
 	}

@@ -12,8 +12,8 @@ import (
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/messages"
-	"github.com/kgen-go/kgen/internal/testing/pruned/serverside"
 	"github.com/kgen-go/kgen/internal/testing/random"
+	"github.com/kgen-go/kgen/kapi/internal/pruned/someapis"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -258,7 +258,7 @@ func TestItemListsMatchTable(t *testing.T) {
 // Servers must answer the same with a package that has fewer APIs and versions.
 func TestResultsOfOtherPackages(t *testing.T) {
 	r := rand.New(rand.NewPCG(9, 10))
-	for _, key := range serverside.Keys() {
+	for _, key := range someapis.Keys() {
 		req, resp := messagesOf(t, kafka.Key(key))
 		for version := max(newFormFrom[kafka.Key(key)], req.Info().Lowest); version <= req.Info().Highest; version++ {
 			for _, code := range []kerror.Code{kerror.None, kerror.NotController} {
@@ -268,14 +268,14 @@ func TestResultsOfOtherPackages(t *testing.T) {
 					t.Fatal(err)
 				}
 				fail(resp, req, version, code)
-				otherReq, err := serverside.NewRequest(key)
+				otherReq, err := someapis.NewRequest(key)
 				if err != nil {
 					t.Fatal(err)
 				}
 				if err := otherReq.Decode(body, version); err != nil {
 					t.Fatal(err)
 				}
-				otherResp, err := serverside.NewResponse(key)
+				otherResp, err := someapis.NewResponse(key)
 				if err != nil {
 					t.Fatal(err)
 				}

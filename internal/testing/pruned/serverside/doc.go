@@ -1,5 +1,0 @@
-// Package serverside has a few APIs for servers, as a program that generates its
-// own package would have them. The tests of package kapi use it.
-package serverside
-
-//go:generate go run ../../../../cmd/kgen -out . -only FindCoordinator,OffsetFetch,DeleteTopics,LeaveGroup,JoinGroup,ListOffsets,AddPartitionsToTxn -only CreateTopics,DescribeGroups,DescribeConfigs,ListGroups,Metadata,Produce,Fetch -side server
