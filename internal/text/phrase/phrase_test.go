@@ -17,11 +17,11 @@ func TestCount(t *testing.T) {
 func TestLists(t *testing.T) {
 	words := []string{"a", "b", "c"}
 	for n, want := range []string{"", "a", "a or b", "a, b or c"} {
-		if got := Or(words[:n]); got != want {
+		if got := phrase.Or(words[:n]); got != want {
 			t.Errorf("Or(%q) = %q, want %q", words[:n], got, want)
 		}
 	}
-	if got, want := And(words), "a, b and c"; got != want {
+	if got, want := phrase.And(words), "a, b and c"; got != want {
 		t.Errorf("And(%q) = %q, want %q", words, got, want)
 	}
 }
