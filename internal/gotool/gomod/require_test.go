@@ -18,7 +18,7 @@ const (
 go 1.24.0
 
 require (
-	github.com/klauspost/compress v1.18.0
+	github.com/klauspost/compress v1.18.6
 	github.com/pierrec/lz4/v4 v4.1.22
 	golang.org/x/net v0.38.0
 	golang.org/x/sys v0.31.0
