@@ -14,7 +14,7 @@ import (
 )
 
 func main() {
-	catalog, err := layout.Load(schemas.FS())
+	catalog, err := layout.LoadWithHistory(schemas.FS())
 	if err != nil {
 		panic(err)
 	}

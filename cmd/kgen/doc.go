@@ -95,6 +95,9 @@
 //	-format text|json|github
 //	    print mistakes in schemas as lines that editors can jump from, as
 //	    lines of JSON, or as annotations for GitHub Actions (default text)
+//	-history
+//	    add the versions that Kafka 4 dropped from APIs that still exist,
+//	    such as Produce 0-2 and Fetch 0-3
 //	-keep-stale
 //	    keep the generated files of messages that no longer exist
 //	-licence FILE
@@ -175,6 +178,9 @@
 //	-accept LIST
 //	    only warn about the mistakes in LIST: releases, none or all, and ids
 //	    of rules (default releases)
+//	-history
+//	    add the versions that Kafka 4 dropped from APIs that still exist,
+//	    such as Produce 0-2 and Fetch 0-3
 //	-licence FILE
 //	    begin each generated file with the plain text in FILE as a comment,
 //	    above the line that marks generated code
@@ -351,6 +357,9 @@
 //	    print text, JSON, or a page for a browser (default text)
 //	-full
 //	    show all of long arrays and strings
+//	-history
+//	    add the versions that Kafka 4 dropped from APIs that still exist,
+//	    such as Produce 0-2 and Fetch 0-3
 //	-kind KIND
 //	    show only the message of one kind: request, response, header, data,
 //	    metadata, coordinator-key or coordinator-value
@@ -478,6 +487,9 @@
 //	    write a whole frame: size, header and body
 //	-header
 //	    write a header before the body
+//	-history
+//	    add the versions that Kafka 4 dropped from APIs that still exist,
+//	    such as Produce 0-2 and Fetch 0-3
 //	-message NAME
 //	    the input is the body of message NAME (default the output of decode
 //	    -format json)
@@ -507,6 +519,9 @@
 //	    of rules (default releases)
 //	-format json
 //	    the format of the output (default json)
+//	-history
+//	    add the versions that Kafka 4 dropped from APIs that still exist,
+//	    such as Produce 0-2 and Fetch 0-3
 //	-listener LISTENER
 //	    leave out the APIs that brokers do not answer on this LISTENER:
 //	    broker, which clients use, or controller, for KRaft controllers
@@ -604,6 +619,9 @@
 //	-decoder
 //	    add a page that decodes bytes. This compiles a program, which needs
 //	    Go, and takes a minute the first time
+//	-history
+//	    add the versions that Kafka 4 dropped from APIs that still exist,
+//	    such as Produce 0-2 and Fetch 0-3
 //	-out DIR
 //	    write the site to the folder DIR, which is created if it is missing
 //	-overlay LIST

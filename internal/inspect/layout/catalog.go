@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/history"
 	"github.com/kgen-go/kgen/internal/schema"
 )
 
@@ -129,6 +130,8 @@ func CheckVersion(m *model.Message, version int16) error {
 	switch {
 	case m.Valid.Empty():
 		return fmt.Errorf("%s no longer has any version; only its name and API key are reserved", m.Name)
+	case version < m.Valid.Low && history.Has(m.APIName(), version):
+		return fmt.Errorf("%s has no version %d, only %s; -history adds it", m.Name, version, m.Valid)
 	case !m.Valid.Contains(version):
 		return fmt.Errorf("%s has no version %d, only %s", m.Name, version, m.Valid)
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/history"
 	"github.com/kgen-go/kgen/internal/schema"
 )
 
@@ -13,6 +14,15 @@ import (
 // Each folder becomes a set. Without names, Load reads all of them, in the
 // order of [SetNames].
 func Load(fsys fs.FS, names ...string) (*Catalog, error) {
+	return load(fsys, names, false)
+}
+
+// LoadWithHistory is like [Load] but adds the versions that Kafka 4 dropped.
+func LoadWithHistory(fsys fs.FS, names ...string) (*Catalog, error) {
+	return load(fsys, names, true)
+}
+
+func load(fsys fs.FS, names []string, withHistory bool) (*Catalog, error) {
 	if len(names) == 0 {
 		var err error
 		if names, err = SetNames(fsys); err != nil {
@@ -24,6 +34,9 @@ func Load(fsys fs.FS, names ...string) (*Catalog, error) {
 		files, findings, err := schema.Load([]string{schema.EmbeddedPrefix + name}, fsys)
 		if err != nil {
 			return nil, err
+		}
+		if withHistory {
+			findings = append(findings, history.Restore(files)...)
 		}
 		set, more := model.Build(files, model.Options{})
 		if findings = append(findings, more...); schema.HasErrors(findings) {

@@ -109,7 +109,7 @@ var parts = map[string]layout.Parts{"body": layout.BodyOnly, "header and body": 
 
 // storedLinks returns links that use all that a link can say.
 func storedLinks() ([]storedLink, error) {
-	catalog, err := layout.Load(schemas.FS())
+	catalog, err := layout.LoadWithHistory(schemas.FS())
 	if err != nil {
 		return nil, err
 	}

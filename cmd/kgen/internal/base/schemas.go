@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/history"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/schemas"
 )
@@ -17,6 +18,7 @@ type ReadOptions struct {
 	Sources List
 	Overlay List
 	Accept  List
+	History bool      // restore the versions that Kafka 4 dropped
 	Only    List      // names of messages or APIs, if mistakes in others are ignored
 	Skipped io.Writer // where to report skipped files, or nil
 }
@@ -24,6 +26,11 @@ type ReadOptions struct {
 // SchemasFlag adds the flag that selects one set of schemas.
 func SchemasFlag(flags *flag.FlagSet, sources *List) {
 	flags.Var(sources, "schemas", "read schemas from the folders, files, jars or embedded sets in `LIST`, separated by commas; may be repeated (default "+DefaultSchemas+")")
+}
+
+// HistoryFlag adds the flag that restores old versions.
+func HistoryFlag(flags *flag.FlagSet, history *bool) {
+	flags.BoolVar(history, "history", false, "add the versions that Kafka 4 dropped from APIs that still exist, such as Produce 0-2 and Fetch 0-3")
 }
 
 // AcceptFlag adds the flag that tolerates mistakes.
@@ -67,13 +74,7 @@ func ReadSet(opts ReadOptions) (*model.Set, []*schema.File, []schema.Finding, er
 	if err != nil {
 		return nil, nil, nil, fmt.Errorf("-accept: %w", err)
 	}
-	loaded, err := schema.LoadAll(opts.Sources, schemas.FS())
-	if err == nil && len(opts.Overlay) > 0 {
-		var over schema.Loaded
-		if over, err = schema.LoadAll(opts.Overlay, schemas.FS()); err == nil {
-			loaded, err = loaded.Overlay(over)
-		}
-	}
+	loaded, err := opts.load()
 	if err != nil {
 		return nil, nil, nil, err
 	}
@@ -91,6 +92,28 @@ func ReadSet(opts ReadOptions) (*model.Set, []*schema.File, []schema.Finding, er
 	}
 	set, findings := model.BuildSound(loaded.Files, loaded.Findings, build)
 	return set, loaded.Files, findings, nil
+}
+
+// load parses the sources, then applies the history and the overlays.
+func (opts ReadOptions) load() (schema.Loaded, error) {
+	loaded, err := schema.LoadAll(opts.Sources, schemas.FS())
+	if err != nil {
+		return loaded, err
+	}
+	if opts.History {
+		loaded.Findings = append(loaded.Findings, history.Restore(loaded.Files)...)
+	}
+	if len(opts.Overlay) == 0 {
+		return loaded, nil
+	}
+	over, err := schema.LoadAll(opts.Overlay, schemas.FS())
+	if err != nil {
+		return loaded, err
+	}
+	if opts.History {
+		over.Findings = append(over.Findings, history.CheckOverlay(over.Files)...)
+	}
+	return loaded.Overlay(over)
 }
 
 // DefaultSchemas is the set of the client protocol, which most users want.

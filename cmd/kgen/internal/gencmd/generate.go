@@ -67,6 +67,7 @@ type generateOptions struct {
 	templates   string
 	licence     string
 	tests       bool
+	history     bool
 	packages    []string // patterns of packages to work on instead of out
 
 	help  bool          // set by parseGenerate if the arguments ask for help
@@ -84,6 +85,7 @@ type generateOptions struct {
 func (opts *generateOptions) AddFlags(flags *flag.FlagSet) {
 	opts.flags = flags
 	base.SchemasFlag(flags, &opts.schemas)
+	base.HistoryFlag(flags, &opts.history)
 	flags.StringVar(&opts.out, "out", ".", "write to the folder `DIR`, which is created if it is missing")
 	flags.StringVar(&opts.packageName, "package", "", "the `NAME` of the Go package (default the name in other Go files of the output folder, "+
 		"else $GOPACKAGE if go generate runs kgen for that folder, else the name of the folder without invalid characters)")

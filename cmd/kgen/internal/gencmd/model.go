@@ -31,6 +31,7 @@ type modelOptions struct {
 func (opts *modelOptions) AddFlags(flags *flag.FlagSet) {
 	base.SchemasFlag(flags, &opts.read.Sources)
 	flags.Var(&opts.read.Only, "only", "describe only the messages (FetchRequest) or APIs (Fetch) in `LIST`, besides the headers")
+	base.HistoryFlag(flags, &opts.read.History)
 	opts.need.AddFlags(flags)
 	base.OverlayFlag(flags, &opts.read.Overlay, "overlay", "")
 	base.AcceptFlag(flags, &opts.read.Accept)

@@ -28,7 +28,7 @@ func generateFiles(opts *generateOptions, std base.Stdio) ([]output.File, error)
 	if err != nil {
 		return nil, err
 	}
-	read := base.ReadOptions{Sources: opts.schemas, Overlay: opts.overlay, Accept: opts.accept, Only: opts.only}
+	read := base.ReadOptions{Sources: opts.schemas, Overlay: opts.overlay, Accept: opts.accept, Only: opts.only, History: opts.history}
 	if opts.verbose {
 		read.Skipped = std.Err
 	}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io"
 	"path/filepath"
 	"runtime/debug"
 	"strconv"
@@ -70,6 +71,17 @@ func LoadCatalog(opts base.ReadOptions, std base.Stdio) (*layout.Catalog, error)
 	}
 	catalog.Sets = append(catalog.Sets, only)
 	return catalog, nil
+}
+
+// loadForDecoding is like LoadCatalog but adds the versions that Kafka 4 dropped, unless
+// they conflict with the user's schemas.
+func loadForDecoding(opts base.ReadOptions, std base.Stdio) (*layout.Catalog, error) {
+	withHistory, quiet := opts, std
+	withHistory.History, quiet.Err = true, io.Discard
+	if catalog, err := LoadCatalog(withHistory, quiet); err == nil {
+		return catalog, nil
+	}
+	return LoadCatalog(opts, std)
 }
 
 // loadSet reads the only source of opts. It does not print warnings, which matter

@@ -106,7 +106,7 @@ func (opts *decodeOptions) Complete(files []string) error {
 }
 
 func (opts *decodeOptions) Run(std base.Stdio) error {
-	catalog, err := LoadCatalog(opts.schemas, std)
+	catalog, err := loadForDecoding(opts.schemas, std)
 	if err != nil {
 		return err
 	}

@@ -40,6 +40,7 @@ type docsOptions struct {
 
 func (opts *docsOptions) AddFlags(flags *flag.FlagSet) {
 	catalogFlags(flags, &opts.schemas)
+	base.HistoryFlag(flags, &opts.schemas.History)
 	flags.StringVar(&opts.out, "out", "", "write the site to the folder `DIR`, which is created if it is missing")
 	flags.BoolVar(&opts.decoder, "decoder", false, "add a page that decodes bytes. This compiles a program, which needs Go, and takes a minute the first time")
 }

@@ -68,7 +68,7 @@ func (opts *tapOptions) Complete(args []string) error {
 
 // Run forwards until kgen is interrupted.
 func (opts *tapOptions) Run(std base.Stdio) error {
-	catalog, err := LoadCatalog(opts.schemas, std)
+	catalog, err := loadForDecoding(opts.schemas, std)
 	if err != nil {
 		return err
 	}
