@@ -27,9 +27,13 @@ var (
 	ErrNullNotAllowed = errors.New("null not allowed")
 	// ErrUnsupportedVersion means that the message does not have this version.
 	ErrUnsupportedVersion = errors.New("unsupported version")
-	// ErrFieldNotInVersion means that a field is set that does not exist in the
-	// version to encode. Fields that the schema marks as ignorable are omitted
-	// instead.
+	// ErrFieldNotInVersion means that the version being encoded lacks a field
+	// whose value differs from its default. Fields that the schema marks as
+	// ignorable are omitted instead.
+	//
+	// The default is not always Go's zero value, so a struct literal can cause
+	// this error where the New function would not. To drop such fields, call
+	// kreflect.Trim before Encode, or generate the package with -omit-absent.
 	ErrFieldNotInVersion = errors.New("field not in version")
 	// ErrTagNotInVersion means that the input has a tagged field that only
 	// exists in other versions.
@@ -40,8 +44,9 @@ var (
 	// ErrTagSize means that a tagged field is larger or smaller than its size
 	// says. This is only an error in strict mode.
 	ErrTagSize = errors.New("wrong size of tagged field")
-	// ErrTagsNotInVersion means that unknown tagged fields are set, but the
-	// version to encode is not flexible and cannot contain them.
+	// ErrTagsNotInVersion means that UnknownTags is not empty, but the version
+	// being encoded is not flexible. The remedies are the same as for
+	// ErrFieldNotInVersion.
 	ErrTagsNotInVersion = errors.New("tagged fields not in version")
 	// ErrTrailingBytes means that there are bytes after the end of the message.
 	// This is only an error in strict mode.

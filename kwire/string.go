@@ -15,6 +15,23 @@ type NullString struct {
 // StringOf returns a NullString with the value s.
 func StringOf(s string) NullString { return NullString{Value: s, Valid: true} }
 
+// StringFromPtr returns a NullString with the value *p, or null if p is nil.
+func StringFromPtr(p *string) NullString {
+	if p == nil {
+		return NullString{}
+	}
+	return StringOf(*p)
+}
+
+// Ptr returns a pointer to a copy of the string, or nil if it is null.
+func (s NullString) Ptr() *string {
+	if !s.Valid {
+		return nil
+	}
+	value := s.Value // &s.Value would allocate even for null
+	return &value
+}
+
 // Or returns the string, or other if it is null.
 func (s NullString) Or(other string) string {
 	if s.Valid {

@@ -21,3 +21,21 @@ func TestNullString(t *testing.T) {
 		t.Error("Or must return its argument for null, and the string otherwise")
 	}
 }
+
+func TestNullStringPointers(t *testing.T) {
+	if got := kwire.StringFromPtr(nil); got != (kwire.NullString{}) {
+		t.Errorf("StringFromPtr(nil) = %v, want null", got)
+	}
+	if got := (kwire.NullString{}).Ptr(); got != nil {
+		t.Errorf("Ptr() of null = &%q, want nil", *got)
+	}
+	for _, text := range []string{"", "rack"} {
+		want := kwire.NullString{Value: text, Valid: true}
+		if got := kwire.StringFromPtr(&text); got != want {
+			t.Errorf("StringFromPtr(&%q) = %v, want %v", text, got, want)
+		}
+		if got := want.Ptr(); got == nil || *got != text {
+			t.Errorf("Ptr() = %v, want &%q", got, text)
+		}
+	}
+}

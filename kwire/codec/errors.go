@@ -48,7 +48,7 @@ func short(b []byte, i, need int) *kwire.Error {
 // shortRun returns the error for an input that ends inside a sequence of
 // fixed-width fields. For the format of run, see [Decoder.ShortRun].
 func shortRun(b []byte, i int, run string) *kwire.Error {
-	for field := range strings.FieldsSeq(run) {
+	for _, field := range strings.Fields(run) {
 		name, text, _ := strings.Cut(field, ":")
 		width, _ := strconv.Atoi(text)
 		if len(b)-i < width {
