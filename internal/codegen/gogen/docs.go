@@ -162,7 +162,7 @@ func (g *messageGen) fieldNote(f *model.Field) string {
 	var notes []string
 	if f.Versions != g.m.Valid {
 		text := "Versions " + versionsText(g.m, f.Versions)
-		if f.Ignorable {
+		if g.omits(f) {
 			text += " (omitted in others)"
 		}
 		notes = append(notes, text)

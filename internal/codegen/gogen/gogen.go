@@ -25,6 +25,10 @@ type File struct {
 type Options struct {
 	Package string // name of the Go package
 	Side    Side
+	// OmitAbsent makes Encode skip the fields that a version lacks, including
+	// unknown tags in classic versions, instead of returning an error if they
+	// are set.
+	OmitAbsent bool
 	// Overrides are templates that replace those with the same names in package
 	// templates. The keys identify them in errors.
 	Overrides map[string]string

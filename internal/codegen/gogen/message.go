@@ -22,6 +22,7 @@ type messageData struct {
 	HeaderVersions                  string
 
 	Encodes, Decodes bool // whether there is code for encoding and decoding
+	OmitAbsent       bool // see Options
 	Vectored         bool
 	IsHeader         bool
 	// Slabs allocate the slices inside array elements.
@@ -51,6 +52,8 @@ var kindNames = map[model.MessageType]string{
 func (r renderer) messageFile(m *model.Message, opts Options) (File, error) {
 	g := newMessageGen(m)
 	g.encodes, g.decodes = opts.Side.directions(m.Type)
+	g.omitAbsent = opts.OmitAbsent
+	g.needsIsDefault = g.comparedStructs()
 	d := g.data()
 	h := header{Package: opts.Package, From: m.File, Standard: g.standardPackages(d), Codec: true, Codes: g.hasErrorCodes()}
 	return r.goFile(fileName(m.Name), h, "message", d)
@@ -97,7 +100,8 @@ func (g *messageGen) data() *messageData {
 		Name: m.Name, Go: messageName(m), InfoVar: infoName(m), Kind: kindNames[m.Type], APIKey: -1,
 		Lowest: m.Valid.Low, Highest: m.Valid.High, Unstable: m.Unstable, FirstFlexible: firstFlexible(m),
 		Listeners: strings.Join(m.Listeners, ","), HeaderVersions: headerVersions(m),
-		Encodes: g.encodes, Decodes: g.decodes, Vectored: g.vectored[m.Body] && g.encodes, IsHeader: m.Type == model.Header, SlabsType: slabsName(m),
+		Encodes: g.encodes, Decodes: g.decodes, OmitAbsent: g.omitAbsent,
+		Vectored: g.vectored[m.Body] && g.encodes, IsHeader: m.Type == model.Header, SlabsType: slabsName(m),
 	}
 	if m.HasAPIKey {
 		d.APIKey = int(m.APIKey)

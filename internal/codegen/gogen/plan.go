@@ -84,7 +84,7 @@ func (p *planner) field(f *model.Field) {
 	if reset != nil {
 		p.addUnder(*reset, &step{Reset: p.g.reset(f, p.scope.X)})
 	}
-	if absent := guardOutside(there, all); absent != nil && !f.Ignorable {
+	if absent := guardOutside(there, all); absent != nil && !p.g.omits(f) {
 		p.addUnder(*absent, &step{Absent: &absentStep{p.scope, f.Name, p.g.differs(f, p.goField(f))}})
 		p.pending.Encoding = p.pending.Encoding || p.scope.Loop == ""
 	}

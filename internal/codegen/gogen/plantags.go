@@ -10,6 +10,7 @@ import (
 // section plans the tag section, which is at the end of a struct.
 func (p *planner) section() {
 	st := &sectionStep{scope: p.scope, HasTags: isFlexible(p.g.m), Form: lengthForm{layout: p.variant.layout}, Pending: p.pending}
+	st.OmitAbsent = p.g.omitAbsent
 	if p.variant.layout == varies {
 		st.Classic = guardOf(versionsBefore(p.variant.versions, p.g.m.Flexible), p.variant.versions)
 	}

@@ -23,6 +23,7 @@ type messageGen struct {
 	slabs map[string]string // Go type of the elements, by name of the slab
 
 	encodes, decodes bool // whether to generate code for encoding and decoding
+	omitAbsent       bool // see Options
 }
 
 // A structSet is the set of structs in a message that have a property.
@@ -49,7 +50,6 @@ func newMessageGen(m *model.Message) *messageGen {
 	g.vectored = g.structsWith(func(_ *model.Struct, f *model.Field) bool {
 		return (f.Type.Kind == model.Bytes || f.Type.Kind == model.Records) && f.Tagged != f.Versions
 	}, func(f *model.Field) bool { return f.Tagged != f.Versions })
-	g.needsIsDefault = g.comparedStructs()
 	g.inlined = g.inlineable()
 	for _, s := range g.all() {
 		for _, f := range liveFields(s) {
@@ -104,7 +104,8 @@ func (g *messageGen) comparedStructs() structSet {
 				if used == nil || set[used] || f.Default.Null {
 					continue
 				}
-				if set[s] || !f.Tagged.Empty() || !f.Ignorable && f.Versions != s.Versions {
+				checkedIfAbsent := !g.omits(f) && f.Versions != s.Versions
+				if set[s] || !f.Tagged.Empty() || checkedIfAbsent {
 					set[used], changed = true, true
 				}
 			}
@@ -112,6 +113,9 @@ func (g *messageGen) comparedStructs() structSet {
 	}
 	return set
 }
+
+// omits reports whether Encode silently skips f in versions that lack it.
+func (g *messageGen) omits(f *model.Field) bool { return f.Ignorable || g.omitAbsent }
 
 // markRepeated adds the structs nested in s to g.repeated if they are inside an
 // array. The parameter inArray is set if s itself is.

@@ -241,7 +241,9 @@ type sectionStep struct {
 	// HasTags is set if the struct has the field UnknownTags. All structs of a
 	// message with flexible versions do.
 	HasTags bool
-	Form    lengthForm
+	// OmitAbsent is set if classic versions drop unknown tags instead of failing.
+	OmitAbsent bool
+	Form       lengthForm
 	// Known is set if the struct has tagged fields in these versions. It then
 	// has functions for the section.
 	Known    *tagSection
@@ -249,6 +251,12 @@ type sectionStep struct {
 	SlabArgs string
 	// Pending describes the errors that may be pending before the step.
 	Pending pendingErrors
+}
+
+// Encodes reports whether encoding has to write or check any tags.
+func (s *sectionStep) Encodes() bool {
+	dropped := s.OmitAbsent && s.Form.Classic()
+	return s.HasTags && !dropped
 }
 
 // A tagSection describes the tagged fields in the schema of a struct, for one
@@ -296,12 +304,14 @@ func anyStep(blocks []*block, property func(*step) bool) bool {
 
 // Encodes reports whether the code for encoding uses the struct. If not, a loop
 // over such structs is left out.
-func (b *body) Encodes() bool { return anyStep(b.Encode, (*step).usesStruct) }
+func (b *body) Encodes() bool {
+	return anyStep(b.Encode, func(s *step) bool { return s.Section == nil || s.Section.Encodes() })
+}
 
 // Decodes is like Encodes, but for decoding.
-func (b *body) Decodes() bool { return anyStep(b.Decode, (*step).usesStruct) }
-
-func (s *step) usesStruct() bool { return s.Section == nil || s.Section.HasTags }
+func (b *body) Decodes() bool {
+	return anyStep(b.Decode, func(s *step) bool { return s.Section == nil || s.Section.HasTags })
+}
 
 // ChecksDecoding reports whether a loop must check for a pending error after
 // decoding an element. A tag section has checked that already.

@@ -7,21 +7,27 @@ import (
 	"github.com/kgen-go/kgen/internal/model/value"
 )
 
-// example returns a value for m in which every field of the version is set. All
-// numbers are different and not zero, and all arrays have two elements. In
-// flexible versions, each struct has an unknown tagged field.
-func example(m *model.Message, version int16) *value.Struct {
-	e := exampler{version: version, flexible: m.Flexible.Contains(version)}
+// example returns a value for m with every field of the version set to a distinct,
+// nonzero value. In flexible versions, each struct also gets an unknown tagged
+// field if keepTags is set; the other values do not depend on keepTags.
+func example(m *model.Message, version int16, keepTags bool) *value.Struct {
+	e := exampler{version: version, flexible: m.Flexible.Contains(version), keepTags: keepTags}
 	return e.structOf(m.Body)
 }
 
-// unknownTag is the tag of these fields. No schema uses it.
+// unknownTag is a tag that no schema uses.
 const unknownTag = 9999
+
+// Arrays get two elements until an example has this many values, and one element
+// after that. Otherwise the size would double with each level of nesting.
+const valueBudget = 2000
 
 type exampler struct {
 	version  int16
 	flexible bool
-	n        int64 // number of values so far, which makes each one different
+	keepTags bool
+	n        int64 // counter that makes values distinct
+	values   int   // values so far, including structs and arrays
 }
 
 func (e *exampler) structOf(t *model.Struct) *value.Struct {
@@ -33,17 +39,24 @@ func (e *exampler) structOf(t *model.Struct) *value.Struct {
 	}
 	if e.flexible {
 		e.n++
+	}
+	if e.flexible && e.keepTags {
 		s.Unknown = []value.Tag{{Number: unknownTag, Data: []byte(fmt.Sprint("tag", e.n))}}
 	}
 	return s
 }
 
 func (e *exampler) valueOf(t model.Type) any {
+	e.values++
 	switch t.Kind {
 	case model.StructKind:
 		return e.structOf(t.Struct)
 	case model.Array:
-		return []any{e.valueOf(*t.Elem), e.valueOf(*t.Elem)}
+		list := []any{e.valueOf(*t.Elem)}
+		if e.values < valueBudget {
+			list = append(list, e.valueOf(*t.Elem))
+		}
+		return list
 	}
 	e.n++
 	switch t.Kind {

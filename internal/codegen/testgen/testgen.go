@@ -1,5 +1,5 @@
 // Package testgen generates tests for the generated code. They contain the
-// expected bytes of every message in every version. Package layout makes these
+// expected bytes of every message in every version. Package value derives these
 // bytes from the schemas, without using the generated code.
 package testgen
 
@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"text/template"
 
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/value"
@@ -25,41 +26,98 @@ var text string
 
 var tests = template.Must(template.New(FileName).Funcs(template.FuncMap{"quote": strconv.Quote}).Parse(text))
 
-// vector has two encoded values of a message in a version.
+// A vector holds hex encodings of a message in one version.
 type vector struct {
 	Name    string
 	Version int16
-	// Fresh is the encoded message with all defaults, and Example is the encoded
-	// result of function example, both in hex. Fresh is "-" if the version cannot
-	// encode a default, for example null.
-	Fresh, Example string
+	Fresh   string // all fields have their defaults
+	Example string // all fields are set
+	// Downgraded is the example of the highest version, without the fields that
+	// this version lacks. It is only set with OmitAbsent.
+	Downgraded string
 }
 
-// File generates the file with the tests of a package.
+// unencodable stands for a value that a version cannot encode, such as a null
+// default in a version where the field is not nullable.
+const unencodable = "-"
+
+// File is Generate with default options.
 func File(set *model.Set, goPackage string) (output.File, error) {
+	return Generate(set, gogen.Options{Package: goPackage})
+}
+
+// Generate returns the tests for the package that [gogen.Generate] returns for
+// the same arguments.
+func Generate(set *model.Set, opts gogen.Options) (output.File, error) {
 	var vectors []vector
 	for _, m := range set.Messages {
-		if m.Valid.Empty() {
-			continue
+		if opts.OmitAbsent && !m.Valid.Empty() {
+			m = allIgnorable(m)
 		}
-		for v := m.Valid.Low; v <= m.Valid.High; v++ {
-			example, err := value.Append(nil, m, example(m, v), v)
+		for version := int(m.Valid.Low); version <= int(m.Valid.High); version++ {
+			v, err := newVector(m, int16(version), opts.OmitAbsent)
 			if err != nil {
-				return output.File{}, fmt.Errorf("example of %s v%d: %w", m.Name, v, err)
+				return output.File{}, err
 			}
-			fresh := "-"
-			if b, err := value.Append(nil, m, value.New(m.Body), v); err == nil {
-				fresh = hex.EncodeToString(b)
-			}
-			vectors = append(vectors, vector{m.Name, v, fresh, hex.EncodeToString(example)})
+			vectors = append(vectors, v)
 		}
 	}
 	var b bytes.Buffer
 	header, _ := output.Header(FileName)
-	err := tests.Execute(&b, map[string]any{"Header": header, "Package": goPackage, "Vectors": vectors})
-	if err != nil {
+	data := map[string]any{"Header": header, "Package": opts.Package, "OmitAbsent": opts.OmitAbsent, "Vectors": vectors}
+	if err := tests.Execute(&b, data); err != nil {
 		return output.File{}, err
 	}
 	content, err := format.Source(b.Bytes())
 	return output.File{Name: FileName, Content: content}, err
+}
+
+func newVector(m *model.Message, version int16, omitAbsent bool) (vector, error) {
+	flexible := m.Flexible.Contains(version)
+	full, err := value.Append(nil, m, example(m, version, flexible), version)
+	if err != nil {
+		return vector{}, fmt.Errorf("example of %s v%d: %w", m.Name, version, err)
+	}
+	v := vector{Name: m.Name, Version: version, Example: hex.EncodeToString(full)}
+	v.Fresh = encodeHex(m, value.New(m.Body), version)
+	if omitAbsent {
+		v.Downgraded = encodeHex(m, example(m, m.Valid.High, flexible), version)
+	}
+	return v, nil
+}
+
+func encodeHex(m *model.Message, s *value.Struct, version int16) string {
+	b, err := value.Append(nil, m, s, version)
+	if err != nil {
+		return unencodable
+	}
+	return hex.EncodeToString(b)
+}
+
+// allIgnorable returns a copy of m in which every field is ignorable, which is
+// how code generated with OmitAbsent behaves.
+func allIgnorable(m *model.Message) *model.Message {
+	clone := *m
+	clone.Body = ignorableType(model.Type{Struct: m.Body}).Struct
+	return &clone
+}
+
+func ignorableType(t model.Type) model.Type {
+	if t.Elem != nil {
+		elem := ignorableType(*t.Elem)
+		t.Elem = &elem
+	}
+	if t.Struct == nil {
+		return t
+	}
+	s := *t.Struct
+	s.Fields = nil
+	for _, f := range t.Struct.Fields {
+		field := *f
+		field.Ignorable = true
+		field.Type = ignorableType(f.Type)
+		s.Fields = append(s.Fields, &field)
+	}
+	t.Struct = &s
+	return t
 }

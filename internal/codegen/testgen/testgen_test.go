@@ -1,0 +1,113 @@
+package testgen
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/schema"
+)
+
+// lateFields has every kind of field in only some of its versions.
+const lateFields = `{"name": "Late", "type": "data", "validVersions": "0-3", "flexibleVersions": "2+", "fields": [
+	{"name": "Kept", "type": "int8", "versions": "0+"},
+	{"name": "Ratio", "type": "float64", "versions": "1+", "default": "NaN"},
+	{"name": "Old", "type": "int8", "versions": "0", "default": "-1"},
+	{"name": "Items", "type": "[]Item", "versions": "0+", "fields": [
+		{"name": "Epoch", "type": "int32", "versions": "2+", "default": "-1"},
+		{"name": "Note", "type": "string", "versions": "3+", "taggedVersions": "3+", "tag": 0}]},
+	{"name": "Inner", "type": "InnerData", "versions": "1+", "fields": [
+		{"name": "Data", "type": "bytes", "versions": "3+"}]},
+	{"name": "Last", "type": "int16", "versions": "0-1"},
+	{"name": "Ids", "type": "[]int32", "versions": "3+", "taggedVersions": "3+", "tag": 0}]}`
+
+func build(t *testing.T, text string) *model.Set {
+	t.Helper()
+	file, diagnostics := schema.Parse("Late.json", "Late.json", []byte(text))
+	if len(diagnostics) > 0 {
+		t.Fatal(diagnostics)
+	}
+	set, diagnostics := model.Build([]*schema.File{file}, model.Options{})
+	if schema.HasErrors(diagnostics) {
+		t.Fatal(diagnostics)
+	}
+	return set
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestOmitAbsentVector(t *testing.T) {
+	got, err := newVector(allIgnorable(build(t, lateFields).Messages[0]), 0, true)
+	check(t, err)
+	// Kept, Old, the length of Items (whose elements are empty in version 0), Last.
+	if got.Fresh != "00ff000000000000" || got.Downgraded != "02ff000000020000" {
+		t.Errorf("vector = %+v, want Fresh 00ff000000000000 and Downgraded 02ff000000020000", got)
+	}
+}
+
+func TestDeepArraysStaySmall(t *testing.T) {
+	field := `{"name": "N", "type": "int32", "versions": "0+"}`
+	for i := range 24 {
+		field = fmt.Sprintf(`{"name": "List", "type": "[]S%d", "versions": "0+", "fields": [%s]}`, i, field)
+	}
+	set := build(t, `{"name": "Late", "type": "data", "validVersions": "0", "flexibleVersions": "none", "fields": [`+field+`]}`)
+	file, err := Generate(set, gogen.Options{Package: "wire"})
+	check(t, err)
+	if len(file.Content) > 50_000 {
+		t.Errorf("generated %d bytes, want at most 50,000", len(file.Content))
+	}
+}
+
+// The runtime, generated code and generated tests get copied into modules that
+// declare Go 1.23. Vet's stdversion check finds uses of newer library functions.
+func TestGeneratedTestsPassWithGo123(t *testing.T) {
+	if testing.Short() {
+		t.Skip("starts the go command")
+	}
+	dir := t.TempDir()
+	write := func(name string, content []byte) {
+		path := filepath.Join(dir, name)
+		check(t, os.MkdirAll(filepath.Dir(path), 0o777))
+		check(t, os.WriteFile(path, content, 0o666))
+	}
+	write("go.mod", []byte("module github.com/kgen-go/kgen\n\ngo 1.23\n"))
+	const root = "../../../"
+	for _, pkg := range []string{"kerror", "kwire", "kwire/codec", "kwire/internal/*"} {
+		paths, err := filepath.Glob(root + pkg + "/*.go")
+		check(t, err)
+		for _, path := range paths {
+			if strings.HasSuffix(path, "_test.go") {
+				continue
+			}
+			content, err := os.ReadFile(path)
+			check(t, err)
+			write(path[len(root):], content)
+		}
+	}
+
+	set := build(t, lateFields)
+	opts := gogen.Options{Package: "wire", OmitAbsent: true}
+	files, _, err := gogen.Generate(set, opts)
+	check(t, err)
+	tests, err := Generate(set, opts)
+	check(t, err)
+	for _, f := range append(files, gogen.File(tests)) {
+		write("wire/"+f.Name, f.Content)
+	}
+	cmd := exec.Command("go", "test", "-trimpath", "-vet=stdversion", "./...")
+	cmd.Dir = dir
+	cmd.Env = append(os.Environ(), "GOWORK=off")
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+}
