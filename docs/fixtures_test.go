@@ -1,0 +1,81 @@
+package docs_test
+
+import (
+	"bufio"
+	"fmt"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"sync"
+	"testing"
+)
+
+// fixtures holds what the pages share. Programs are built on first use, so that testing a single page is cheap.
+type fixtures struct {
+	root        string // of the repository
+	module      string // the empty module of setup.md, which each page copies
+	broker      string // the fake broker's executable
+	buildKgen   func() error
+	buildBroker func() error
+}
+
+func newFixtures(t *testing.T) *fixtures {
+	t.Helper()
+	root, err := filepath.Abs("..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	f := &fixtures{root: root, broker: filepath.Join(t.TempDir(), "broker.exe")}
+	f.buildKgen = sync.OnceValue(func() error { return f.build("bin/kgen", "./cmd/kgen") })
+	f.buildBroker = sync.OnceValue(func() error { return f.build(f.broker, "./examples/fakebroker/cmd") })
+
+	setup := newReader(t, f, "setup.md")
+	setup.apply(parseBlocks(readPage(t, "setup.md"))[0])
+	f.module = setup.module
+	return f
+}
+
+func (f *fixtures) build(executable, pkg string) error {
+	out, err := exec.Command("go", "-C", f.root, "build", "-o", executable, pkg).CombinedOutput()
+	if err != nil {
+		return fmt.Errorf("go build %s: %w\n%s", pkg, err, out)
+	}
+	return nil
+}
+
+// startBroker runs a fake broker until the end of the test and returns its address.
+func (f *fixtures) startBroker(t *testing.T) string {
+	t.Helper()
+	if err := f.buildBroker(); err != nil {
+		t.Fatal(err)
+	}
+	cmd := exec.CommandContext(t.Context(), f.broker, "-listen", "127.0.0.1:0")
+	cmd.Stderr = os.Stderr
+	out, err := cmd.StdoutPipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { cmd.Wait() })
+	banner, err := bufio.NewReader(out).ReadString('\n')
+	addr := regexp.MustCompile(`127\.0\.0\.1:\d+`).FindString(banner)
+	if addr == "" {
+		t.Fatalf("the broker printed %q, %v; want its address", banner, err)
+	}
+	return addr
+}
+
+// freeAddress returns a loopback address for a program on a page to listen on.
+func freeAddress(t *testing.T) string {
+	t.Helper()
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer listener.Close()
+	return listener.Addr().String()
+}

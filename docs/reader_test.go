@@ -1,0 +1,198 @@
+package docs_test
+
+import (
+	"errors"
+	"fmt"
+	"go/format"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// The path and addresses that pages use. The test substitutes its own.
+const (
+	modulePath = "../app"
+	brokerAddr = "localhost:9092"
+	listenAddr = "localhost:19092"
+)
+
+const brokerScript = "go run github.com/kgen-go/kgen/examples/fakebroker/cmd &\n"
+
+var onlyMake = regexp.MustCompile(`^(make\b.*\n)+$`)
+
+// A reader follows one page as a user would.
+type reader struct {
+	t      *testing.T
+	shared *fixtures
+	page   string
+	line   int    // of the current block
+	module string // the directory of the page's module
+	dir    string // the working directory
+
+	substitutions  []string // old, new pairs
+	stdout, stderr string   // of the last script
+	wroteGo        bool
+}
+
+// newReader returns a reader in the root of the repository.
+func newReader(t *testing.T, shared *fixtures, page string) *reader {
+	module := filepath.Join(t.TempDir(), "app")
+	return &reader{
+		t: t, shared: shared, page: page, module: module, dir: shared.root,
+		substitutions: []string{modulePath, filepath.ToSlash(module)},
+	}
+}
+
+func (r *reader) follow(page string) {
+	blocks := parseBlocks(page)
+	var code strings.Builder
+	for _, b := range blocks {
+		if !b.skip {
+			code.WriteString(b.text)
+		}
+	}
+	r.prepare(code.String())
+	for _, b := range blocks {
+		r.apply(b)
+	}
+	if r.wroteGo {
+		r.run("go vet ./...")
+	}
+}
+
+// prepare provides the prerequisites of a page, given the text of its blocks.
+func (r *reader) prepare(code string) {
+	if strings.Contains(code, "bin/kgen") {
+		r.check(r.shared.buildKgen())
+	}
+	if strings.Contains(code, brokerAddr) || strings.Contains(code, brokerScript) {
+		r.substitutions = append(r.substitutions, brokerAddr, r.shared.startBroker(r.t))
+	}
+	if strings.Contains(code, listenAddr) {
+		r.substitutions = append(r.substitutions, listenAddr, freeAddress(r.t))
+	}
+	if strings.Contains(code, "mkdir "+modulePath) {
+		return
+	}
+	r.check(os.CopyFS(r.module, os.DirFS(r.shared.module)))
+	r.dir = r.module
+	for name, edits := range jars {
+		if strings.Contains(code, name) {
+			writeJar(r.t, filepath.Join(r.module, name), edits)
+		}
+	}
+}
+
+func (r *reader) apply(b block) {
+	r.line = b.line
+	if b.skip || b.text == brokerScript || onlyMake.MatchString(b.text) {
+		return
+	}
+	if b.excerpt != "" {
+		r.checkExcerpt(b)
+		return
+	}
+	b.text = strings.NewReplacer(r.substitutions...).Replace(b.text)
+	switch b.language {
+	case "sh":
+		r.run(b.text)
+	case "go":
+		r.checkFormat(b)
+		r.write(b)
+		r.wroteGo = true
+	case "json":
+		r.write(b)
+	case "text":
+		r.checkOutput(b)
+	default:
+		r.errorf("cannot test a %q block; mark it as an excerpt", b.language)
+	}
+}
+
+// run runs a script and records its output and its final working directory.
+func (r *reader) run(script string) {
+	dirFile := filepath.Join(filepath.Dir(r.module), "wd")
+	cmd := exec.Command("sh", "-euc", script+"\npwd >\"$WD\"\n")
+	cmd.Dir, cmd.Env = r.dir, append(os.Environ(), "WD="+dirFile)
+	var stdout, stderr strings.Builder
+	cmd.Stdout, cmd.Stderr = &stdout, &stderr
+	if err := cmd.Run(); err != nil {
+		r.fatalf("%v\n%s%s\nscript:\n%s", err, &stdout, &stderr, script)
+	}
+	dir, err := os.ReadFile(dirFile)
+	r.check(err)
+	r.dir, r.stdout, r.stderr = strings.TrimSpace(string(dir)), stdout.String(), stderr.String()
+}
+
+// write saves a block under the path in its first line.
+func (r *reader) write(b block) {
+	first, _, _ := strings.Cut(b.text, "\n")
+	path := strings.TrimPrefix(first, "// ")
+	if !strings.HasSuffix(path, "."+b.language) {
+		r.fatalf("the first line is %q, want a comment with the file's path; or mark the block as an excerpt", first)
+	}
+	if r.dir == r.shared.root {
+		r.fatalf("%s would be written to the repository; cd to the module first", path)
+	}
+	path = filepath.Join(r.dir, path)
+	r.check(os.MkdirAll(filepath.Dir(path), 0o755))
+	r.check(os.WriteFile(path, []byte(b.text), 0o644))
+}
+
+func (r *reader) checkFormat(b block) {
+	formatted, err := format.Source([]byte(b.text))
+	r.check(err)
+	if diff := cmp.Diff(b.text, string(formatted)); diff != "" {
+		r.errorf("not formatted (-page +gofmt):\n%s", diff)
+	}
+}
+
+func (r *reader) checkOutput(b block) {
+	if !b.followsScript {
+		r.errorf("a text block must directly follow a sh block or be marked as an excerpt")
+		return
+	}
+	if diff := cmp.Diff(b.text, r.stdout); diff != "" {
+		r.errorf("output differs (-page +actual):\n%s", diff)
+	}
+}
+
+func (r *reader) checkExcerpt(b block) {
+	if b.excerpt == "output" {
+		output := r.stdout + r.stderr
+		if missing := b.missingFrom(output); missing != "" {
+			r.errorf("%q is missing or out of order in the output:\n%s", missing, output)
+		}
+		return
+	}
+	source, err := os.ReadFile(filepath.Join(r.dir, b.excerpt))
+	if errors.Is(err, fs.ErrNotExist) {
+		source, err = os.ReadFile(filepath.Join(r.shared.root, b.excerpt))
+	}
+	r.check(err)
+	if missing := b.missingFrom(string(source)); missing != "" {
+		r.errorf("%q is missing or out of order in %s", missing, b.excerpt)
+	}
+}
+
+// errorf reports a failure at the current block.
+func (r *reader) errorf(format string, args ...any) {
+	r.t.Errorf("%s:%d: %s", r.page, r.line, fmt.Sprintf(format, args...))
+}
+
+func (r *reader) fatalf(format string, args ...any) {
+	r.errorf(format, args...)
+	r.t.FailNow()
+}
+
+func (r *reader) check(err error) {
+	if err != nil {
+		r.fatalf("%v", err)
+	}
+}
