@@ -6,12 +6,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"math"
 	"reflect"
 	"strconv"
-	"strings"
 
+	"github.com/kgen-go/kgen/internal/text/kafkajson"
+	"github.com/kgen-go/kgen/internal/text/printable"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -35,76 +35,39 @@ func ParseJSON(m kwire.Message, text []byte, version int16) error {
 		return kwire.UnsupportedVersion(facts.Info, version)
 	}
 	text = bytes.TrimPrefix(text, []byte("\ufeff"))
-	r := &jsonReader{d: json.NewDecoder(bytes.NewReader(text)), text: text, version: version}
-	r.d.UseNumber()
-	token, err := r.token()
-	if err == nil {
-		err = r.structure(token, facts.Body, reflect.ValueOf(m).Elem())
+	r := &jsonReader{d: kafkajson.NewDecoder(text), version: version}
+	if err := r.message(facts.Body, reflect.ValueOf(m).Elem()); err != nil {
+		return fmt.Errorf("line %d: %w", r.d.Line(), withMessage(err, facts.Info, version))
 	}
-	if err == nil {
-		switch _, end := r.d.Token(); {
-		case errors.Is(end, io.EOF):
-			return nil
-		case end == nil:
-			err = errors.New("unexpected text after the message")
-		default:
-			err = end
-		}
-	}
-	line := 1 + bytes.Count(text[:min(r.d.InputOffset(), int64(len(text)))], []byte("\n"))
-	return fmt.Errorf("line %d: %w", line, withMessage(err, facts.Info, version))
+	return nil
 }
 
 type jsonReader struct {
-	d       *json.Decoder
-	text    []byte // the input of d
+	d       *kafkajson.Decoder
 	version int16
 }
 
-// token returns the next token. The end of the text is an error here, because
-// token is only called where the value is incomplete.
-func (r *jsonReader) token() (json.Token, error) {
-	start := r.d.InputOffset()
+// message reads the whole input into v.
+func (r *jsonReader) message(body *Struct, v reflect.Value) error {
 	token, err := r.d.Token()
-	if errors.Is(err, io.EOF) {
-		err = io.ErrUnexpectedEOF
+	if err != nil {
+		return err
 	}
-	if text, ok := token.(string); ok && replaced(text, r.text[start:r.d.InputOffset()]) {
-		err = errors.New("the string has characters that are not valid Unicode")
+	if err := r.structure(token, body, v); err != nil {
+		return err
 	}
-	return token, err
-}
-
-// replaced reports whether the JSON decoder has replaced invalid characters in
-// a string. source is the string in JSON. The decoder writes U+FFFD for bytes
-// that are not UTF-8 and for halves of surrogate pairs, but the source can also
-// contain this character itself.
-func replaced(text string, source []byte) bool {
-	found := strings.Count(text, "\ufffd")
-	if found == 0 {
-		return false
-	}
-	written := bytes.Count(source, []byte("\ufffd"))
-	for i := 0; i+6 <= len(source); i++ {
-		if source[i] == '\\' {
-			if bytes.EqualFold(source[i:i+6], []byte(`\ufffd`)) {
-				written++
-			}
-			i++ // the next character cannot begin an escape
-		}
-	}
-	return found > written
+	return r.d.End()
 }
 
 // structure reads a struct into v. The caller has already read its first token.
 func (r *jsonReader) structure(first json.Token, s *Struct, v reflect.Value) error {
 	if first != json.Delim('{') {
-		return unexpected("an object", first)
+		return kafkajson.TypeError("an object", first)
 	}
 	v.Set(s.newValue())
 	seen := map[string]bool{}
 	for r.d.More() {
-		token, err := r.token()
+		token, err := r.d.Token()
 		if err != nil {
 			return err
 		}
@@ -114,7 +77,7 @@ func (r *jsonReader) structure(first json.Token, s *Struct, v reflect.Value) err
 		}
 		seen[key] = true
 		if err := r.member(key, s, v); err != nil {
-			return prefixPath(key, err)
+			return prefixPath(printable.Line(key), err)
 		}
 	}
 	for _, f := range s.Fields {
@@ -122,7 +85,7 @@ func (r *jsonReader) structure(first json.Token, s *Struct, v reflect.Value) err
 			return prefixPath(jsonName(f.Name), errors.New("required field is missing"))
 		}
 	}
-	_, err := r.token() // the closing brace
+	_, err := r.d.Token() // the closing brace
 	return err
 }
 
@@ -142,7 +105,7 @@ func (r *jsonReader) member(key string, s *Struct, v reflect.Value) error {
 // field reads the value of f into v. It accepts null if any version allows it;
 // Encode then checks the version.
 func (r *jsonReader) field(f *Field, v reflect.Value) error {
-	token, err := r.token()
+	token, err := r.d.Token()
 	if err != nil {
 		return err
 	}
@@ -158,12 +121,12 @@ func (r *jsonReader) field(f *Field, v reflect.Value) error {
 		return r.value(token, f, v)
 	}
 	if token != json.Delim('[') {
-		return unexpected("an array", token)
+		return kafkajson.TypeError("an array", token)
 	}
 	v.Set(reflect.MakeSlice(f.goType, 0, 0))
 	elem := reflect.New(f.goType.Elem()).Elem()
 	for r.d.More() {
-		token, err := r.token()
+		token, err := r.d.Token()
 		if err == nil {
 			elem.SetZero()
 			err = r.value(token, f, elem)
@@ -173,7 +136,7 @@ func (r *jsonReader) field(f *Field, v reflect.Value) error {
 		}
 		v.Set(reflect.Append(v, elem))
 	}
-	_, err = r.token() // the closing bracket
+	_, err = r.d.Token() // the closing bracket
 	return err
 }
 
@@ -189,18 +152,18 @@ func (r *jsonReader) value(token json.Token, f *Field, v reflect.Value) error {
 	case Bool:
 		b, ok := token.(bool)
 		if !ok {
-			return unexpected("true or false", token)
+			return kafkajson.TypeError("true or false", token)
 		}
 		v.SetBool(b)
 		return nil
 	case Float64:
-		number, err := readFloat(token)
+		number, err := kafkajson.ParseFloat(token)
 		v.SetFloat(number)
 		return err
 	case String, UUID, Bytes, Records:
 		text, ok := token.(string)
 		if !ok {
-			return unexpected("a string", token)
+			return kafkajson.TypeError("a string", token)
 		}
 		return setText(f.Kind, text, v)
 	}
@@ -257,7 +220,7 @@ func setText(kind Kind, text string, v reflect.Value) error {
 func setInteger(token json.Token, kind Kind, v reflect.Value) error {
 	number, ok := token.(json.Number)
 	if !ok {
-		return unexpected("a number", token)
+		return kafkajson.TypeError("a number", token)
 	}
 	bits := v.Type().Bits()
 	if kind == Uint16 || kind == Uint32 {
@@ -275,43 +238,4 @@ func setInteger(token json.Token, kind Kind, v reflect.Value) error {
 	}
 	v.SetInt(n)
 	return nil
-}
-
-// javaNaN has the bits of NaN in Java, which differ from those of math.NaN.
-const javaNaN = 0x7ff8000000000000
-
-// readFloat parses a floating-point number. NaN and the infinities are strings,
-// because JSON has no numbers for them.
-func readFloat(token json.Token) (float64, error) {
-	switch v := token.(type) {
-	case json.Number:
-		f, err := v.Float64()
-		if err != nil {
-			return 0, fmt.Errorf("%s is too large for a float64", v)
-		}
-		return f, nil
-	case string:
-		switch v {
-		case "NaN":
-			return math.Float64frombits(javaNaN), nil
-		case "Infinity":
-			return math.Inf(1), nil
-		case "-Infinity":
-			return math.Inf(-1), nil
-		}
-	}
-	return 0, unexpected("a number", token)
-}
-
-// unexpected returns the error for a token of the wrong type.
-func unexpected(want string, token json.Token) error {
-	switch v := token.(type) {
-	case json.Delim:
-		return fmt.Errorf("want %s, found %q", want, v.String())
-	case string:
-		return fmt.Errorf("want %s, found a string", want)
-	case nil:
-		return fmt.Errorf("want %s, found null", want)
-	}
-	return fmt.Errorf("want %s, found %v", want, token)
 }

@@ -3,12 +3,10 @@ package kreflect
 import (
 	"encoding/base64"
 	"fmt"
-	"math"
 	"reflect"
 	"strconv"
-	"strings"
-	"unicode/utf8"
 
+	"github.com/kgen-go/kgen/internal/text/kafkajson"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -152,14 +150,14 @@ func (w *jsonWriter) value(f *Field, v reflect.Value) error {
 	case Bool:
 		w.dst = strconv.AppendBool(w.dst, v.Bool())
 	case Float64:
-		w.dst = append(w.dst, jsonFloat(v.Float())...)
+		w.dst = append(w.dst, kafkajson.FormatFloat(v.Float())...)
 	case UUID:
 		w.dst = append(w.dst, `"`+v.Interface().(kwire.UUID).String()+`"`...)
 	case String:
 		if v.Kind() == reflect.Struct {
 			v = v.Field(0) // of a NullString
 		}
-		w.dst = appendJSONString(w.dst, v.String())
+		w.dst = kafkajson.AppendString(w.dst, v.String())
 	case Bytes, Records:
 		w.dst = append(w.dst, '"')
 		w.dst = base64.StdEncoding.AppendEncode(w.dst, v.Bytes())
@@ -170,52 +168,4 @@ func (w *jsonWriter) value(f *Field, v reflect.Value) error {
 		w.dst = strconv.AppendInt(w.dst, v.Int(), 10)
 	}
 	return nil
-}
-
-// appendJSONString quotes s as Java does, which does not escape characters
-// beyond ASCII.
-func appendJSONString(dst []byte, s string) []byte {
-	dst = append(dst, '"')
-	for _, r := range s {
-		switch i := strings.IndexRune("\"\\\b\f\n\r\t", r); {
-		case i >= 0:
-			dst = append(dst, '\\', `"\bfnrt`[i])
-		case r < ' ':
-			dst = fmt.Appendf(dst, `\u%04X`, r)
-		default:
-			dst = utf8.AppendRune(dst, r)
-		}
-	}
-	return append(dst, '"')
-}
-
-// jsonFloat formats f as Java does. There is always a decimal point. Numbers
-// below 0.001 and from 10,000,000 have an exponent. NaN and the infinities are
-// in quotes.
-func jsonFloat(f float64) string {
-	switch {
-	case math.IsNaN(f):
-		return `"NaN"`
-	case math.IsInf(f, 1):
-		return `"Infinity"`
-	case math.IsInf(f, -1):
-		return `"-Infinity"`
-	}
-	if size := math.Abs(f); size == 0 || size >= 1e-3 && size < 1e7 {
-		text := strconv.FormatFloat(f, 'f', -1, 64)
-		if !strings.Contains(text, ".") {
-			text += ".0"
-		}
-		return text
-	}
-	text := strconv.FormatFloat(f, 'E', -1, 64)
-	if !strings.Contains(text, ".") {
-		text = strconv.FormatFloat(f, 'E', 1, 64) // Java writes at least two digits
-	}
-	digits, exponent, _ := strings.Cut(text, "E")
-	sign := ""
-	if exponent[0] == '-' {
-		sign = "-"
-	}
-	return digits + "E" + sign + strings.TrimLeft(exponent[1:], "0")
 }

@@ -17,7 +17,7 @@ func TestEncodeText(t *testing.T) {
 		{inUTF16(text), "00016700000000\n", ""},
 		{inUTF16(text) + "x", "", "kgen: the text is not valid UTF-16 at byte 56\n"},
 		{"\xff\xfe\x00\xd8", "", "kgen: the text is not valid UTF-16 at byte 2\n"},
-		{strings.Replace(text, "g", "\xe9", 1), "", "kgen: OffsetDeleteRequest v0: line 1: the text is not UTF-8\n"},
+		{strings.Replace(text, "g", "\xe9", 1), "", "kgen: OffsetDeleteRequest v0: line 1: invalid UTF-8 in string\n"},
 	} {
 		var out, err strings.Builder
 		run([]string{"encode", "-message", "OffsetDeleteRequest"}, strings.NewReader(test.input), &out, &err)

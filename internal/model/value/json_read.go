@@ -1,20 +1,18 @@
 package value
 
 import (
-	"bytes"
 	"encoding/base64"
 	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/text/kafkajson"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // FromJSON parses the body of m from the form that [JSON] writes. All untagged
@@ -67,66 +65,29 @@ func FromPartialJSON(m *model.Message, text []byte) (*Struct, error) {
 
 // readJSON also returns the line of an error.
 func readJSON(t *model.Struct, text []byte, required func(*model.Field) bool) (s *Struct, line int, err error) {
-	r := &jsonReader{d: json.NewDecoder(bytes.NewReader(text)), source: text, required: required}
-	r.d.UseNumber()
+	r := &jsonReader{d: kafkajson.NewDecoder(text), required: required}
 	s, err = r.structure(t)
-	if err == nil {
-		if _, err = r.d.Token(); err == nil {
-			err = errors.New("unexpected text after the value")
-		} else if errors.Is(err, io.EOF) {
-			return s, 0, nil
-		}
+	if err != nil {
+		return nil, r.d.Line(), err
 	}
-	return nil, 1 + bytes.Count(text[:r.d.InputOffset()], []byte("\n")), err
+	if err := r.d.End(); err != nil {
+		return nil, r.d.Line(), err
+	}
+	return s, 0, nil
 }
 
 type jsonReader struct {
-	d      *json.Decoder
-	source []byte // the input of d
+	d *kafkajson.Decoder
 	// required reports whether a field must be present. It is nil for text written
 	// by hand, in which no field is required.
 	required func(*model.Field) bool
 }
 
-// byHand reports whether the text is in the form of [FromPartialJSON].
-func (r *jsonReader) byHand() bool { return r.required == nil }
-
-// token returns the next token. The end of the text is an error, and so is a
-// string with invalid characters, which the decoder would replace.
-func (r *jsonReader) token() (json.Token, error) {
-	start := r.d.InputOffset()
-	token, err := r.d.Token()
-	if errors.Is(err, io.EOF) {
-		err = io.ErrUnexpectedEOF
-	}
-	if _, isText := token.(string); isText {
-		err = checkUnicode(r.source[start:r.d.InputOffset()])
-	}
-	return token, err
-}
-
-// surrogates matches a surrogate pair in JSON, a single half of one, or an
-// escaped character.
-var surrogates = regexp.MustCompile(`\\u[dD][89abAB]..\\u[dD][c-fC-F]..|\\u[dD][89a-fA-F]..|\\.`)
-
-// checkUnicode returns an error if a string in JSON has bytes that are not
-// UTF-8, or half of a surrogate pair.
-func checkUnicode(source []byte) error {
-	if !utf8.Valid(source) {
-		return errors.New("the text is not UTF-8")
-	}
-	if bytes.Contains(source, []byte(`\u`)) {
-		for _, escape := range surrogates.FindAll(source, -1) {
-			if len(escape) == len(`\ud800`) {
-				return fmt.Errorf("%s is half of a character", escape)
-			}
-		}
-	}
-	return nil
-}
+// handWritten reports whether the text is in the form of [FromPartialJSON].
+func (r *jsonReader) handWritten() bool { return r.required == nil }
 
 func (r *jsonReader) structure(t *model.Struct) (*Struct, error) {
-	token, err := r.token()
+	token, err := r.d.Token()
 	if err != nil {
 		return nil, err
 	}
@@ -136,13 +97,13 @@ func (r *jsonReader) structure(t *model.Struct) (*Struct, error) {
 // structureAfter parses a struct after its first token.
 func (r *jsonReader) structureAfter(first json.Token, t *model.Struct) (*Struct, error) {
 	if first != json.Delim('{') {
-		return nil, unwanted("an object", first)
+		return nil, kafkajson.TypeError("an object", first)
 	}
 	s := New(t)
 	seen := make([]bool, len(t.Fields))
 	seenTags := false
 	for r.d.More() {
-		token, err := r.token()
+		token, err := r.d.Token()
 		if err != nil {
 			return nil, err
 		}
@@ -156,7 +117,7 @@ func (r *jsonReader) structureAfter(first json.Token, t *model.Struct) (*Struct,
 		}
 		i := fieldByKey(t, key)
 		if i < 0 {
-			return nil, inField(key, noField(t, key))
+			return nil, inField(printable.Line(key), unknownFieldError(t, key))
 		}
 		if seen[i] {
 			return nil, inField(key, errors.New("duplicate field"))
@@ -168,11 +129,11 @@ func (r *jsonReader) structureAfter(first json.Token, t *model.Struct) (*Struct,
 		}
 	}
 	for i, f := range t.Fields {
-		if !seen[i] && !r.byHand() && r.required(f) {
+		if !seen[i] && !r.handWritten() && r.required(f) {
 			return nil, inField(f.Name, fmt.Errorf("key %q is missing", jsonName(f.Name)))
 		}
 	}
-	_, err := r.token() // the closing brace
+	_, err := r.d.Token() // the closing brace
 	return s, err
 }
 
@@ -186,9 +147,9 @@ func fieldByKey(t *model.Struct, key string) int {
 	return -1
 }
 
-// noField returns the error for an unknown key. If the key differs from a
+// unknownFieldError returns the error for an unknown key. If the key differs from a
 // field's only in upper and lower case, the error says so.
-func noField(t *model.Struct, key string) error {
+func unknownFieldError(t *model.Struct, key string) error {
 	text := t.Name + " does not have this field"
 	for _, f := range t.Fields {
 		if strings.EqualFold(f.Name, key) {
@@ -201,7 +162,7 @@ func noField(t *model.Struct, key string) error {
 // value parses a value of type t. A null is accepted if the field can be null
 // in some version; encoding checks the version.
 func (r *jsonReader) value(t model.Type, nullable bool) (any, error) {
-	token, err := r.token()
+	token, err := r.d.Token()
 	if err != nil {
 		return nil, err
 	}
@@ -217,9 +178,9 @@ func (r *jsonReader) value(t model.Type, nullable bool) (any, error) {
 		if v, ok := token.(bool); ok {
 			return v, nil
 		}
-		return nil, unwanted("true or false", token)
+		return nil, kafkajson.TypeError("true or false", token)
 	case model.Float64:
-		return readFloat(token)
+		return kafkajson.ParseFloat(token)
 	case model.StructKind:
 		return r.structureAfter(token, t.Struct)
 	case model.Array:
@@ -232,7 +193,7 @@ func (r *jsonReader) value(t model.Type, nullable bool) (any, error) {
 
 func (r *jsonReader) array(first json.Token, elem model.Type) (any, error) {
 	if first != json.Delim('[') {
-		return nil, unwanted("an array", first)
+		return nil, kafkajson.TypeError("an array", first)
 	}
 	list := []any{}
 	for r.d.More() {
@@ -242,7 +203,7 @@ func (r *jsonReader) array(first json.Token, elem model.Type) (any, error) {
 		}
 		list = append(list, v)
 	}
-	_, err := r.token() // the closing bracket
+	_, err := r.d.Token() // the closing bracket
 	return list, err
 }
 
@@ -273,7 +234,7 @@ func (r *jsonReader) tags() ([]Tag, error) {
 func (r *jsonReader) text(kind model.Kind, token json.Token) (any, error) {
 	text, ok := token.(string)
 	if !ok {
-		return nil, unwanted("a string", token)
+		return nil, kafkajson.TypeError("a string", token)
 	}
 	switch kind {
 	case model.String:
@@ -290,7 +251,7 @@ func (r *jsonReader) text(kind model.Kind, token json.Token) (any, error) {
 
 func (r *jsonReader) uuid(text string) (any, error) {
 	raw, err := base64.RawURLEncoding.DecodeString(text)
-	if r.byHand() && len(text) == 36 {
+	if r.handWritten() && len(text) == 36 {
 		raw, err = hex.DecodeString(strings.ReplaceAll(text, "-", ""))
 	}
 	if err != nil || len(raw) != len(UUID{}) {
@@ -301,7 +262,7 @@ func (r *jsonReader) uuid(text string) (any, error) {
 
 // bytes decodes base64. The result is never nil, because nil means null.
 func (r *jsonReader) bytes(text string) ([]byte, error) {
-	if digits, found := strings.CutPrefix(text, "hex:"); found && r.byHand() {
+	if digits, found := strings.CutPrefix(text, "hex:"); found && r.handWritten() {
 		return hex.DecodeString(digits)
 	}
 	raw, err := base64.StdEncoding.DecodeString(text)
@@ -315,7 +276,7 @@ func (r *jsonReader) bytes(text string) ([]byte, error) {
 func readInteger(kind model.Kind, token json.Token) (any, error) {
 	number, ok := token.(json.Number)
 	if !ok {
-		return nil, unwanted("a number", token)
+		return nil, kafkajson.TypeError("a number", token)
 	}
 	low, high := int64(math.MinInt64), int64(math.MaxInt64)
 	switch kind {
@@ -335,43 +296,4 @@ func readInteger(kind model.Kind, token json.Token) (any, error) {
 		return nil, fmt.Errorf("%s is not valid for %s: want a whole number from %d to %d", number, kind, low, high)
 	}
 	return n, nil
-}
-
-// javaNaN has the bits of Java's NaN, which differ from Go's.
-const javaNaN = 0x7ff8000000000000
-
-// readFloat parses a number. NaN and infinity are strings, because JSON has no
-// such numbers.
-func readFloat(token json.Token) (any, error) {
-	switch v := token.(type) {
-	case json.Number:
-		f, err := v.Float64()
-		if err != nil {
-			return nil, fmt.Errorf("%s is too large for a float64", v)
-		}
-		return f, nil
-	case string:
-		switch v {
-		case "NaN":
-			return math.Float64frombits(javaNaN), nil
-		case "Infinity":
-			return math.Inf(1), nil
-		case "-Infinity":
-			return math.Inf(-1), nil
-		}
-	}
-	return nil, unwanted("a number", token)
-}
-
-// unwanted returns the error for a token of the wrong type.
-func unwanted(want string, token json.Token) error {
-	switch v := token.(type) {
-	case json.Delim:
-		return fmt.Errorf("want %s, found %q", want, v.String())
-	case string:
-		return fmt.Errorf("want %s, found a string", want)
-	case nil:
-		return fmt.Errorf("want %s, found null", want)
-	}
-	return fmt.Errorf("want %s, found %v", want, token)
 }

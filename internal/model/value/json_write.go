@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/text/kafkajson"
 )
 
 // UnknownTagsKey is the JSON key for the unknown tagged fields of a struct. Its
@@ -98,11 +99,11 @@ func (w *jsonWriter) value(v any) error {
 	case int64:
 		w.dst = strconv.AppendInt(w.dst, v, 10)
 	case float64:
-		w.dst = append(w.dst, jsonFloat(v)...)
+		w.dst = append(w.dst, kafkajson.FormatFloat(v)...)
 	case UUID:
 		w.dst = append(w.dst, strconv.Quote(v.String())...)
 	case string:
-		w.dst = jsonString(w.dst, v)
+		w.dst = kafkajson.AppendString(w.dst, v)
 	case []byte:
 		w.dst = append(w.dst, '"')
 		w.dst = base64.StdEncoding.AppendEncode(w.dst, v)
@@ -127,51 +128,6 @@ func (w *jsonWriter) value(v any) error {
 // jsonName returns the JSON key of a field.
 func jsonName(name string) string { return strings.ToLower(name[:1]) + name[1:] }
 
-// jsonString appends s in quotes. It escapes the same characters as Kafka's
-// JSON writer, which does not escape those beyond ASCII.
-func jsonString(dst []byte, s string) []byte {
-	dst = append(dst, '"')
-	for _, r := range s {
-		switch i := strings.IndexRune("\"\\\b\f\n\r\t", r); {
-		case i >= 0:
-			dst = append(dst, '\\', `"\bfnrt`[i])
-		case r < ' ':
-			dst = fmt.Appendf(dst, `\u%04X`, r)
-		default:
-			dst = utf8.AppendRune(dst, r)
-		}
-	}
-	return append(dst, '"')
-}
-
-// jsonFloat formats f like Java. There is always a fraction, and an exponent
-// for numbers below 0.001 or from ten million on. NaN and infinity are in
-// quotes.
-func jsonFloat(f float64) string {
-	switch {
-	case math.IsNaN(f):
-		return `"NaN"`
-	case math.IsInf(f, 0):
-		return strconv.Quote(strings.TrimPrefix(strconv.FormatFloat(f, 'f', -1, 64), "+") + "inity")
-	}
-	if size := math.Abs(f); size == 0 || size >= 1e-3 && size < 1e7 {
-		text := strconv.FormatFloat(f, 'f', -1, 64)
-		if !strings.Contains(text, ".") {
-			text += ".0"
-		}
-		return text
-	}
-	text := strconv.FormatFloat(f, 'E', -1, 64)
-	if !strings.Contains(text, ".") {
-		text = strconv.FormatFloat(f, 'E', 1, 64) // Java writes at least two digits
-	}
-	return javaExponent.Replace(text)
-}
-
-// javaExponent removes what Java does not write in an exponent: the plus sign
-// and leading zeros.
-var javaExponent = strings.NewReplacer("E+0", "E", "E+", "E", "E-0", "E-")
-
 // FitsJSON reports whether [JSON] preserves all of s, which may be nil. It
 // changes strings that are not valid UTF-8, and NaNs with other bits than
 // Java's.
@@ -186,7 +142,7 @@ func fitsJSON(list []any) bool {
 		case string:
 			fits = utf8.ValidString(v)
 		case float64:
-			fits = !math.IsNaN(v) || math.Float64bits(v) == javaNaN
+			fits = !math.IsNaN(v) || math.Float64bits(v) == kafkajson.NaNBits
 		case []any:
 			fits = fitsJSON(v)
 		case *Struct:

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/internal/schema"
@@ -197,8 +198,8 @@ func TestRefusals(t *testing.T) {
 		{`"ratio":-0.5`, `"ratio":1e400`, 1, "Ratio: 1e400 is too large for a float64"},
 		{`"ratio":-0.5`, `"ratio":"much"`, 1, "Ratio: want a number, found a string"},
 		{`"text":"é\u0001\""`, `"text":7`, 1, "Text: want a string, found 7"},
-		{`"text":"é`, "\"text\":\"\xe9", 1, "Text: the text is not UTF-8"},
-		{`"text":"é`, `"text":"\uD83D\ude00\ud83d`, 1, `Text: \ud83d is half of a character`},
+		{`"text":"é`, "\"text\":\"\xe9", 1, "Text: invalid UTF-8 in string"},
+		{`"text":"é`, `"text":"\uD83D\ude00\ud83d`, 1, `Text: unpaired surrogate \ud83d in string`},
 		{`"small":-2`, `"small":null`, 1, "Small: cannot be null"},
 		{`"tagged":""`, `"tagged":null`, 1, "Tagged: cannot be null"},
 		{`"flag":true,`, "\n\n\"flag\":1,\n", 1, "Test v1: line 3: Flag: want true or false, found 1"},
@@ -213,7 +214,7 @@ func TestRefusals(t *testing.T) {
 		{full, `{"flag"`, 1, "unexpected EOF"},
 		{full, `{flag`, 1, "invalid character"},
 		{`}]}`, `}]`, 1, "unexpected EOF"},
-		{`}]}`, `}]} 1`, 1, "unexpected text after the value"},
+		{`}]}`, `}]} 1`, 1, "unexpected text after the message"},
 		{`}]}`, `}]} x`, 1, "line 1: invalid character"},
 		{`{"n":7}`, `{n`, 1, "Inner: invalid character"},
 		{`"tagged":""`, `"tagged":"` + strings.Repeat("x", 32768) + `"`, 1, "Tagged: a string of 32768 bytes is too long"},
