@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"github.com/kgen-go/kgen/internal/inspect/packet"
 )
 
 // dumpLine is a line of a dump.
@@ -59,7 +61,7 @@ func readRun(text string) ([]byte, error) {
 	case found == nil:
 		return nil, first
 	case packets:
-		return payload(found)
+		return payload(packet.Sniff(found))
 	}
 	return found, nil
 }

@@ -169,10 +169,14 @@ func inUTF16(text string) string {
 // TestForms: random bytes must be the same after printing them in each notation
 // and parsing the result.
 func TestForms(t *testing.T) {
-	rnd := rand.New(rand.NewPCG(1, 2))
+	samples := 2000
+	if testing.Short() {
+		samples = 50
+	}
 	for name, print := range printers {
 		t.Run(name, func(t *testing.T) {
-			for range 2000 {
+			rnd := rand.New(rand.NewPCG(1, 2))
+			for range samples {
 				// Frames begin with the upper bytes of their size, which are zeros.
 				b := append([]byte{0, 0, 0, byte(rnd.IntN(256))}, make([]byte, rnd.IntN(60))...)
 				if strings.HasPrefix(name, "base64") {

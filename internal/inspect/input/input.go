@@ -8,6 +8,8 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+
+	"github.com/kgen-go/kgen/internal/inspect/packet"
 )
 
 // Form is a notation for bytes.
@@ -69,10 +71,13 @@ func Read(text []byte, form Form) ([]byte, error) {
 		return readLiteral(plain)
 	}
 	b, err := readAuto(plain)
-	if err == nil && isPacket(b) {
-		return payload(b)
+	if err != nil {
+		return nil, err
 	}
-	return b, err
+	if p := packet.Sniff(b); p.Certain() { // Wireshark copies packets with their headers
+		return payload(p)
+	}
+	return b, nil
 }
 
 // readAuto detects the form of text and parses it. Each form has a mark that no
@@ -138,7 +143,9 @@ func looksLikeDigits(text string) bool {
 		return n
 	}
 	others := len(text) - count("A=")
-	return strings.HasPrefix(strings.ToLower(text), "0x") || count(dashes)*6 > len(text) || max(count(lower), count(upper))*4 > others*3
+	manySeparators := count(dashes)*6 > len(text)
+	mostlyHex := max(count(lower), count(upper))*4 > others*3
+	return strings.HasPrefix(strings.ToLower(text), "0x") || manySeparators || mostlyHex
 }
 
 // inForm adds the detected form to an error, because the detection may be

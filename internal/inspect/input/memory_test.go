@@ -1,7 +1,9 @@
 package input_test
 
 import (
+	"maps"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -16,7 +18,12 @@ func TestMemory(t *testing.T) {
 		b[i] = byte(i * i)
 	}
 	texts := map[string]string{"repeated lines": "0000 00\n*\nfffff 00\n", "many lines": strings.Repeat("0\n", 1<<16), "offsets": strings.Repeat("0000\n", 1<<16), "asterisks": "0000 00\n" + strings.Repeat("*\n", 1<<16)}
-	for name, print := range printers {
+	names := slices.Sorted(maps.Keys(printers))
+	if testing.Short() {
+		names = []string{"hex", "base64", "hexdump -C", "JavaScript", "Python bytes"} // one per parser
+	}
+	for _, name := range names {
+		print := printers[name]
 		texts[name] = print(b)
 		texts[name+" with a mistake at the end"] = print(b) + "?"
 	}

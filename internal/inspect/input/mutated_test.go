@@ -20,7 +20,7 @@ func TestMutated(t *testing.T) {
 	const characters = "0123456789abcdefABCDEF ,:-x\\\"'[]{}\n.|*+?zü\x00"
 	changes := 1000
 	if testing.Short() {
-		changes = 200
+		changes = 20
 	}
 	refused, read := 0, 0
 	for _, name := range slices.Sorted(maps.Keys(printers)) {

@@ -1,6 +1,7 @@
 package input
 
 import (
+	"bytes"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -24,6 +25,9 @@ const foreign = '?'
 // supports UTF-8, and UTF-16 with a byte order mark, which tools on Windows
 // write.
 func asText(text []byte) (string, kind, error) {
+	if !charset.IsUTF16(text) && bytes.IndexByte(text, 0) >= 0 {
+		return "", binaryData, nil // avoids copying large binary input
+	}
 	converted, err := charset.UTF8(text)
 	if err != nil {
 		return "", foreignText, err

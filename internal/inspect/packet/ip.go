@@ -29,6 +29,7 @@ func ipv4(d *decoder, b []byte) (layer, []byte) {
 	if header < 20 || size < header || len(b) < header {
 		return nil, nil
 	}
+	d.recordSize(uint16At(b, 2), len(b))
 	b = b[:min(size, len(b))]
 	d.from, d.to = netip.AddrFrom4([4]byte(b[12:])), netip.AddrFrom4([4]byte(b[16:]))
 	const moreFollow, offset = 0x2000, 0x1fff
@@ -44,7 +45,8 @@ func ipv6(d *decoder, b []byte) (layer, []byte) {
 	if len(b) < header {
 		return nil, nil
 	}
-	// Packets above 64 KiB have size 0.
+	d.recordSize(header+uint16At(b, 4), len(b))
+	// Jumbograms declare size 0.
 	if size := uint16At(b, 4); size > 0 {
 		b = b[:min(header+size, len(b))]
 	}

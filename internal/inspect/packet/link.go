@@ -6,6 +6,13 @@ import (
 	"github.com/kgen-go/kgen/internal/inspect/pcap"
 )
 
+// Link types that [Sniff] tries besides Ethernet and raw IP.
+const (
+	bsdLoopback pcap.LinkType = 0
+	linuxSLL    pcap.LinkType = 113 // tcpdump -i any
+	linuxSLL2   pcap.LinkType = 276
+)
+
 // linkLayer returns the layer for a link type, or nil if the type is unknown.
 func linkLayer(link pcap.LinkType) layer {
 	switch link {
@@ -13,7 +20,7 @@ func linkLayer(link pcap.LinkType) layer {
 		return ethernet
 	case pcap.RawIP, 12, 14, 228, 229: // the others are raw IP on some systems, IPv4 and IPv6
 		return ip
-	case 0, 108: // loopback interfaces of BSD; the header is the address family
+	case bsdLoopback, 108: // 108 is OpenBSD; the header is the address family
 		return skip(4, ip)
 	case 9, 50: // PPP, also over serial lines
 		return ppp
@@ -23,9 +30,9 @@ func linkLayer(link pcap.LinkType) layer {
 		return fddi
 	case 104: // Cisco HDLC
 		return cooked(4, 2)
-	case 113: // Linux, all interfaces
+	case linuxSLL:
 		return cooked(16, 14)
-	case 276: // the same, version 2
+	case linuxSLL2:
 		return cooked(20, 0)
 	case 109: // IPsec interfaces of OpenBSD
 		return skip(12, ip)

@@ -37,6 +37,8 @@ type decoder struct {
 	from, to  netip.Addr // of the innermost IP header so far
 	segment   Segment
 	result    Result
+
+	declared, captured int // see Guess
 }
 
 // A layer reads a header. It returns the layer after it with its data, or nil if
@@ -49,15 +51,26 @@ type layer func(d *decoder, b []byte) (layer, []byte)
 // the segment with the last missing fragment.
 func Decode(p pcap.Packet, f *Fragments) (Segment, Result) {
 	d := decoder{order: p.Order, time: p.Time, fragments: f}
-	b := p.Data
 	next := linkLayer(p.Link)
 	if next == nil {
 		return Segment{}, UnknownLink
 	}
-	for next != nil {
-		next, b = next(&d, b)
-	}
+	d.run(next, p.Data)
 	return d.segment, d.result
+}
+
+// run decodes b, starting with the given layer.
+func (d *decoder) run(next layer, b []byte) {
+	for next != nil {
+		next, b = next(d, b)
+	}
+}
+
+// recordSize keeps the sizes of an IP packet if it is the outermost one.
+func (d *decoder) recordSize(declared, captured int) {
+	if d.captured == 0 {
+		d.declared, d.captured = declared, captured
+	}
 }
 
 // after returns the data after the first n bytes, or nothing if there are fewer.

@@ -208,6 +208,9 @@ func FuzzFragments(f *testing.F) {
 func FuzzDecode(f *testing.F) {
 	headers(f, func(_ string, p pcap.Packet) { f.Add(uint16(p.Link), p.Data) })
 	f.Fuzz(func(t *testing.T, link uint16, data []byte) {
+		if guess := packet.Sniff(data); !bytes.Contains(data, guess.Payload) {
+			t.Errorf("Sniff returned the payload %x, which is not in the packet", guess.Payload)
+		}
 		s, result := packet.Decode(pcap.Packet{Link: pcap.LinkType(link), Data: data, Size: len(data), Order: binary.BigEndian}, &packet.Fragments{})
 		if len(s.Data) > len(data) || result != packet.TCP && s.Data != nil {
 			t.Errorf("got result %d with %d bytes", result, len(s.Data))
