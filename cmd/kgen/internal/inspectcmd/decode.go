@@ -4,7 +4,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"io"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/inspect/datadir"
@@ -126,19 +125,5 @@ func (opts *decodeOptions) Run(std base.Stdio) error {
 	case in.kind != datadir.Unknown:
 		return decodeFile(opts, catalog, std, in)
 	}
-	text, err := io.ReadAll(in)
-	if err != nil {
-		return err
-	}
-	src, err := input.Read(text, input.Form(opts.in))
-	switch {
-	case err != nil && opts.in == string(input.Auto):
-		return fmt.Errorf("%w; use -in to name the form, or -in raw for the bytes themselves", err)
-	case err != nil:
-		return err
-	case len(src) == 0:
-		return errors.New("the input is empty")
-	}
-	d := &decoder{opts: opts, catalog: catalog, printer: &printer{opts: &opts.printOptions, palette: palette(opts.colour, std.Out), std: std}}
-	return d.all(src)
+	return printMessages(opts, catalog, std, in.data)
 }

@@ -19,10 +19,18 @@ import (
 // maxInput limits the size of a file or standard input that is read at once.
 const maxInput = 1 << 30
 
+var errInputTooLarge = fmt.Errorf("the input is larger than %d bytes", maxInput)
+
 // readInput reads the file called path, or standard input if path is "-".
 func readInput(path string, std base.Stdio) ([]byte, error) {
 	if path == "-" {
 		return readAll(std.In)
+	}
+	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
+		if info.Size() > maxInput {
+			return nil, errInputTooLarge
+		}
+		return os.ReadFile(path) // allocates once
 	}
 	f, err := os.Open(path)
 	if err != nil {
@@ -43,8 +51,8 @@ func readText(path string, std base.Stdio) ([]byte, error) {
 
 func readAll(r io.Reader) ([]byte, error) {
 	data, err := io.ReadAll(io.LimitReader(r, maxInput+1))
-	if err == nil && len(data) > maxInput {
-		err = fmt.Errorf("the input is larger than %d bytes", maxInput)
+	if len(data) > maxInput {
+		return nil, errInputTooLarge
 	}
 	return data, err
 }
@@ -53,6 +61,7 @@ func readAll(r io.Reader) ([]byte, error) {
 type source struct {
 	name string
 	kind datadir.Kind // Unknown for messages
+	data []byte       // the whole input, or nil if it is streamed
 	io.Reader
 	io.Closer
 }
@@ -60,13 +69,16 @@ type source struct {
 // open opens the input and recognises its kind.
 func (opts *decodeOptions) open(std base.Stdio) (*source, error) {
 	if opts.pcap != "" || opts.log != "" {
-		return opts.openLarge()
+		return opts.openStream()
 	}
 	text, err := readInput(opts.file, std)
+	if errors.Is(err, errInputTooLarge) {
+		return nil, fmt.Errorf("%w; -pcap and -log read files of any size", err)
+	}
 	if err != nil {
 		return nil, err
 	}
-	in := &source{opts.file, datadir.Unknown, bytes.NewReader(text), io.NopCloser(nil)}
+	in := &source{name: opts.file, data: text, Reader: bytes.NewReader(text), Closer: io.NopCloser(nil)}
 	if opts.message == "" && (opts.in == string(input.Auto) || opts.in == string(input.Raw)) {
 		in.kind = datadir.Recognise(strings.TrimPrefix(opts.file, "-"), text)
 	}
@@ -80,15 +92,15 @@ func (opts *decodeOptions) open(std base.Stdio) (*source, error) {
 	return in, nil
 }
 
-// openLarge opens the file of -pcap or -log, which may be larger than the memory.
-func (opts *decodeOptions) openLarge() (*source, error) {
+// openStream opens the file of -pcap or -log, which may be larger than the memory.
+func (opts *decodeOptions) openStream() (*source, error) {
 	name := cmp.Or(opts.pcap, opts.log)
 	f, err := os.Open(name)
 	if err != nil {
 		return nil, err
 	}
 	b := bufio.NewReader(f)
-	in := &source{name, datadir.Capture, b, f}
+	in := &source{name: name, kind: datadir.Capture, Reader: b, Closer: f}
 	if opts.pcap != "" {
 		return in, nil
 	}

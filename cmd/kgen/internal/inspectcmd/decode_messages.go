@@ -1,95 +1,46 @@
 package inspectcmd
 
 import (
-	"encoding/binary"
 	"errors"
 	"fmt"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/inspect"
+	"github.com/kgen-go/kgen/internal/inspect/input"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
-	"github.com/kgen-go/kgen/internal/model"
 )
 
-// A decoder decodes the messages of one input.
-type decoder struct {
-	opts    *decodeOptions
-	catalog *layout.Catalog
-	printer *printer
-	// requests contains the requests without a response so far, by correlation id.
-	requests map[int32]request
-}
-
-// A request has the API key and the version that a response does not contain.
-type request struct{ key, version int16 }
-
-// all decodes one message, or one frame after another.
-func (d *decoder) all(src []byte) error {
-	parts := d.opts.parts()
-	at := 0
-	for {
-		next := src[at:]
-		if parts == layout.WholeFrame {
-			next = next[:layout.FrameSize(next)]
+// printMessages prints the messages in text, which is in the form selected by -in.
+func printMessages(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, text []byte) error {
+	src, err := input.Read(text, input.Form(opts.in))
+	switch {
+	case err != nil && opts.in == string(input.Auto):
+		return fmt.Errorf("%w; use -in to name the form, or -in raw for the bytes themselves", err)
+	case err != nil:
+		return err
+	case len(src) == 0:
+		return errors.New("the input is empty")
+	}
+	hints := inspect.Hints{Version: opts.version.Version, HasVersion: opts.version.Given, Parts: opts.parts()}
+	if opts.message != "" {
+		if hints.Message, err = findMessage(catalog, opts.message); err != nil {
+			return err
 		}
-		decoded, err := d.next(next, parts)
-		if err != nil && at > 0 {
-			err = fmt.Errorf("frame at byte %d: %w", at, err)
-		}
+	}
+	p := &printer{opts: &opts.printOptions, palette: palette(opts.colour, std.Out), std: std}
+	suggest := &suggester{catalog: catalog, hints: hints}
+	for decoded, err := range inspect.Messages(catalog, src, hints, opts.decodeOptions()) {
 		if err != nil {
+			return suggest.annotate(err)
+		}
+		if err := p.print(catalog, decoded); err != nil {
 			return err
 		}
-		if err := d.printer.print(d.catalog, decoded); err != nil {
-			return err
-		}
-		if !decoded.OK() {
-			d.advise(decoded.Message, next)
-		}
-		if at += len(next); at == len(src) {
-			return d.printer.result()
+		if suggestion := suggest.alternative(decoded); suggestion != "" {
+			fmt.Fprintf(std.Err, "kgen: %s\n", suggestion)
 		}
 	}
-}
-
-// next decodes a message.
-func (d *decoder) next(src []byte, parts layout.Parts) (*layout.Decoded, error) {
-	if response := d.response(src); response != nil {
-		return response, nil
-	}
-	m, version, err := d.identify(src, parts)
-	if err != nil {
-		return nil, err
-	}
-	decoded, err := d.catalog.Decode(src, m, version, parts, d.opts.decodeOptions())
-	if err == nil && d.opts.message == "" && len(src) >= 12 {
-		if d.requests == nil {
-			d.requests = map[int32]request{}
-		}
-		d.requests[int32(binary.BigEndian.Uint32(src[8:]))] = request{m.APIKey, version}
-	}
-	return decoded, err
-}
-
-// response decodes a frame that responds to an earlier request of the input, as in the
-// stream of a connection. It returns nil for anything else.
-func (d *decoder) response(frame []byte) *layout.Decoded {
-	if len(frame) < 8 {
-		return nil
-	}
-	id := int32(binary.BigEndian.Uint32(frame[4:]))
-	r, found := d.requests[id]
-	if !found {
-		return nil
-	}
-	m, version := d.catalog.ResponseTo(r.key, r.version, frame)
-	if m == nil {
-		return nil
-	}
-	decoded, err := d.catalog.Decode(frame, m, version, layout.WholeFrame, d.opts.decodeOptions())
-	if err != nil || !decoded.OK() {
-		return nil
-	}
-	delete(d.requests, id)
-	return decoded
+	return p.result()
 }
 
 // parts returns what the input has besides the bodies.
@@ -101,32 +52,6 @@ func (opts *decodeOptions) parts() layout.Parts {
 		return layout.WholeFrame
 	}
 	return layout.BodyOnly
-}
-
-// identify returns the message that src begins with, and its version.
-func (d *decoder) identify(src []byte, parts layout.Parts) (*model.Message, int16, error) {
-	if d.opts.message == "" {
-		m, version, err := d.catalog.Identify(src, parts)
-		if err != nil {
-			err = fmt.Errorf("not a request that kgen knows: %w; %s", err, d.adviseName(src))
-		}
-		return m, version, err
-	}
-	m, err := findMessage(d.catalog, d.opts.message)
-	switch {
-	case err != nil:
-		return nil, 0, err
-	case d.opts.version.Given:
-		return m, d.opts.version.Version, nil
-	}
-	version, err := d.catalog.VersionOf(m, src, parts)
-	if errors.Is(err, layout.ErrNoVersion) {
-		if flags := d.fittingFlags(m, src); flags != "" {
-			return m, 0, fmt.Errorf("%w; they are valid with %s", err, flags)
-		}
-		err = base.Usagef("%w; pass -version (%s)", err, m.Valid)
-	}
-	return m, version, err
 }
 
 // A printer prints messages and remembers whether one was damaged.

@@ -1,34 +1,77 @@
 package inspectcmd
 
 import (
+	"errors"
 	"fmt"
 	"strconv"
 	"strings"
 
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/inspect"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
-// maxFitted limits the size of the input for which fittingFlags tries all versions.
-const maxFitted = 64 << 10
+// A suggester searches for flags under which undecodable input is valid.
+type suggester struct {
+	catalog *layout.Catalog
+	hints   inspect.Hints
+}
 
-// fittingFlags returns the flags with which src is a valid message m, such as "-frame
+// annotate adds suggested flags to an error from [inspect.Messages].
+func (s *suggester) annotate(err error) error {
+	var failed *inspect.Error
+	if !errors.As(err, &failed) {
+		return err
+	}
+	switch {
+	case errors.Is(err, inspect.ErrUnknownRequest):
+		return fmt.Errorf("%w; %s", err, s.suggestResponses(failed.Bytes))
+	case errors.Is(err, layout.ErrNoVersion):
+		if flags := s.validFlags(s.hints.Message, failed.Bytes); flags != "" {
+			return fmt.Errorf("%w; they are valid with %s", err, flags)
+		}
+		return base.Usagef("%w; pass -version (%s)", err, s.hints.Message.Valid)
+	}
+	return err
+}
+
+// alternative suggests another reading of a malformed message, or returns "".
+func (s *suggester) alternative(d *layout.Decoded) string {
+	switch {
+	case d.OK():
+		return ""
+	case s.hints.Message != nil:
+		if flags := s.validFlags(d.Message, d.Bytes); flags != "" {
+			return "the bytes are valid with " + flags
+		}
+	case d.Message.Type == model.Request && d.Message.APIKey == produceKey:
+		// A correlation ID usually starts with zeros, so responses look like Produce requests.
+		return s.suggestResponses(d.Bytes)
+	}
+	return ""
+}
+
+// maxSearchedSize limits the size of the input for which validFlags tries all versions.
+const maxSearchedSize = 64 << 10
+
+// validFlags returns the flags with which src is a valid message m, such as "-frame
 // -version 9", or an empty string if there are none.
-func (d *decoder) fittingFlags(m *model.Message, src []byte) string {
-	if len(src) > maxFitted {
+func (s *suggester) validFlags(m *model.Message, src []byte) string {
+	if len(src) > maxSearchedSize {
 		return ""
 	}
 	for _, form := range []struct {
 		flag  string
 		parts layout.Parts
 	}{{"", layout.BodyOnly}, {"-frame ", layout.WholeFrame}, {"-header ", layout.WithHeader}} {
-		if given := d.opts.parts(); given != layout.BodyOnly && given != form.parts {
+		if given := s.hints.Parts; given != layout.BodyOnly && given != form.parts {
 			continue
 		}
 		var versions []string
 		for version := m.Valid.Low; version <= m.Valid.High; version++ {
-			decoded, err := d.catalog.Decode(src, m, version, form.parts, layout.Options{})
+			decoded, err := s.catalog.Decode(src, m, version, form.parts, layout.Options{})
 			if err == nil && decoded.OK() {
 				versions = append(versions, strconv.Itoa(int(version)))
 			}
@@ -40,45 +83,33 @@ func (d *decoder) fittingFlags(m *model.Message, src []byte) string {
 	return ""
 }
 
-// advise prints what else the bytes of a damaged message can be.
-func (d *decoder) advise(m *model.Message, src []byte) {
-	if d.opts.message != "" {
-		if flags := d.fittingFlags(m, src); flags != "" {
-			fmt.Fprintf(d.printer.std.Err, "kgen: the bytes are valid with %s\n", flags)
-		}
-	} else if m.Type == model.Request && m.APIKey == produceKey {
-		// The first bytes of a correlation id are usually zeros, like the key of Produce.
-		fmt.Fprintf(d.printer.std.Err, "kgen: %s\n", d.adviseName(src))
-	}
-}
-
 // produceKey is the API key of Produce.
 const produceKey = 0
 
-// maxNamed limits the number of responses that adviseName lists.
-const maxNamed = 3
+// maxSuggestions limits the number of responses that suggestResponses lists.
+const maxSuggestions = 3
 
-// adviseName returns advice for bytes that are not a request. If few responses fit them,
+// suggestResponses returns advice for bytes that are not a request. If few responses fit them,
 // it contains the flags for these responses.
-func (d *decoder) adviseName(src []byte) string {
+func (s *suggester) suggestResponses(src []byte) string {
 	const general = "for a response or another message, use -message and its name"
 	src = src[:layout.FrameSize(src)]
-	var fitting []string
-	for _, set := range d.catalog.Sets {
+	var candidates []string
+	for _, set := range s.catalog.Sets {
 		for _, m := range set.Messages {
 			if m.Type != model.Response {
 				continue
 			}
-			if flags := d.fittingFlags(m, src); flags != "" {
-				fitting = append(fitting, "-message "+m.Name+" "+flags)
+			if flags := s.validFlags(m, src); flags != "" {
+				candidates = append(candidates, "-message "+m.Name+" "+flags)
 			}
-			if len(fitting) > maxNamed {
+			if len(candidates) > maxSuggestions {
 				return general
 			}
 		}
 	}
-	if len(fitting) == 0 {
+	if len(candidates) == 0 {
 		return general
 	}
-	return "the bytes are a valid response with " + strings.Join(fitting, ", or ")
+	return "the bytes are a valid response with " + strings.Join(candidates, ", or ")
 }

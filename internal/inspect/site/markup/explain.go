@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kgen-go/kgen/internal/inspect"
 	"github.com/kgen-go/kgen/internal/inspect/capture"
 	"github.com/kgen-go/kgen/internal/inspect/datadir"
 	"github.com/kgen-go/kgen/internal/inspect/input"
@@ -89,52 +90,48 @@ func explainMessages(out *bytes.Buffer, catalog *layout.Catalog, q *Question, a 
 		return errors.New("the input is empty")
 	}
 	a.Link = link(q, data)
-	parts := q.Parts
-	if q.Message == "" && parts == layout.BodyOnly {
-		parts = layout.WholeFrame
+	hints, err := q.hints(catalog)
+	if err != nil {
+		return err
 	}
-	for first := true; first || len(data) > 0; first = false {
-		m, version, err := which(catalog, q, data, parts)
-		if err != nil {
-			return err
+	for d, err := range inspect.Messages(catalog, data, hints, layout.Options{}) {
+		switch {
+		case err == nil:
+			Example(out, layout.Title(d.Message), d.Summary(), &d.Tree)
+		case out.Len() > 0: // keep the messages before the error
+			problem(out, withAdvice(err, hints).Error())
+		default:
+			return withAdvice(err, hints)
 		}
-		size := len(data)
-		if parts == layout.WholeFrame {
-			size = layout.FrameSize(data)
-		}
-		d, err := catalog.Decode(data[:size], m, version, parts, layout.Options{})
-		if err != nil {
-			return err
-		}
-		Example(out, layout.Title(d.Message), d.Summary(), &d.Tree)
-		data = data[size:]
 	}
 	return nil
 }
 
-// which returns the message in data and its version.
-func which(catalog *layout.Catalog, q *Question, data []byte, parts layout.Parts) (*model.Message, int16, error) {
+// hints validates the fields of the form.
+func (q *Question) hints(catalog *layout.Catalog) (inspect.Hints, error) {
 	if q.Message == "" {
-		m, version, err := catalog.Identify(data, parts)
-		if err != nil {
-			err = fmt.Errorf("not a known request (%w); for anything else, enter the message and its version", err)
-		}
-		return m, version, err
+		return inspect.Hints{Parts: q.Parts}, nil
 	}
 	m := catalog.Message(q.Message)
 	switch {
 	case m == nil:
-		return nil, 0, fmt.Errorf("unknown message %q", q.Message)
-	case parts != layout.BodyOnly && m.Type != model.Request && m.Type != model.Response:
-		return nil, 0, fmt.Errorf("%s is not a request or response, so it has neither header nor frame", m.Name)
-	case q.Version >= 0 && q.Version <= model.MaxVersion:
-		return m, int16(q.Version), nil
+		return inspect.Hints{}, fmt.Errorf("unknown message %q", q.Message)
+	case q.Parts != layout.BodyOnly && m.Type != model.Request && m.Type != model.Response:
+		return inspect.Hints{}, fmt.Errorf("%s is not a request or response, so it has neither header nor frame", m.Name)
 	}
-	version, err := catalog.VersionOf(m, data, parts)
-	if errors.Is(err, layout.ErrNoVersion) {
-		err = fmt.Errorf("%w; enter it (%s)", err, m.Valid)
+	hasVersion := q.Version >= 0 && q.Version <= model.MaxVersion
+	return inspect.Hints{Message: m, Version: int16(q.Version), HasVersion: hasVersion, Parts: q.Parts}, nil
+}
+
+// withAdvice adds to err which fields of the form would resolve it.
+func withAdvice(err error, hints inspect.Hints) error {
+	switch {
+	case errors.Is(err, inspect.ErrUnknownRequest):
+		return fmt.Errorf("%w; for anything else, enter the message and its version", err)
+	case errors.Is(err, layout.ErrNoVersion):
+		return fmt.Errorf("%w; enter it (%s)", err, hints.Message.Valid)
 	}
-	return m, version, err
+	return err
 }
 
 // link returns the fragment for a question. [ParseLink] is the inverse.
@@ -282,7 +279,12 @@ func explainCapture(out *bytes.Buffer, catalog *layout.Catalog, data []byte) err
 
 // Note implements [capture.Handler].
 func (c *callCollector) Note(text string) error {
-	c.notes = append(c.notes, text)
+	switch {
+	case len(c.notes) < maxEntries:
+		c.notes = append(c.notes, text)
+	case len(c.notes) == maxEntries:
+		c.notes = append(c.notes, "further problems are not shown; kgen decode -pcap prints all")
+	}
 	return nil
 }
 

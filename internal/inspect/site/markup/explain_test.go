@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/hex"
 	"net/netip"
+	"regexp"
 	"strings"
 	"sync"
 	"testing"
@@ -107,6 +108,31 @@ func TestExplain(t *testing.T) {
 		}
 		if strings.Contains(a.HTML, "<g>") {
 			t.Errorf("%s: text is not escaped", name)
+		}
+	}
+}
+
+// The page decodes a stream as kgen decode does.
+func TestExplainStream(t *testing.T) {
+	const (
+		request  = "0000000a 0010 0000 00000007 ffff " // ListGroups v0
+		response = "0000000a 00000007 0000 00000000 "
+		produce  = "00000016 0000 0007 00000008 ffff ffff 0001 00000000 00000000 " // starts like the response
+		unknown  = "0000000a 7fff 0000 00000009 ffff "
+	)
+	paragraph := regexp.MustCompile(`<p>(\w+ v\d+)|<p class="problem">([^;<]*)`)
+	for text, want := range map[string][]string{
+		request + response:           {"ListGroupsRequest v0", "ListGroupsResponse v0"},
+		request + produce + response: {"ListGroupsRequest v0", "ProduceRequest v7", "ListGroupsResponse v0"},
+		request + unknown + response: {"ListGroupsRequest v0", "frame at byte 14: not a known request: unknown API key 32767"},
+	} {
+		a := markup.Explain(catalog(), &markup.Question{Data: []byte(text), Version: -1})
+		var got []string
+		for _, match := range paragraph.FindAllStringSubmatch(a.HTML, -1) {
+			got = append(got, match[1]+match[2])
+		}
+		if d := cmp.Diff(want, got); d != "" {
+			t.Errorf("%s: problem %q, -want +got:\n%s", text, a.Problem, d)
 		}
 	}
 }

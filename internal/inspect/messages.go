@@ -1,0 +1,151 @@
+// Package inspect splits bytes into Kafka messages and decodes them, for both
+// kgen decode and the browser decoder. Its subdirectories hold the readers for
+// each kind of input and the output formats.
+package inspect
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"iter"
+
+	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/model"
+)
+
+// Hints is what the user knows about the input. The zero value describes the
+// stream of a connection: request frames and the responses to them.
+type Hints struct {
+	// Message is the schema of every message in the input, or nil to identify
+	// requests by their headers.
+	Message *model.Message
+	// Version is the version of Message, if HasVersion is set.
+	Version    int16
+	HasVersion bool
+	// Parts says what precedes each body. A body does not identify itself, so
+	// BodyOnly means WholeFrame if Message is nil.
+	Parts layout.Parts
+}
+
+// ErrUnknownRequest reports a frame that is neither a known request nor the
+// response to an earlier one.
+var ErrUnknownRequest = errors.New("not a known request")
+
+// An Error reports a message whose schema or version could not be determined.
+type Error struct {
+	Offset int    // of the message in the input
+	Bytes  []byte // the message
+	Err    error
+}
+
+func (e *Error) Error() string {
+	if e.Offset == 0 {
+		return e.Err.Error()
+	}
+	return fmt.Sprintf("frame at byte %d: %v", e.Offset, e.Err)
+}
+
+// Unwrap returns the cause.
+func (e *Error) Unwrap() error { return e.Err }
+
+// Messages returns an iterator over the messages in src, which holds a sequence
+// of frames or a single unframed message. The results alias src.
+//
+// A malformed message is yielded with the fault in its tree. A message that
+// cannot be identified ends the iteration with an [*Error].
+func Messages(catalog *layout.Catalog, src []byte, hints Hints, opts layout.Options) iter.Seq2[*layout.Decoded, error] {
+	if hints.Message == nil && hints.Parts == layout.BodyOnly {
+		hints.Parts = layout.WholeFrame
+	}
+	return func(yield func(*layout.Decoded, error) bool) {
+		s := &stream{catalog: catalog, hints: hints, opts: opts, pending: map[uint32]request{}}
+		for offset := 0; offset < len(src); {
+			message := src[offset:]
+			if hints.Parts == layout.WholeFrame {
+				message = message[:layout.FrameSize(message)]
+			}
+			decoded, err := s.decode(message)
+			if err != nil {
+				yield(nil, &Error{Offset: offset, Bytes: message, Err: err})
+				return
+			}
+			if !yield(decoded, nil) {
+				return
+			}
+			offset += len(message)
+		}
+	}
+}
+
+// The offsets of the correlation ID in a frame.
+const (
+	requestIDOffset  = 8
+	responseIDOffset = 4
+)
+
+// A stream is the state of one iteration.
+type stream struct {
+	catalog *layout.Catalog
+	hints   Hints
+	opts    layout.Options
+	pending map[uint32]request // unanswered requests by correlation ID
+}
+
+// A request holds the API key and version, which a response does not repeat.
+type request struct{ key, version int16 }
+
+func (s *stream) decode(src []byte) (*layout.Decoded, error) {
+	if s.hints.Message != nil {
+		return s.decodeAs(s.hints.Message, src)
+	}
+	if response := s.decodeResponse(src); response != nil {
+		return response, nil
+	}
+	return s.decodeRequest(src)
+}
+
+func (s *stream) decodeAs(m *model.Message, src []byte) (*layout.Decoded, error) {
+	if s.hints.HasVersion {
+		return s.catalog.Decode(src, m, s.hints.Version, s.hints.Parts, s.opts)
+	}
+	version, err := s.catalog.VersionOf(m, src, s.hints.Parts)
+	if err != nil {
+		return nil, err
+	}
+	return s.catalog.Decode(src, m, version, s.hints.Parts, s.opts)
+}
+
+func (s *stream) decodeRequest(src []byte) (*layout.Decoded, error) {
+	m, version, err := s.catalog.Identify(src, s.hints.Parts)
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", ErrUnknownRequest, err)
+	}
+	if len(src) >= requestIDOffset+4 {
+		s.pending[binary.BigEndian.Uint32(src[requestIDOffset:])] = request{m.APIKey, version}
+	}
+	return s.catalog.Decode(src, m, version, s.hints.Parts, s.opts)
+}
+
+// decodeResponse returns nil unless frame is a valid response to a pending
+// request. A matching correlation ID is not enough, because a Produce request
+// starts with the same bytes as a small ID.
+func (s *stream) decodeResponse(frame []byte) *layout.Decoded {
+	if len(frame) < responseIDOffset+4 {
+		return nil
+	}
+	id := binary.BigEndian.Uint32(frame[responseIDOffset:])
+	req, ok := s.pending[id]
+	if !ok {
+		return nil
+	}
+	m, version := s.catalog.ResponseTo(req.key, req.version, frame)
+	if m == nil {
+		return nil
+	}
+	decoded, err := s.catalog.Decode(frame, m, version, layout.WholeFrame, s.opts)
+	if err != nil || !decoded.OK() {
+		return nil
+	}
+	delete(s.pending, id)
+	return decoded
+}
