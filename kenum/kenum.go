@@ -1,24 +1,25 @@
-// Package kenum has constants for fields of Kafka's messages that only allow certain
-// values:
+// Package kenum defines constants for the enumerated fields of Kafka's
+// messages:
 //
 //   - producers and consumers: [Acks], [IsolationLevel], [OffsetSpec]
 //   - groups and transactions: [CoordinatorType], [GroupState], [TransactionState]
-//   - configurations: [ConfigResourceType], [ConfigOperation], [ConfigSource],
+//   - configs: [ConfigResourceType], [ConfigOperation], [ConfigSource],
 //     [ConfigType]
 //   - ACLs and users: [ResourceType], [PatternType], [ACLOperation],
 //     [ACLPermission], [ScramMechanism]
-//   - elections of partition leaders: [ElectionType]
+//   - leader elections: [ElectionType]
 //
-// The fields have plain types such as int8, so convert the values:
+// Schemas declare these fields with plain types such as int8, so a conversion
+// is needed in both directions:
 //
 //	req.IsolationLevel = int8(kenum.IsolationLevelReadCommitted)
 //	fmt.Println(kenum.ConfigSource(config.ConfigSource))
 //
-// Each numeric type has a String method and a Parse function. A broker may send newer
-// values, which this package does not know. String returns UNKNOWN and the number for
-// them.
+// Each numeric type has a String method and a Parse function. A newer broker
+// may send values that this package does not define; String formats them as
+// "UNKNOWN(n)".
 //
-// Error codes are in package kerror.
+// Error codes are in package [github.com/kgen-go/kgen/kerror].
 package kenum
 
 import (

@@ -54,3 +54,10 @@ func Example() {
 	fmt.Println(req.IsolationLevel, kenum.IsolationLevel(req.IsolationLevel))
 	// Output: 1 READ_COMMITTED
 }
+
+func ExampleOffsetSpec() {
+	partition := kafka.NewListOffsetsRequestPartition()
+	partition.Timestamp = int64(kenum.OffsetSpecEarliest)
+	fmt.Println(partition.Timestamp, kenum.OffsetSpec(partition.Timestamp))
+	// Output: -2 EARLIEST
+}

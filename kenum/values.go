@@ -2,7 +2,7 @@
 
 package kenum
 
-// IsolationLevel defines whether a consumer reads the records of transactions that are not committed.
+// IsolationLevel defines whether a consumer reads uncommitted records.
 // It is used in these fields:
 //   - FetchRequest.IsolationLevel
 //   - ListOffsetsRequest.IsolationLevel
@@ -19,17 +19,16 @@ var isolationLevelNames = []namedValue[IsolationLevel]{
 	{1, "READ_COMMITTED"},
 }
 
-// String returns the name of the value in Kafka, or UNKNOWN with the number in
-// parentheses.
+// String returns Kafka's name for the value, or "UNKNOWN(n)" if it has none.
 func (v IsolationLevel) String() string { return nameOf(isolationLevelNames, v) }
 
-// ParseIsolationLevel returns the value with the given name in Kafka.
-// It ignores case. For unknown names, it returns an error.
+// ParseIsolationLevel returns the value with the given Kafka name,
+// ignoring case. It returns an error for an unknown name.
 func ParseIsolationLevel(name string) (IsolationLevel, error) {
 	return valueOf(isolationLevelNames, "IsolationLevel", name)
 }
 
-// Acks defines which replicas must store the records before the broker answers a producer.
+// Acks defines which replicas must store the records before the broker responds.
 // It is used in these fields:
 //   - ProduceRequest.Acks
 type Acks int16
@@ -47,12 +46,11 @@ var acksNames = []namedValue[Acks]{
 	{1, "LEADER"},
 }
 
-// String returns the name of the value in Kafka, or UNKNOWN with the number in
-// parentheses.
+// String returns Kafka's name for the value, or "UNKNOWN(n)" if it has none.
 func (v Acks) String() string { return nameOf(acksNames, v) }
 
-// ParseAcks returns the value with the given name in Kafka.
-// It ignores case. For unknown names, it returns an error.
+// ParseAcks returns the value with the given Kafka name,
+// ignoring case. It returns an error for an unknown name.
 func ParseAcks(name string) (Acks, error) { return valueOf(acksNames, "Acks", name) }
 
 // OffsetSpec is a special value that replaces the timestamp in a ListOffsets request.
@@ -79,12 +77,11 @@ var offsetSpecNames = []namedValue[OffsetSpec]{
 	{-1, "LATEST"},
 }
 
-// String returns the name of the value in Kafka, or UNKNOWN with the number in
-// parentheses.
+// String returns Kafka's name for the value, or "UNKNOWN(n)" if it has none.
 func (v OffsetSpec) String() string { return nameOf(offsetSpecNames, v) }
 
-// ParseOffsetSpec returns the value with the given name in Kafka.
-// It ignores case. For unknown names, it returns an error.
+// ParseOffsetSpec returns the value with the given Kafka name,
+// ignoring case. It returns an error for an unknown name.
 func ParseOffsetSpec(name string) (OffsetSpec, error) {
 	return valueOf(offsetSpecNames, "OffsetSpec", name)
 }
@@ -107,12 +104,11 @@ var coordinatorTypeNames = []namedValue[CoordinatorType]{
 	{2, "SHARE"},
 }
 
-// String returns the name of the value in Kafka, or UNKNOWN with the number in
-// parentheses.
+// String returns Kafka's name for the value, or "UNKNOWN(n)" if it has none.
 func (v CoordinatorType) String() string { return nameOf(coordinatorTypeNames, v) }
 
-// ParseCoordinatorType returns the value with the given name in Kafka.
-// It ignores case. For unknown names, it returns an error.
+// ParseCoordinatorType returns the value with the given Kafka name,
+// ignoring case. It returns an error for an unknown name.
 func ParseCoordinatorType(name string) (CoordinatorType, error) {
 	return valueOf(coordinatorTypeNames, "CoordinatorType", name)
 }
@@ -149,12 +145,11 @@ var resourceTypeNames = []namedValue[ResourceType]{
 	{7, "USER"},
 }
 
-// String returns the name of the value in Kafka, or UNKNOWN with the number in
-// parentheses.
+// String returns Kafka's name for the value, or "UNKNOWN(n)" if it has none.
 func (v ResourceType) String() string { return nameOf(resourceTypeNames, v) }
 
-// ParseResourceType returns the value with the given name in Kafka.
-// It ignores case. For unknown names, it returns an error.
+// ParseResourceType returns the value with the given Kafka name,
+// ignoring case. It returns an error for an unknown name.
 func ParseResourceType(name string) (ResourceType, error) {
 	return valueOf(resourceTypeNames, "ResourceType", name)
 }
@@ -184,12 +179,11 @@ var patternTypeNames = []namedValue[PatternType]{
 	{4, "PREFIXED"},
 }
 
-// String returns the name of the value in Kafka, or UNKNOWN with the number in
-// parentheses.
+// String returns Kafka's name for the value, or "UNKNOWN(n)" if it has none.
 func (v PatternType) String() string { return nameOf(patternTypeNames, v) }
 
-// ParsePatternType returns the value with the given name in Kafka.
-// It ignores case. For unknown names, it returns an error.
+// ParsePatternType returns the value with the given Kafka name,
+// ignoring case. It returns an error for an unknown name.
 func ParsePatternType(name string) (PatternType, error) {
 	return valueOf(patternTypeNames, "PatternType", name)
 }
@@ -241,12 +235,11 @@ var aclOperationNames = []namedValue[ACLOperation]{
 	{15, "TWO_PHASE_COMMIT"},
 }
 
-// String returns the name of the value in Kafka, or UNKNOWN with the number in
-// parentheses.
+// String returns Kafka's name for the value, or "UNKNOWN(n)" if it has none.
 func (v ACLOperation) String() string { return nameOf(aclOperationNames, v) }
 
-// ParseACLOperation returns the value with the given name in Kafka.
-// It ignores case. For unknown names, it returns an error.
+// ParseACLOperation returns the value with the given Kafka name,
+// ignoring case. It returns an error for an unknown name.
 func ParseACLOperation(name string) (ACLOperation, error) {
 	return valueOf(aclOperationNames, "ACLOperation", name)
 }
@@ -274,12 +267,11 @@ var aclPermissionNames = []namedValue[ACLPermission]{
 	{3, "ALLOW"},
 }
 
-// String returns the name of the value in Kafka, or UNKNOWN with the number in
-// parentheses.
+// String returns Kafka's name for the value, or "UNKNOWN(n)" if it has none.
 func (v ACLPermission) String() string { return nameOf(aclPermissionNames, v) }
 
-// ParseACLPermission returns the value with the given name in Kafka.
-// It ignores case. For unknown names, it returns an error.
+// ParseACLPermission returns the value with the given Kafka name,
+// ignoring case. It returns an error for an unknown name.
 func ParseACLPermission(name string) (ACLPermission, error) {
 	return valueOf(aclPermissionNames, "ACLPermission", name)
 }
@@ -311,17 +303,16 @@ var configResourceTypeNames = []namedValue[ConfigResourceType]{
 	{32, "GROUP"},
 }
 
-// String returns the name of the value in Kafka, or UNKNOWN with the number in
-// parentheses.
+// String returns Kafka's name for the value, or "UNKNOWN(n)" if it has none.
 func (v ConfigResourceType) String() string { return nameOf(configResourceTypeNames, v) }
 
-// ParseConfigResourceType returns the value with the given name in Kafka.
-// It ignores case. For unknown names, it returns an error.
+// ParseConfigResourceType returns the value with the given Kafka name,
+// ignoring case. It returns an error for an unknown name.
 func ParseConfigResourceType(name string) (ConfigResourceType, error) {
 	return valueOf(configResourceTypeNames, "ConfigResourceType", name)
 }
 
-// ConfigSource is the place where a configuration value was set.
+// ConfigSource is the origin of a configuration value.
 // It is used in these fields:
 //   - DescribeConfigsResponse.Results.Configs.ConfigSource
 //   - CreateTopicsResponse.Topics.Configs.ConfigSource
@@ -352,12 +343,11 @@ var configSourceNames = []namedValue[ConfigSource]{
 	{8, "GROUP_CONFIG"},
 }
 
-// String returns the name of the value in Kafka, or UNKNOWN with the number in
-// parentheses.
+// String returns Kafka's name for the value, or "UNKNOWN(n)" if it has none.
 func (v ConfigSource) String() string { return nameOf(configSourceNames, v) }
 
-// ParseConfigSource returns the value with the given name in Kafka.
-// It ignores case. For unknown names, it returns an error.
+// ParseConfigSource returns the value with the given Kafka name,
+// ignoring case. It returns an error for an unknown name.
 func ParseConfigSource(name string) (ConfigSource, error) {
 	return valueOf(configSourceNames, "ConfigSource", name)
 }
@@ -394,12 +384,11 @@ var configTypeNames = []namedValue[ConfigType]{
 	{9, "PASSWORD"},
 }
 
-// String returns the name of the value in Kafka, or UNKNOWN with the number in
-// parentheses.
+// String returns Kafka's name for the value, or "UNKNOWN(n)" if it has none.
 func (v ConfigType) String() string { return nameOf(configTypeNames, v) }
 
-// ParseConfigType returns the value with the given name in Kafka.
-// It ignores case. For unknown names, it returns an error.
+// ParseConfigType returns the value with the given Kafka name,
+// ignoring case. It returns an error for an unknown name.
 func ParseConfigType(name string) (ConfigType, error) {
 	return valueOf(configTypeNames, "ConfigType", name)
 }
@@ -424,12 +413,11 @@ var configOperationNames = []namedValue[ConfigOperation]{
 	{3, "SUBTRACT"},
 }
 
-// String returns the name of the value in Kafka, or UNKNOWN with the number in
-// parentheses.
+// String returns Kafka's name for the value, or "UNKNOWN(n)" if it has none.
 func (v ConfigOperation) String() string { return nameOf(configOperationNames, v) }
 
-// ParseConfigOperation returns the value with the given name in Kafka.
-// It ignores case. For unknown names, it returns an error.
+// ParseConfigOperation returns the value with the given Kafka name,
+// ignoring case. It returns an error for an unknown name.
 func ParseConfigOperation(name string) (ConfigOperation, error) {
 	return valueOf(configOperationNames, "ConfigOperation", name)
 }
@@ -450,12 +438,11 @@ var electionTypeNames = []namedValue[ElectionType]{
 	{1, "UNCLEAN"},
 }
 
-// String returns the name of the value in Kafka, or UNKNOWN with the number in
-// parentheses.
+// String returns Kafka's name for the value, or "UNKNOWN(n)" if it has none.
 func (v ElectionType) String() string { return nameOf(electionTypeNames, v) }
 
-// ParseElectionType returns the value with the given name in Kafka.
-// It ignores case. For unknown names, it returns an error.
+// ParseElectionType returns the value with the given Kafka name,
+// ignoring case. It returns an error for an unknown name.
 func ParseElectionType(name string) (ElectionType, error) {
 	return valueOf(electionTypeNames, "ElectionType", name)
 }
@@ -479,12 +466,11 @@ var scramMechanismNames = []namedValue[ScramMechanism]{
 	{2, "SCRAM_SHA_512"},
 }
 
-// String returns the name of the value in Kafka, or UNKNOWN with the number in
-// parentheses.
+// String returns Kafka's name for the value, or "UNKNOWN(n)" if it has none.
 func (v ScramMechanism) String() string { return nameOf(scramMechanismNames, v) }
 
-// ParseScramMechanism returns the value with the given name in Kafka.
-// It ignores case. For unknown names, it returns an error.
+// ParseScramMechanism returns the value with the given Kafka name,
+// ignoring case. It returns an error for an unknown name.
 func ParseScramMechanism(name string) (ScramMechanism, error) {
 	return valueOf(scramMechanismNames, "ScramMechanism", name)
 }

@@ -5,8 +5,8 @@ package kerror
 // The error codes.
 const (
 	// UnknownServerError is UNKNOWN_SERVER_ERROR. The broker had an unexpected
-	// failure, often because of a bug. Look into the log of the broker. Only
-	// repeat the request if this does no harm.
+	// failure, often because of a bug. Check the broker's log. Retry only if the
+	// request is idempotent.
 	UnknownServerError Code = -1
 
 	// None is NONE. The operation was successful.
@@ -35,11 +35,11 @@ const (
 
 	// LeaderNotAvailable is LEADER_NOT_AVAILABLE, retriable. The partition has no
 	// leader at the moment, usually because an election is in progress or the
-	// topic is new. Wait a moment, refresh the metadata and retry.
+	// topic is new. Back off, refresh the metadata and retry.
 	LeaderNotAvailable Code = 5
 
 	// NotLeaderOrFollower is NOT_LEADER_OR_FOLLOWER, retriable. The broker is not
-	// the leader of the partition, and not a follower that can answer the request
+	// the leader of the partition, and not a follower that can serve the request
 	// either. Refresh the metadata and send the request to the current leader.
 	NotLeaderOrFollower Code = 6
 
@@ -49,7 +49,7 @@ const (
 	// nevertheless.
 	RequestTimedOut Code = 7
 
-	// BrokerNotAvailable is BROKER_NOT_AVAILABLE. The node cannot answer the
+	// BrokerNotAvailable is BROKER_NOT_AVAILABLE. The node cannot serve the
 	// request, for example because a KRaft controller is shutting down. Try
 	// another node. Clients rarely see this code today.
 	BrokerNotAvailable Code = 8
@@ -77,18 +77,18 @@ const (
 
 	// NetworkException is NETWORK_EXCEPTION, retriable. The connection failed
 	// before the response arrived. Client libraries report this code, brokers do
-	// not send it. Connect again and repeat the request, but note that the first
-	// one may have succeeded.
+	// not send it. Reconnect and retry, but note that the first one may have
+	// succeeded.
 	NetworkException Code = 13
 
 	// CoordinatorLoadInProgress is COORDINATOR_LOAD_IN_PROGRESS, retriable. The
 	// coordinator is still loading its state after it has taken over the group or
-	// transactional ID. Wait a moment and ask the same broker again.
+	// transactional ID. Back off and retry on the same broker.
 	CoordinatorLoadInProgress Code = 14
 
 	// CoordinatorNotAvailable is COORDINATOR_NOT_AVAILABLE, retriable. There is no
 	// coordinator for the group or transactional ID at the moment, for example
-	// because its internal topic is being created. Wait a moment and look up the
+	// because its internal topic is being created. Back off and look up the
 	// coordinator again.
 	CoordinatorNotAvailable Code = 15
 
@@ -270,7 +270,7 @@ const (
 
 	// ConcurrentTransactions is CONCURRENT_TRANSACTIONS, retriable. The
 	// coordinator is still completing the previous transaction or another change
-	// for this transactional ID. Wait a moment and retry.
+	// for this transactional ID. Back off and retry.
 	ConcurrentTransactions Code = 51
 
 	// TransactionCoordinatorFenced is TRANSACTION_COORDINATOR_FENCED. A
@@ -302,9 +302,9 @@ const (
 	// directory in the request. Use one of the directories in log.dirs.
 	LogDirNotFound Code = 57
 
-	// SaslAuthenticationFailed is SASL_AUTHENTICATION_FAILED. The SASL
-	// authentication has failed, usually because of a wrong password or an expired
-	// token. Check the credentials. The broker closes the connection.
+	// SaslAuthenticationFailed is SASL_AUTHENTICATION_FAILED. SASL authentication
+	// failed, usually because of a wrong password or an expired token. Check the
+	// credentials. The broker closes the connection.
 	SaslAuthenticationFailed Code = 58
 
 	// UnknownProducerId is UNKNOWN_PRODUCER_ID. The broker has no state for the
@@ -381,13 +381,13 @@ const (
 	TopicDeletionDisabled Code = 73
 
 	// FencedLeaderEpoch is FENCED_LEADER_EPOCH, retriable. The leader epoch in the
-	// request is older than that of the broker, so the metadata of the client is
-	// out of date. Refresh the metadata and retry with the current epoch.
+	// request is older than that of the broker, so the client's metadata is stale.
+	// Refresh the metadata and retry with the current epoch.
 	FencedLeaderEpoch Code = 74
 
 	// UnknownLeaderEpoch is UNKNOWN_LEADER_EPOCH, retriable. The leader epoch in
-	// the request is newer than that of the broker. Wait a moment until the broker
-	// is up to date, and retry.
+	// the request is newer than that of the broker. Wait until the broker is up to
+	// date, and retry.
 	UnknownLeaderEpoch Code = 75
 
 	// UnsupportedCompressionType is UNSUPPORTED_COMPRESSION_TYPE. The request
@@ -401,8 +401,8 @@ const (
 	StaleBrokerEpoch Code = 77
 
 	// OffsetNotAvailable is OFFSET_NOT_AVAILABLE, retriable. The leader is new and
-	// does not know the end of the log yet. Wait a moment and repeat the
-	// ListOffsets or Fetch request.
+	// does not know the end of the log yet. Back off and repeat the ListOffsets or
+	// Fetch request.
 	OffsetNotAvailable Code = 78
 
 	// MemberIdRequired is MEMBER_ID_REQUIRED. A dynamic member has sent its first
@@ -411,8 +411,8 @@ const (
 	MemberIdRequired Code = 79
 
 	// PreferredLeaderNotAvailable is PREFERRED_LEADER_NOT_AVAILABLE, retriable.
-	// The election has failed because the preferred replica is offline or not in
-	// sync. Retry when it is in sync again.
+	// The election failed because the preferred replica is offline or not in sync.
+	// Retry when it is in sync again.
 	PreferredLeaderNotAvailable Code = 80
 
 	// GroupMaxSizeReached is GROUP_MAX_SIZE_REACHED. The group cannot have more
@@ -426,8 +426,8 @@ const (
 	FencedInstanceId Code = 82
 
 	// EligibleLeadersNotAvailable is ELIGIBLE_LEADERS_NOT_AVAILABLE, retriable.
-	// The election has failed because no replica that can become the leader is
-	// online. Start the brokers with the replicas and retry.
+	// The election failed because no replica that can become the leader is online.
+	// Start the brokers with the replicas and retry.
 	EligibleLeadersNotAvailable Code = 83
 
 	// ElectionNotNeeded is ELECTION_NOT_NEEDED, retriable. The partition already
@@ -444,14 +444,14 @@ const (
 	// End the subscription first.
 	GroupSubscribedToTopic Code = 86
 
-	// InvalidRecord is INVALID_RECORD. The broker has rejected a record, for
-	// example because it has no key in a compacted topic. The response names the
-	// records. Correct or remove them.
+	// InvalidRecord is INVALID_RECORD. The broker rejected a record, for example
+	// because it has no key in a compacted topic. The response names the records.
+	// Correct or remove them.
 	InvalidRecord Code = 87
 
-	// UnstableOffsetCommit is UNSTABLE_OFFSET_COMMIT, retriable. The client has
-	// asked for stable offsets, but the partition has offsets in transactions that
-	// are still open. Retry when these transactions have ended.
+	// UnstableOffsetCommit is UNSTABLE_OFFSET_COMMIT, retriable. The client asked
+	// for stable offsets, but the partition has offsets in transactions that are
+	// still open. Retry when these transactions have ended.
 	UnstableOffsetCommit Code = 88
 
 	// ThrottlingQuotaExceeded is THROTTLING_QUOTA_EXCEEDED, retriable. The client
@@ -501,7 +501,7 @@ const (
 	// one. Fetch again to find the current snapshot.
 	SnapshotNotFound Code = 98
 
-	// PositionOutOfRange is POSITION_OUT_OF_RANGE. FetchSnapshot has asked for a
+	// PositionOutOfRange is POSITION_OUT_OF_RANGE. FetchSnapshot asked for a
 	// position outside the snapshot. Use a valid position.
 	PositionOutOfRange Code = 99
 
@@ -550,7 +550,7 @@ const (
 	// stop. Clients do not see this code.
 	NewLeaderElected Code = 108
 
-	// OffsetMovedToTieredStorage is OFFSET_MOVED_TO_TIERED_STORAGE. A follower has
+	// OffsetMovedToTieredStorage is OFFSET_MOVED_TO_TIERED_STORAGE. A follower
 	// asked for records that are only in remote storage. It must start at the
 	// earliest local offset of the leader and rebuild the earlier state.
 	OffsetMovedToTieredStorage Code = 109
@@ -576,7 +576,7 @@ const (
 	StaleMemberEpoch Code = 113
 
 	// MismatchedEndpointType is MISMATCHED_ENDPOINT_TYPE. A request for brokers
-	// was sent to a controller, or the other way round. Check whether you need
+	// was sent to a controller, or vice versa. Check whether you need
 	// bootstrap.servers or bootstrap.controllers.
 	MismatchedEndpointType Code = 114
 
@@ -597,7 +597,7 @@ const (
 	// than telemetry.max.bytes allows. Send less at a time, or discard the data.
 	TelemetryTooLarge Code = 118
 
-	// InvalidRegistration is INVALID_REGISTRATION. The controller has rejected the
+	// InvalidRegistration is INVALID_REGISTRATION. The controller rejected the
 	// registration of the broker, for example because its features or directories
 	// do not match the cluster. Correct the configuration of the broker.
 	InvalidRegistration Code = 119
@@ -675,8 +675,8 @@ const (
 
 	// StreamsTopologyDescriptionUpdateFailed is
 	// STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED. The broker could not store the
-	// description of a Streams topology, for example because its plugin has
-	// rejected it. The application can continue without the description.
+	// description of a Streams topology, for example because its plugin rejected
+	// it. The application can continue without the description.
 	StreamsTopologyDescriptionUpdateFailed Code = 135
 
 	// ControllerIdNotRegistered is CONTROLLER_ID_NOT_REGISTERED. The request
@@ -696,23 +696,23 @@ var nameEnds = [...]uint16{20, 24, 43, 58, 84, 102, 122, 144, 161, 181, 202, 219
 
 // meanings is separate from names because few programs need it.
 var meanings = [...]string{
-	"The broker had an unexpected failure, often because of a bug. Look into the log of the broker. Only repeat the request if this does no harm.",
+	"The broker had an unexpected failure, often because of a bug. Check the broker's log. Retry only if the request is idempotent.",
 	"The operation was successful.",
 	"A fetch request asks for an offset before the start or after the end of the log. Find a valid offset with ListOffsets and continue from there.",
 	"A record batch has a wrong checksum, or the broker cannot accept its content, for example because a record in a compacted topic has no key. Send or fetch it again. If this does not help, the data itself is invalid.",
 	"The broker does not have the topic or partition. It may not exist, may have been deleted, or may be so new that the broker does not know it yet. Refresh the metadata and retry for a limited time.",
 	"The size limit in a fetch request is invalid, for example negative. Correct the settings of the client.",
-	"The partition has no leader at the moment, usually because an election is in progress or the topic is new. Wait a moment, refresh the metadata and retry.",
-	"The broker is not the leader of the partition, and not a follower that can answer the request either. Refresh the metadata and send the request to the current leader.",
+	"The partition has no leader at the moment, usually because an election is in progress or the topic is new. Back off, refresh the metadata and retry.",
+	"The broker is not the leader of the partition, and not a follower that can serve the request either. Refresh the metadata and send the request to the current leader.",
 	"The broker could not complete the operation in time, for example because too few replicas have confirmed a write. Retry, but note that the operation may have succeeded nevertheless.",
-	"The node cannot answer the request, for example because a KRaft controller is shutting down. Try another node. Clients rarely see this code today.",
+	"The node cannot serve the request, for example because a KRaft controller is shutting down. Try another node. Clients rarely see this code today.",
 	"A replica is not available at the moment, for example in DescribeLogDirs, or because a broker in the metadata is down. Refresh the metadata. Reading and writing are not affected.",
 	"A record batch is larger than max.message.bytes of the topic or message.max.bytes of the broker. Split the batch or increase the limit. Retrying does not help.",
 	"A request between nodes of the cluster contains the epoch of a former controller. The sender must find the current controller. Clients do not see this code.",
 	"The metadata of an offset commit is longer than offset.metadata.max.bytes. Shorten it and commit again.",
-	"The connection failed before the response arrived. Client libraries report this code, brokers do not send it. Connect again and repeat the request, but note that the first one may have succeeded.",
-	"The coordinator is still loading its state after it has taken over the group or transactional ID. Wait a moment and ask the same broker again.",
-	"There is no coordinator for the group or transactional ID at the moment, for example because its internal topic is being created. Wait a moment and look up the coordinator again.",
+	"The connection failed before the response arrived. Client libraries report this code, brokers do not send it. Reconnect and retry, but note that the first one may have succeeded.",
+	"The coordinator is still loading its state after it has taken over the group or transactional ID. Back off and retry on the same broker.",
+	"There is no coordinator for the group or transactional ID at the moment, for example because its internal topic is being created. Back off and look up the coordinator again.",
 	"The broker is not the coordinator of the group or transactional ID. Find the coordinator with FindCoordinator and send the request there.",
 	"The topic name is invalid, or the operation is not allowed for this internal topic. Use another topic. Retrying does not help.",
 	"A record batch is larger than segment.bytes of the topic. Send smaller batches.",
@@ -748,14 +748,14 @@ var meanings = [...]string{
 	"The operation is not allowed in the current state of the transaction, for example a commit without a transaction. Close the producer and correct the application.",
 	"The producer ID does not belong to the transactional ID, usually because the transactional ID has expired. Initialize the producer again to get a valid producer ID.",
 	"The transaction timeout in InitProducerId is longer than transaction.max.timeout.ms of the broker. Use a shorter timeout.",
-	"The coordinator is still completing the previous transaction or another change for this transactional ID. Wait a moment and retry.",
+	"The coordinator is still completing the previous transaction or another change for this transactional ID. Back off and retry.",
 	"A transaction coordinator was replaced by a newer one while it was writing transaction markers. Only brokers see this code, and the old coordinator stops.",
 	"The client is not authorized to use the transactional ID. Grant the missing ACL. The producer cannot continue without it.",
 	"The broker has no authorizer, so it has no ACLs. Configure an authorizer if you need ACLs.",
 	"The broker did not execute this part of the request because another part has failed. Correct the other part and send this part again.",
 	"The log directory of the partition is offline because of a disk error. Refresh the metadata and use the new leader on another broker.",
 	"The broker does not have the log directory in the request. Use one of the directories in log.dirs.",
-	"The SASL authentication has failed, usually because of a wrong password or an expired token. Check the credentials. The broker closes the connection.",
+	"SASL authentication failed, usually because of a wrong password or an expired token. Check the credentials. The broker closes the connection.",
 	"The broker has no state for the producer ID, because all its records were deleted or have expired. The producer must continue with a new epoch. Since KIP-360, brokers accept most such writes.",
 	"The operation is not possible while the partition is being moved to other brokers. Wait until the reassignment is complete, or cancel it.",
 	"Delegation tokens are disabled because the broker has no secret key for them. Set delegation.token.secret.key to use tokens.",
@@ -771,21 +771,21 @@ var meanings = [...]string{
 	"The epoch of the fetch session is not the one that the broker expects, for example because a response was lost. Send a full fetch request to open a new session.",
 	"The leader of the partition does not have the listener that the client uses. Retry later, or add the listener to the configuration of the broker.",
 	"Topics cannot be deleted because delete.topic.enable is false. Change this setting first.",
-	"The leader epoch in the request is older than that of the broker, so the metadata of the client is out of date. Refresh the metadata and retry with the current epoch.",
-	"The leader epoch in the request is newer than that of the broker. Wait a moment until the broker is up to date, and retry.",
+	"The leader epoch in the request is older than that of the broker, so the client's metadata is stale. Refresh the metadata and retry with the current epoch.",
+	"The leader epoch in the request is newer than that of the broker. Wait until the broker is up to date, and retry.",
 	"The request version does not support the compression of the data, for example zstd in an old fetch request. Use a newer client or another codec.",
 	"A broker has used the epoch of an earlier registration, for example from before its restart. Only brokers see this code. The new process registers again.",
-	"The leader is new and does not know the end of the log yet. Wait a moment and repeat the ListOffsets or Fetch request.",
+	"The leader is new and does not know the end of the log yet. Back off and repeat the ListOffsets or Fetch request.",
 	"A dynamic member has sent its first JoinGroup request without a member ID. Send JoinGroup again with the member ID from the response.",
-	"The election has failed because the preferred replica is offline or not in sync. Retry when it is in sync again.",
+	"The election failed because the preferred replica is offline or not in sync. Retry when it is in sync again.",
 	"The group cannot have more members, because of group.max.size or the corresponding limit for its type. Use fewer members or increase the limit.",
 	"Another client with the same group.instance.id has replaced this one. Stop this client, and use a different ID for each static member.",
-	"The election has failed because no replica that can become the leader is online. Start the brokers with the replicas and retry.",
+	"The election failed because no replica that can become the leader is online. Start the brokers with the replicas and retry.",
 	"The partition already has the leader that the election would choose. You do not need to do anything.",
 	"The partition has no reassignment that could be canceled. It may already be complete.",
 	"OffsetDelete cannot delete the offsets of a topic that members of the group still subscribe to. End the subscription first.",
-	"The broker has rejected a record, for example because it has no key in a compacted topic. The response names the records. Correct or remove them.",
-	"The client has asked for stable offsets, but the partition has offsets in transactions that are still open. Retry when these transactions have ended.",
+	"The broker rejected a record, for example because it has no key in a compacted topic. The response names the records. Correct or remove them.",
+	"The client asked for stable offsets, but the partition has offsets in transactions that are still open. Retry when these transactions have ended.",
 	"The client has exceeded the quota for changes to topics and partitions. Wait for the throttle time in the response and retry.",
 	"Another producer with the same transactional ID has replaced this one. Close this producer.",
 	"The resource in the request does not exist, for example a user with SCRAM credentials. Check the name.",
@@ -796,7 +796,7 @@ var meanings = [...]string{
 	"The controller could not change the feature levels. Check its log and retry.",
 	"The controller could not decode the principal in a request that a broker has forwarded. Use the same principal builder on all nodes.",
 	"The leader of the metadata quorum does not have the requested snapshot, for example because there is a newer one. Fetch again to find the current snapshot.",
-	"FetchSnapshot has asked for a position outside the snapshot. Use a valid position.",
+	"FetchSnapshot asked for a position outside the snapshot. Use a valid position.",
 	"The broker does not know the topic ID, because the topic was deleted or is new. Refresh the metadata and retry for a limited time.",
 	"The node ID of the broker is already in use by another live broker. Use a different node.id for each broker. After a crash, wait until the old session ends.",
 	"The request contains a broker that is not registered. Check the node ID. If the sender is this broker, it must register again.",
@@ -806,17 +806,17 @@ var meanings = [...]string{
 	"A fetch session cannot use both names and IDs for its topics. Send a full fetch request to open a new session.",
 	"A partition leader wants to add a replica to the in-sync replicas that cannot be one, for example because its broker is fenced. Only brokers see this code. They refresh their state and retry later.",
 	"AlterPartition has completed a reassignment, and another broker is the leader now. The old leader must stop. Clients do not see this code.",
-	"A follower has asked for records that are only in remote storage. It must start at the earliest local offset of the leader and rebuild the earlier state.",
+	"A follower asked for records that are only in remote storage. It must start at the earliest local offset of the leader and rebuild the earlier state.",
 	"The member epoch is older than that of the coordinator, so other members may already have its partitions. The member must give up all partitions and join again with epoch 0.",
 	"A new static member uses an instance ID that belongs to a live member. Stop the other member or wait until it times out, and join again.",
 	"The coordinator does not support the assignor of the member. Choose one from group.consumer.assignors, or let the broker choose.",
 	"The member epoch in an offset request is not the current one. Get the current epoch with the next heartbeat and send the request again.",
-	"A request for brokers was sent to a controller, or the other way round. Check whether you need bootstrap.servers or bootstrap.controllers.",
+	"A request for brokers was sent to a controller, or vice versa. Check whether you need bootstrap.servers or bootstrap.controllers.",
 	"The server cannot describe this type of endpoint. Use the type of the server.",
 	"The node does not know a controller with this ID. Look up the controllers again.",
 	"The client has sent metrics for an old subscription. Get the current one with GetTelemetrySubscriptions.",
 	"The client has sent more metrics than telemetry.max.bytes allows. Send less at a time, or discard the data.",
-	"The controller has rejected the registration of the broker, for example because its features or directories do not match the cluster. Correct the configuration of the broker.",
+	"The controller rejected the registration of the broker, for example because its features or directories do not match the cluster. Correct the configuration of the broker.",
 	"The current transaction has failed, but the producer can continue. Abort the transaction and begin a new one.",
 	"A share consumer has acknowledged records that it does not hold. The lock has expired, or the records were already acknowledged. They may be delivered again.",
 	"The broker has closed the share session. Start a new one with epoch 0. Records may be delivered again.",
@@ -832,7 +832,7 @@ var meanings = [...]string{
 	"The Streams member uses an older topology than the group. Upgrade this instance of the application.",
 	"The broker has reached its limit of share sessions. Retry later, or start new consumers more slowly.",
 	"DeleteGroups could not delete a group, for example because a plugin could not delete its data. The error message of the group contains the reason.",
-	"The broker could not store the description of a Streams topology, for example because its plugin has rejected it. The application can continue without the description.",
+	"The broker could not store the description of a Streams topology, for example because its plugin rejected it. The application can continue without the description.",
 	"The request contains a controller that is not registered. Check the node ID. The controller may have been removed.",
 }
 

@@ -1,25 +1,26 @@
-// Package kerror contains the error codes of Kafka 4.4. The ErrorCode fields of
-// generated messages have the type [Code].
+// Package kerror defines the error codes of Kafka 4.4. The ErrorCode fields of
+// generated messages have type [Code].
 //
-// A code is not a Go error. Use [Code.Err] to create one:
+// A Code is not a Go error, because [None] means success. [Code.Err] converts
+// it to one:
 //
 //	if err := resp.ErrorCode.Err(); err != nil {
-//		return fmt.Errorf("metadata of %s: %w", topic, err)
+//		return fmt.Errorf("metadata for %s: %w", topic, err)
 //	}
 //
-// The caller can then check for a certain code, or get the code from the error:
+// Callers can then test for a specific code or extract it from the [Error]:
 //
 //	if errors.Is(err, kerror.NotCoordinator.Err()) { ... }
 //	var e *kerror.Error
 //	if errors.As(err, &e) && e.Code.Retriable() { ... }
 //
-// [Codes] returns all codes, and [Lookup] finds a code by its name.
+// [Codes] lists all codes, and [Lookup] finds one by name.
 //
-// A program that prints messages contains the names of all codes, which take 5 KB.
-// The longer descriptions are only included if it calls [Code.Meaning].
+// The names add 5 KB to a program that prints messages. The longer descriptions
+// are linked only if it calls [Code.Meaning].
 //
-// Kafka and Apache Kafka are trademarks of the Apache Software Foundation, which
-// has neither created nor endorsed this package.
+// Kafka and Apache Kafka are trademarks of the Apache Software Foundation,
+// which has neither created nor endorsed this package.
 package kerror
 
 //go:generate go run ./internal/generate

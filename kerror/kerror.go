@@ -2,16 +2,16 @@ package kerror
 
 import "strconv"
 
-// A Code is an error code in a message. It may be unknown to this package if
-// the broker is newer. The value 0 is [None], which means success.
+// A Code is a Kafka error code. The zero value, [None], means success. A newer
+// broker may send codes that this package does not define.
 type Code int16
 
-// An Error is a Go error with a code; see [Code.Err].
+// An Error wraps a [Code] as a Go error; see [Code.Err].
 type Error struct {
 	Code Code
 }
 
-// Error returns a text with the number and the name of the code.
+// Error returns a message with the code's number and name.
 func (e *Error) Error() string {
 	return "Kafka error " + strconv.Itoa(int(e.Code)) + ", " + e.Code.String()
 }
@@ -23,11 +23,11 @@ func (e *Error) Is(target error) bool {
 	return isCode && other.Code == e.Code
 }
 
-// known reports whether this package contains the code.
+// known reports whether this package defines the code.
 func (c Code) known() bool { return first <= c && c <= last }
 
-// String returns the name of the code in Kafka, such as NOT_COORDINATOR. For an
-// unknown code, it returns UNKNOWN with the number in parentheses.
+// String returns Kafka's name for the code, such as "NOT_COORDINATOR", or
+// "UNKNOWN(n)" for an unknown code.
 func (c Code) String() string {
 	if !c.known() {
 		return "UNKNOWN(" + strconv.Itoa(int(c)) + ")"
@@ -52,8 +52,8 @@ func (c Code) Err() error {
 // unknown codes, it returns false.
 func (c Code) Retriable() bool { return c.retriable() }
 
-// Meaning describes the problem and what to do. For unknown codes, it returns
-// an empty string.
+// Meaning explains the error and how to handle it. It returns "" for an unknown
+// code.
 func (c Code) Meaning() string {
 	if !c.known() {
 		return ""
@@ -61,8 +61,7 @@ func (c Code) Meaning() string {
 	return meanings[c-first]
 }
 
-// Lookup returns the code with the given name in Kafka, such as
-// NOT_COORDINATOR.
+// Lookup returns the code with the given Kafka name, such as "NOT_COORDINATOR".
 func Lookup(name string) (code Code, found bool) {
 	for c := first; c <= last; c++ {
 		if c.String() == name {
@@ -72,8 +71,8 @@ func Lookup(name string) (code Code, found bool) {
 	return 0, false
 }
 
-// Codes returns all codes of this package in ascending order. You may change
-// the slice.
+// Codes returns all known codes in ascending order. The caller may modify the
+// slice.
 func Codes() []Code {
 	all := make([]Code, 0, last-first+1)
 	for c := first; c <= last; c++ {

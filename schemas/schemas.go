@@ -1,10 +1,10 @@
-// Package schemas contains schemas for the messages of Apache Kafka's protocol.
-// The facts, such as names, types, versions, tags and defaults, are those of
-// Kafka. The descriptions are written for this project.
+// Package schemas embeds the message schemas of the Apache Kafka protocol.
+// Names, types, versions, tags and defaults match Kafka's; the descriptions
+// were written for this project.
 //
-// Each folder is a set of messages, from which kgen generates a package. The
-// folder kafka has the messages that clients and brokers exchange. The other
-// folders have records that brokers store.
+// Each directory is a schema set, from which kgen generates one package. The
+// kafka set holds the messages that clients and brokers exchange, and the
+// others hold stored records.
 package schemas
 
 import (
@@ -15,6 +15,6 @@ import (
 //go:embed */*.json
 var files embed.FS
 
-// FS returns the schemas as a file system with a folder for each set. It
-// contains files such as "kafka/FetchRequest.json".
+// FS returns the schemas as a file system with one directory per set,
+// containing files such as "kafka/FetchRequest.json".
 func FS() fs.FS { return files }

@@ -13,7 +13,7 @@ import (
 	"github.com/kgen-go/kgen/schemas"
 )
 
-// sets returns the names of the folders with schemas.
+// sets returns the names of the schema directories.
 func sets(t *testing.T) []string {
 	t.Helper()
 	entries, err := fs.ReadDir(schemas.FS(), ".")
@@ -55,8 +55,8 @@ func TestWords(t *testing.T) {
 			for _, s := range append(slices.Clone(m.Structs), m.Body) {
 				for _, f := range s.Fields {
 					fields++
-					if fault := faultOf(f.Name, f.About); fault != "" {
-						t.Errorf("%s:%s: field %s: the about text %s: %q", m.Path, f.Pos, f.Name, fault, f.About)
+					if problem := checkAbout(f.Name, f.About); problem != "" {
+						t.Errorf("%s:%s: field %s: the about text %s: %q", m.Path, f.Pos, f.Name, problem, f.About)
 					}
 				}
 			}
@@ -74,9 +74,9 @@ var filler = regexp.MustCompile(`(?i)\b(todo|tbd|fixme|n/a|undocumented|self-exp
 // emptyWords are words that add nothing to the name of a field.
 var emptyWords = strings.Fields("the a an of to for in on this that is are be which it its field value name given contains holds")
 
-// faultOf returns what is wrong with the description of a field, or "" if it is
+// checkAbout returns what is wrong with the description of a field, or "" if it is
 // fine.
-func faultOf(name, about string) string {
+func checkAbout(name, about string) string {
 	switch {
 	case strings.TrimSpace(about) == "":
 		return "is missing"
@@ -139,7 +139,7 @@ func TestFaultOf(t *testing.T) {
 		{"TopicName", "Name of the topic to delete", "does not end with a full stop"},
 		{"TopicName", "Name of the topic to delete.", ""},
 	} {
-		if got := faultOf(c.name, c.about); got != c.want {
+		if got := checkAbout(c.name, c.about); got != c.want {
 			t.Errorf("%s, %q: got %q, want %q", c.name, c.about, got, c.want)
 		}
 	}

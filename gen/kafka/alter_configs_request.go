@@ -271,8 +271,7 @@ type AlterConfigsRequestAlterableConfig struct {
 	// Key of the element.
 	Name string
 
-	// New value as text. To reset a setting, leave it out instead of sending
-	// null.
+	// New value as text. To reset a setting, omit it instead of sending null.
 	//
 	// Can be null, default "".
 	Value kwire.NullString

@@ -61,7 +61,7 @@ type ApiVersionsResponse struct {
 	ThrottleTimeMs int32
 
 	// Features that this server supports and their levels (KIP-584). Up to
-	// version 3, features whose MinVersion is 0 are left out.
+	// version 3, features whose MinVersion is 0 are omitted.
 	//
 	// Versions 3+ (omitted in others).
 	SupportedFeatures []ApiVersionsResponseSupportedFeatureKey

@@ -52,7 +52,7 @@ type BrokerRegistrationRequest struct {
 	Listeners []BrokerRegistrationRequestListener
 
 	// Features that the broker supports and their levels (KIP-584). Up to
-	// version 3, features whose MinSupportedVersion is 0 are left out.
+	// version 3, features whose MinSupportedVersion is 0 are omitted.
 	Features []BrokerRegistrationRequestFeature
 
 	// Rack or availability zone of the broker (broker.rack); null when it has

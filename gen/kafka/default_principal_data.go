@@ -10,8 +10,7 @@ import (
 // DefaultPrincipalData is a data structure, version 0, flexible.
 //
 // Serialized form of a client's principal as Kafka's default principal builder
-// writes it, so that a broker can pass it on with a forwarded request
-// (KIP-590).
+// writes it, so that a broker can include it in a forwarded request (KIP-590).
 //
 // It is not sent alone: an Envelope request contains it as bytes, after its
 // schema version as an int16.
@@ -28,7 +27,7 @@ type DefaultPrincipalData struct {
 	// Name within that kind, the part after the colon in User:alice.
 	Name string
 
-	// True when the client logged in to the broker with a delegation token,
+	// True when the client authenticated to the broker with a delegation token,
 	// which among other things prevents it from creating further tokens.
 	TokenAuthenticated bool
 

@@ -180,8 +180,8 @@ type DescribeDelegationTokenResponseDescribedDelegationToken struct {
 	// Kind of the principal who owns the token, such as User.
 	PrincipalType string
 
-	// Name of the owner. A client that logs in with the token acts as this
-	// principal.
+	// Name of the owner. A client that authenticates with the token acts as
+	// this principal.
 	PrincipalName string
 
 	// Kind of the principal who requested the token (KIP-373).
@@ -204,10 +204,11 @@ type DescribeDelegationTokenResponseDescribedDelegationToken struct {
 	// Latest expiry time that renewals can reach, in milliseconds since 1970.
 	MaxTimestamp int64
 
-	// ID of the token, which is the user name for a SCRAM login.
+	// ID of the token, which is the user name for SCRAM authentication.
 	TokenId string
 
-	// HMAC of the token; its Base64 form is the password for a SCRAM login.
+	// HMAC of the token; its Base64 form is the password for SCRAM
+	// authentication.
 	Hmac []byte
 
 	// Principals who may renew the token although they do not own it.

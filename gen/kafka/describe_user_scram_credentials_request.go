@@ -131,7 +131,7 @@ func (m *DescribeUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte,
 //	field  versions  wire type
 //	Name   0+        string
 type DescribeUserScramCredentialsRequestUserName struct {
-	// Name of the user as given at the SCRAM login.
+	// Name of the user as given in SCRAM authentication.
 	Name string
 
 	UnknownTags kwire.Tags // not in the schema

@@ -164,7 +164,7 @@ type ElectLeadersResponseReplicaElectionResult struct {
 	Topic string
 
 	// Outcome for each partition of this topic. When the request named no
-	// partitions, those that needed no election are left out.
+	// partitions, those that needed no election are omitted.
 	PartitionResult []ElectLeadersResponsePartitionResult
 
 	UnknownTags kwire.Tags // not in the schema

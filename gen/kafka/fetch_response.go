@@ -78,7 +78,7 @@ type FetchResponse struct {
 	SessionId int32
 
 	// Partitions with data or changes, grouped by topic. Within a session
-	// unchanged partitions are left out.
+	// unchanged partitions are omitted.
 	Responses []FetchResponseFetchableTopicResponse
 
 	// Addresses of all brokers that are a CurrentLeader in this response
@@ -486,7 +486,7 @@ type FetchResponsePartitionData struct {
 	// Versions 11+, default -1.
 	PreferredReadReplica int32
 
-	// Record batches read, the last of which may be cut off; the first may
+	// Record batches read, the last of which may be truncated; the first may
 	// begin before FetchOffset. Null or empty when there are none.
 	//
 	// Can be null, default null.

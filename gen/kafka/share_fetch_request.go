@@ -87,7 +87,7 @@ type ShareFetchRequest struct {
 	IsRenewAck bool
 
 	// Partitions to read or to acknowledge in, grouped by topic. Within a share
-	// session those known already may be left out.
+	// session those known already may be omitted.
 	Topics []ShareFetchRequestFetchTopic
 
 	// Topics with partitions that the session no longer needs.

@@ -16,7 +16,7 @@ import (
 //	Name       0+        string
 //	Mechanism  0+        int8
 type RemoveUserScramCredentialRecord struct {
-	// User who can no longer log in by this mechanism.
+	// User who can no longer authenticate with this mechanism.
 	Name string
 
 	// SCRAM variant that the credential is for: 1 SCRAM-SHA-256, 2

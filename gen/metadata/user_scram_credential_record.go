@@ -31,15 +31,15 @@ type UserScramCredentialRecord struct {
 	// SCRAM-SHA-512.
 	Mechanism int8
 
-	// Random bytes that were mixed with the password, sent to the client at
-	// login.
+	// Random bytes that were mixed with the password, sent to the client during
+	// authentication.
 	Salt []byte
 
 	// Hash of the client's key; with it the server verifies the proof that the
 	// client sends (RFC 5802).
 	StoredKey []byte
 
-	// Key with which the server signs its answer and so proves to the client
+	// Key with which the server signs its response and so proves to the client
 	// that it knows the credential (RFC 5802).
 	ServerKey []byte
 

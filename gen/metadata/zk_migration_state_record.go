@@ -16,7 +16,7 @@ import (
 // Kafka 3.5 swapped the codes of two states: in 3.4, 1 was PreMigration and 2
 // was Migration, where neither Migration nor PostMigration was ever written.
 //
-// Kafka 4.0 cannot migrate any more, but still finds the record in the logs of
+// Kafka 4.0 can no longer migrate, but still finds the record in the logs of
 // clusters that migrated with 3.x.
 //
 //	field             versions  wire type

@@ -11,7 +11,7 @@ import (
 
 // ProducerSnapshot is a data structure, version 1, not flexible.
 //
-// Content of a .snapshot file in the log folder of a partition. It has the
+// Content of a .snapshot file in the log directory of a partition. It has the
 // state of the partition's producers at an offset, so that the broker does not
 // have to read the whole log after a restart.
 //

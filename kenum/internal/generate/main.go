@@ -59,7 +59,8 @@ func generate(text []byte) ([]byte, error) {
 }
 
 func (e enum) write(b *bytes.Buffer) {
-	fmt.Fprintf(b, "\n// %s %s.\n// It is used in these fields:\n//   - %s\ntype %s %s\n", e.Name, e.About, strings.Join(e.Fields, "\n//   - "), e.Name, e.Type)
+	fmt.Fprintf(b, "\n// %s %s.\n// It is used in these fields:\n//   - %s\ntype %s %s\n",
+		e.Name, e.About, strings.Join(e.Fields, "\n//   - "), e.Name, e.Type)
 	fmt.Fprintf(b, "\n// The values of [%s].\nconst (\n", e.Name)
 	for _, word := range e.Words {
 		fmt.Fprintf(b, "%s%s %s = %q\n", e.Name, strcase.ToCamel(word), e.Name, word)
@@ -81,9 +82,18 @@ func (e enum) write(b *bytes.Buffer) {
 		fmt.Fprintf(b, "{%d, %q},\n", e.Values[name], name)
 	}
 	b.WriteString("}\n")
-	fmt.Fprintf(b, "\n// String returns the name of the value in Kafka, or UNKNOWN with the number in\n// parentheses.\nfunc (v %s) String() string { return nameOf(%s, v) }\n", e.Name, list)
-	fmt.Fprintf(b, "\n// Parse%s returns the value with the given name in Kafka.\n// It ignores case. For unknown names, it returns an error.\nfunc Parse%s(name string) (%s, error) { return valueOf(%s, %q, name) }\n", e.Name, e.Name, e.Name, list, e.Name)
+	fmt.Fprintf(b, conversions, e.Name, list)
 }
+
+// conversions is the format of a type's String method and Parse function. Its arguments are the type and its name table.
+const conversions = `
+// String returns Kafka's name for the value, or "UNKNOWN(n)" if it has none.
+func (v %[1]s) String() string { return nameOf(%[2]s, v) }
+
+// Parse%[1]s returns the value with the given Kafka name,
+// ignoring case. It returns an error for an unknown name.
+func Parse%[1]s(name string) (%[1]s, error) { return valueOf(%[2]s, %[1]q, name) }
+`
 
 // byValue returns the names in e.Values, sorted by value.
 func (e enum) byValue() []string {
