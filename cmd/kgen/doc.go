@@ -14,7 +14,7 @@
 // Commands:
 //
 //	generate    generate Go code
-//	init        start a package of generated code
+//	init        create a package of generated code
 //	lint        find mistakes in schemas
 //	compare     compare two sets of schemas
 //	layout      show the bytes of a message, field by field
@@ -156,22 +156,25 @@
 //	    Fetch=4-12 or FetchRequest=12+, separated by commas; may be
 //	    repeated. This overrides -since
 //
-// # Start a package of generated code
+// # Create a package of generated code
 //
 // Usage:
 //
 //	kgen init DIR [flags]
 //
-// Init starts a package of generated code in the new folder DIR of a Go module. It
-// writes doc.go with a go:generate line, generates for the first time, and adds
-// kgen to go.mod as a tool. The flags are those of generate, and go:generate repeats
-// them.
+// Init creates a generated package in DIR, a new directory in a Go module. It writes
+// a go:generate directive to doc.go, generates the code, and adds kgen to go.mod as
+// a tool. It accepts the flags of generate and copies them into the directive.
 //
 //	kgen init wire -only Fetch,Metadata
-//	kgen init wire -schemas schemas
+//	kgen init wire -schemas schemas,embedded:headers
 //
-// Then go generate brings the package up to date after a change of the schemas or
-// of the go:generate line, and "go tool kgen -check ./..." checks this in CI.
+// Run go generate when the schemas or the directive change, and
+// "go tool kgen -check ./..." in CI.
+//
+// Init prints every change to go.mod, go.sum, go.work and vendor. It raises an older
+// go directive to 1.24.0, and it preserves local changes in vendor. If init fails,
+// it undoes its changes. If it is killed, run the same command again to finish.
 //
 // Flags:
 //

@@ -1,18 +1,15 @@
-// Package gomod finds the Go module that a folder belongs to, and adds kgen to
-// it as a tool.
+// Package gomod finds the Go module that contains a directory and adds kgen to it as a tool.
 package gomod
 
 import (
 	"bytes"
+	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 )
 
@@ -23,139 +20,77 @@ const (
 
 // A Module is a Go module on disk.
 type Module struct {
-	Dir  string // the absolute folder of its go.mod
-	Path string // the module path, such as example.com/app
-	Go   string // the version in the go line
-	// Workspace is the folder of the go.work file in use, or empty.
-	Workspace string
+	Dir       string // absolute path of the module root
+	Path      string // module path, such as example.com/app
+	Go        string // version in the go directive
+	Workspace string // absolute path of the go.work file, or "" to ignore workspaces
 
-	hasTool  bool   // go.mod has the tool line for kgen
-	requires bool   // go.mod requires the module of kgen, in any version
-	replaced string // what replaces the module of kgen, or empty
+	ignored []string // paths in ignore directives
 }
 
-// ErrNoModule means that there is no go.mod in a folder or above it.
+// ErrNoModule means that there is no go.mod in a directory or any of its parents.
 var ErrNoModule = errors.New("no go.mod")
 
-// Find returns the module that the folder dir belongs to. The folder itself may
-// be missing.
+// Find returns the module that contains dir, which need not exist.
 func Find(dir string) (*Module, error) {
 	dir, err := filepath.Abs(dir)
 	if err != nil {
 		return nil, err
 	}
-	root, found := above(dir, func(folder string) bool {
-		info, err := os.Stat(filepath.Join(folder, "go.mod"))
+	root, found := findUp(dir, func(dir string) bool {
+		info, err := os.Stat(filepath.Join(dir, "go.mod"))
 		return err == nil && !info.IsDir()
 	})
 	if !found {
 		return nil, ErrNoModule
 	}
-	m := &Module{Dir: root}
-	return m, m.read()
+	ctx := context.Background()
+	file, err := readModFile(ctx, root)
+	if err != nil {
+		return nil, err
+	}
+	m := &Module{Dir: root, Path: file.Module.Path, Go: file.Go}
+	for _, ignore := range file.Ignore {
+		m.ignored = append(m.ignored, ignore.Path)
+	}
+	return m, m.findWorkspace(ctx)
 }
 
-// above returns the first of dir and the folders above it that ok accepts.
-func above(dir string, ok func(folder string) bool) (folder string, found bool) {
-	for {
-		if ok(dir) {
-			return dir, true
-		}
+// findUp returns the first of dir and its parents that satisfies match.
+func findUp(dir string, match func(dir string) bool) (string, bool) {
+	for !match(dir) {
 		parent := filepath.Dir(dir)
 		if parent == dir {
 			return "", false
 		}
 		dir = parent
 	}
+	return dir, true
 }
 
-// read fills m from its go.mod and from the workspace around it.
-func (m *Module) read() error {
-	text, err := m.run(context.Background(), false, "mod", "edit", "-json")
+// findWorkspace sets m.Workspace. It is an error if the workspace does not use m.
+func (m *Module) findWorkspace(ctx context.Context) error {
+	out, err := runGo(ctx, m.Dir, os.Getenv("GOWORK"), "env", "GOWORK")
+	workspace := string(bytes.TrimSpace(out))
+	if err != nil || workspace == "" || workspace == "off" {
+		return err
+	}
+	m.Workspace = workspace
+	work, err := readWorkFile(ctx, workspace)
 	if err != nil {
 		return err
 	}
-	var file struct {
-		Module  struct{ Path string }
-		Go      string
-		Require []struct{ Path string }
-		Tool    []struct{ Path string }
-		Replace []struct{ Old, New struct{ Path string } }
-	}
-	if err := json.Unmarshal(text, &file); err != nil {
-		return fmt.Errorf("go mod edit -json: %w", err)
-	}
-	m.Path, m.Go = file.Module.Path, file.Go
-	for _, tool := range file.Tool {
-		m.hasTool = m.hasTool || tool.Path == kgenTool
-	}
-	for _, r := range file.Require {
-		m.requires = m.requires || r.Path == kgenModule
-	}
-	for _, r := range file.Replace {
-		if r.Old.Path == kgenModule {
-			m.replaced = r.New.Path
-		}
-	}
-	work, err := m.run(context.Background(), true, "env", "GOWORK")
+	root, err := os.Stat(m.Dir)
 	if err != nil {
 		return err
 	}
-	if path := string(bytes.TrimSpace(work)); path != "" && path != "off" {
-		m.Workspace = filepath.Dir(path)
-		return m.checkWorkspace()
-	}
-	return nil
-}
-
-// checkWorkspace returns an error if the workspace leaves the module out.
-func (m *Module) checkWorkspace() error {
-	text, err := m.run(context.Background(), true, "work", "edit", "-json")
-	if err != nil {
-		return err
-	}
-	var file struct{ Use []struct{ DiskPath string } }
-	if err := json.Unmarshal(text, &file); err != nil {
-		return fmt.Errorf("go work edit -json: %w", err)
-	}
-	own, err := os.Stat(m.Dir)
-	if err != nil {
-		return err
-	}
-	for _, use := range file.Use {
-		path := filepath.FromSlash(use.DiskPath)
-		if !filepath.IsAbs(path) {
-			path = filepath.Join(m.Workspace, path)
-		}
-		if info, err := os.Stat(path); err == nil && os.SameFile(info, own) {
+	for _, use := range work.Use {
+		info, err := os.Stat(resolve(work.dir, use.DiskPath))
+		if err == nil && os.SameFile(info, root) {
 			return nil
 		}
 	}
-	return fmt.Errorf("module %s is not in the workspace %s; add it first, with: go work use %s",
-		m.Path, filepath.Join(m.Workspace, "go.work"), m.Dir)
-}
-
-// run runs the go command in the module's folder and returns what it prints. The
-// workspace is ignored unless inWorkspace is set.
-func (m *Module) run(ctx context.Context, inWorkspace bool, args ...string) ([]byte, error) {
-	cmd := exec.CommandContext(ctx, "go", args...)
-	cmd.Dir = m.Dir
-	cmd.Env = append(os.Environ(), "PWD="+m.Dir)
-	if !inWorkspace {
-		cmd.Env = append(cmd.Env, "GOWORK=off")
-	}
-	var stdout, stderr bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &stdout, &stderr
-	err := cmd.Run()
-	switch {
-	case err == nil:
-		return stdout.Bytes(), nil
-	case errors.Is(err, exec.ErrNotFound):
-		return nil, errors.New("cannot find the go command; install Go, or add it to PATH")
-	case ctx.Err() != nil:
-		return nil, context.Cause(ctx)
-	}
-	return nil, fmt.Errorf("go %s: %w\n%s", strings.Join(args, " "), err, bytes.TrimSpace(stderr.Bytes()))
+	return fmt.Errorf("module %s is not in the workspace %s; to add it, run: go work use %s", m.Path, workspace, m.Dir)
 }
 
 // ImportPath returns the import path of the package in dir.
@@ -171,140 +106,56 @@ func (m *Module) ImportPath(dir string) (string, error) {
 	return strings.TrimSuffix(m.Path+"/"+filepath.ToSlash(relative), "/."), nil
 }
 
-// HasKgen reports whether go tool kgen works in the module already. The kgen it
-// runs may be another version than this one.
-func (m *Module) HasKgen() bool { return m.requires || m.Path == kgenModule }
-
-// IsTidy reports whether go mod tidy would leave the module as it is.
-func (m *Module) IsTidy(ctx context.Context) bool {
-	_, err := m.run(ctx, false, "mod", "tidy", "-diff")
-	return err == nil
-}
-
-// AddKgen adds kgen to the module as a tool, in the version that is running: by a
-// requirement, and by a replace line if kgen was built from a checkout. It returns
-// that checkout, or an empty string. It keeps a requirement or replace line that
-// go.mod has already. The folder dir has the generated package, so that go.mod and
-// go.sum get what it needs too.
-//
-// Set tidy if the module was tidy before it had the package: then it is tidy again
-// afterwards. Otherwise lines that have nothing to do with kgen stay as they are.
-func (m *Module) AddKgen(ctx context.Context, dir string, tidy bool) (checkout string, err error) {
-	if dir, err = filepath.Abs(dir); err != nil {
-		return "", err
-	}
-	lines := ""
-	if !m.hasTool {
-		lines += "\ntool " + kgenTool + "\n"
-	}
-	if !m.HasKgen() {
-		version := "v0.0.0"
-		if m.replaced == "" {
-			var own Origin
-			if own, err = FindOrigin(); err != nil {
-				return "", err
-			}
-			if checkout = own.Checkout; checkout != "" {
-				lines += fmt.Sprintf("\nreplace %s => %q\n", kgenModule, m.replacement(checkout))
-			} else {
-				version = own.Version
-			}
+// CheckVisible returns an error if the pattern ./... would skip the package with the given import path.
+func (m *Module) CheckVisible(importPath string) error {
+	below := strings.TrimPrefix(importPath, m.Path) + "/"
+	for name := range strings.SplitSeq(below, "/") {
+		if strings.HasPrefix(name, ".") || strings.HasPrefix(name, "_") || name == "testdata" || name == "vendor" {
+			return fmt.Errorf("./... skips directories named %s", name)
 		}
-		lines += fmt.Sprintf("\nrequire %s %s\n", kgenModule, version)
 	}
-	if err = appendTo(filepath.Join(m.Dir, "go.mod"), lines); err != nil {
-		return "", err
-	}
-	resolve := []string{"list", "-mod=mod", "-deps", dir, "tool"}
-	if tidy {
-		resolve = []string{"mod", "tidy"}
-	}
-	if _, err = m.run(ctx, false, resolve...); err != nil {
-		return "", err
-	}
-	return checkout, m.follow(ctx)
-}
-
-// follow updates the workspace and the vendor folder, if there are any, after a
-// change of go.mod.
-func (m *Module) follow(ctx context.Context) error {
-	if m.Workspace != "" {
-		// The go line of go.work must not be older than those of its modules.
-		if _, err := m.run(ctx, true, "list", "-m"); err != nil {
-			if _, err := m.run(ctx, true, "work", "use"); err != nil {
-				return err
-			}
+	for _, ignored := range m.ignored {
+		dir, rooted := strings.CutPrefix(ignored, "./")
+		index := strings.Index(below, "/"+strings.Trim(dir, "/")+"/")
+		if index == 0 || (index > 0 && !rooted) {
+			return fmt.Errorf("go.mod ignores %s", ignored)
 		}
-		if isVendored(m.Workspace) {
-			_, err := m.run(ctx, true, "work", "vendor")
-			return err
-		}
-		return nil
-	}
-	if isVendored(m.Dir) {
-		_, err := m.run(ctx, false, "mod", "vendor")
-		return err
 	}
 	return nil
 }
 
-func isVendored(dir string) bool {
-	_, err := os.Stat(filepath.Join(dir, "vendor", "modules.txt"))
-	return err == nil
+// Run runs the go command in the module root and returns its standard output.
+func (m *Module) Run(ctx context.Context, args ...string) ([]byte, error) {
+	return runGo(ctx, m.Dir, cmp.Or(m.Workspace, "off"), args...)
 }
 
-// Save returns a function that restores go.mod, go.sum and go.work as they are now.
-func (m *Module) Save() (restore func() error, err error) {
-	paths := []string{filepath.Join(m.Dir, "go.mod"), filepath.Join(m.Dir, "go.sum")}
-	if m.Workspace != "" {
-		paths = append(paths, filepath.Join(m.Workspace, "go.work"), filepath.Join(m.Workspace, "go.work.sum"))
-	}
-	saved := make([][]byte, len(paths)) // nil for a missing file
-	for i, path := range paths {
-		if saved[i], err = os.ReadFile(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return nil, err
-		}
-	}
-	return func() error {
-		var failures []error
-		for i, path := range paths {
-			now, err := os.ReadFile(path)
-			switch {
-			case saved[i] == nil && err == nil:
-				failures = append(failures, os.Remove(path))
-			case saved[i] != nil && !slices.Equal(now, saved[i]):
-				failures = append(failures, os.WriteFile(path, saved[i], 0o644))
-			}
-		}
-		return errors.Join(failures...)
-	}, nil
+// runAlone is like Run but ignores the workspace.
+func (m *Module) runAlone(ctx context.Context, args ...string) ([]byte, error) {
+	return runGo(ctx, m.Dir, "off", args...)
 }
 
-// replacement returns the path of the checkout for a replace line: relative if
-// the module is in the checkout or the other way round, as they move together.
-func (m *Module) replacement(checkout string) string {
-	relative, err := filepath.Rel(m.Dir, checkout)
-	if err != nil {
-		return checkout
+func runGo(ctx context.Context, dir, gowork string, args ...string) ([]byte, error) {
+	cmd := exec.CommandContext(ctx, "go", args...)
+	cmd.Dir = dir
+	cmd.Env = append(cmd.Environ(), "GOWORK="+gowork)
+	var stderr bytes.Buffer
+	cmd.Stderr = &stderr
+	out, err := cmd.Output()
+	switch {
+	case err == nil:
+		return out, nil
+	case errors.Is(err, exec.ErrNotFound):
+		return nil, errors.New("cannot find the go command; install Go, or add it to PATH")
+	case ctx.Err() != nil:
+		return nil, context.Cause(ctx)
 	}
-	up := strings.Trim(filepath.ToSlash(relative), "./") == "" // such as ../..
-	if !up && !filepath.IsLocal(relative) {
-		return checkout
-	}
-	if up {
-		return filepath.ToSlash(relative)
-	}
-	return "./" + filepath.ToSlash(relative)
+	return nil, fmt.Errorf("go %s: %w\n%s", strings.Join(args, " "), err, bytes.TrimSpace(stderr.Bytes()))
 }
 
-func appendTo(path, text string) error {
-	if text == "" {
-		return nil
+// resolve returns the absolute form of a path that is relative to dir.
+func resolve(dir, path string) string {
+	if filepath.IsAbs(path) {
+		return path
 	}
-	f, err := os.OpenFile(path, os.O_APPEND|os.O_WRONLY, 0)
-	if err != nil {
-		return err
-	}
-	_, err = f.WriteString(text)
-	return errors.Join(err, f.Close())
+	return filepath.Join(dir, path)
 }

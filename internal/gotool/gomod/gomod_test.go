@@ -23,7 +23,7 @@ func writeModule(t *testing.T, dir, path string) {
 // A checkout must be found from modules beside it, and only there.
 func TestNearby(t *testing.T) {
 	if runtime.GOOS == "windows" {
-		t.Skip("folders have no permissions that say who can write to them")
+		t.Skip("directories have no Unix permissions")
 	}
 	home := filepath.Join(t.TempDir(), "[home]")
 	writeModule(t, filepath.Join(home, "src", "kgen"), kgenModule)
@@ -39,7 +39,7 @@ func TestNearby(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got := nearby(app); got != nil {
-		t.Errorf("in a folder that everybody can write to, nearby = %v", got)
+		t.Errorf("in a world-writable directory, nearby = %v", got)
 	}
 }
 
@@ -69,4 +69,28 @@ func TestImportPath(t *testing.T) {
 			t.Errorf("ImportPath(%s) = %q, %v, want %q", dir, got, err, want)
 		}
 	}
+}
+
+func TestCheckVisible(t *testing.T) {
+	m := &Module{Path: "example.com/_git/vendor/app", ignored: []string{"./web", "node/modules"}}
+	for dir, want := range map[string]bool{
+		"": true, "/wire": true, "/website": true, "/a/web": true, "/node": true,
+		"/web": false, "/web/wire": false, "/a/node/modules/b": false, "/_old/wire": false, "/vendor/a": false,
+	} {
+		if err := m.CheckVisible(m.Path + dir); (err == nil) != want {
+			t.Errorf("CheckVisible(%q) = %v, want visible = %v", dir, err, want)
+		}
+	}
+}
+
+func FuzzParseManifest(f *testing.F) {
+	f.Add("# a.com/b v1.0.0 => ../b\r\n## explicit; go 1.24\r\na.com/b/c\r\n# a.com/b => ../b\r\n")
+	f.Fuzz(func(t *testing.T, manifest string) {
+		tree := parseManifest(manifest)
+		for pkg, module := range tree.packages {
+			if _, found := tree.sources[module]; !found {
+				t.Errorf("package %q belongs to unknown module %q", pkg, module)
+			}
+		}
+	})
 }

@@ -15,10 +15,10 @@ import (
 // checkout. The other field is empty.
 type Origin struct {
 	Version  string
-	Checkout string // its absolute folder
+	Checkout string // absolute path
 }
 
-// FindOrigin finds out where the running kgen comes from.
+// FindOrigin reports where the running kgen comes from.
 func FindOrigin() (Origin, error) {
 	if info, ok := debug.ReadBuildInfo(); ok {
 		for _, m := range append(info.Deps, &info.Main) {
@@ -35,42 +35,43 @@ func FindOrigin() (Origin, error) {
 	return Origin{Checkout: checkout}, err
 }
 
-// findCheckout returns the checkout that kgen was built from. The program has the
-// path of its source, unless it was built with -trimpath. Then it is in the
-// checkout, or called from there, or the checkout is nearby.
+// findCheckout returns the checkout that kgen was built from. A binary built with -trimpath
+// does not record it, so the search continues around the executable and the working directory.
 func findCheckout() (string, error) {
 	_, source, _, _ := runtime.Caller(0)
-	var places []string
+	var starts []string
 	if filepath.IsAbs(source) {
-		places = append(places, filepath.Dir(source))
+		starts = append(starts, filepath.Dir(source))
 	}
 	if program, err := os.Executable(); err == nil {
 		if real, err := filepath.EvalSymlinks(program); err == nil {
 			program = real
 		}
-		places = append(places, filepath.Dir(program))
+		starts = append(starts, filepath.Dir(program))
 	}
 	wd, err := os.Getwd()
 	if err != nil {
 		return "", err
 	}
-	places = append(places, wd)
-	for _, place := range places {
-		if dir, found := above(place, isCheckout); found {
+	starts = append(starts, wd)
+	for _, start := range starts {
+		if dir, found := findUp(start, isCheckout); found {
 			return dir, nil
 		}
 	}
-	for _, place := range places {
-		switch found := nearby(place); {
+	for _, start := range starts {
+		switch found := nearby(start); {
 		case len(found) == 1:
 			return found[0], nil
 		case len(found) > 1:
-			return "", fmt.Errorf("this kgen was built with -trimpath and does not know which checkout it is from (%s); call it from the folder of the checkout",
-				strings.Join(found, ", "))
+			return "", fmt.Errorf("%w (found %s)", errUnknownCheckout, strings.Join(found, ", "))
 		}
 	}
-	return "", errors.New("this kgen was built with -trimpath and does not know which checkout it is from; call it from the folder of the checkout")
+	return "", errUnknownCheckout
 }
+
+var errUnknownCheckout = errors.New("this kgen was built with -trimpath and cannot locate its source; " +
+	"run it from its checkout")
 
 var moduleLine = regexp.MustCompile(`(?m)^module\s+"?` + regexp.QuoteMeta(kgenModule) + `"?\s*$`)
 
@@ -80,17 +81,17 @@ func isCheckout(dir string) bool {
 	return err == nil && moduleLine.Match(text)
 }
 
-// nearby returns the checkouts up to two levels below the first folder above dir
-// that has any. It does not look into folders that everybody can write to, such
-// as /tmp, since a checkout there may be somebody else's.
+// nearby returns the checkouts up to two levels below the nearest parent of dir
+// that has any. It skips world-writable directories such
+// as /tmp, where a checkout could belong to another user.
 func nearby(dir string) (checkouts []string) {
-	above(dir, func(folder string) bool {
-		info, err := os.Stat(folder)
-		if err != nil || info.Mode().Perm()&0o002 != 0 || folder == filepath.Dir(folder) {
+	findUp(dir, func(parent string) bool {
+		info, err := os.Stat(parent)
+		if err != nil || info.Mode().Perm()&0o002 != 0 || parent == filepath.Dir(parent) {
 			return false
 		}
 		for _, pattern := range []string{"*", filepath.Join("*", "*")} {
-			found, _ := filepath.Glob(filepath.Join(escape(folder), pattern, "go.mod"))
+			found, _ := filepath.Glob(filepath.Join(escape(parent), pattern, "go.mod"))
 			for _, path := range found {
 				if isCheckout(filepath.Dir(path)) {
 					checkouts = append(checkouts, filepath.Dir(path))
@@ -102,7 +103,7 @@ func nearby(dir string) (checkouts []string) {
 	return checkouts
 }
 
-// escape quotes the characters of a path that mean something to filepath.Glob.
+// escape quotes the metacharacters of filepath.Glob.
 var escape = func() func(string) string {
 	if runtime.GOOS == "windows" {
 		return func(path string) string { return path } // Glob has no escapes there

@@ -5,93 +5,102 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
+	"strings"
 
-	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/codegen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/gotool/gomod"
 	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
-// startPackage writes the package and adds kgen to the module. After an error both are
-// unchanged.
-func startPackage(ctx context.Context, opts *generateOptions, module *gomod.Module, path string, files []output.File, std base.Stdio) (err error) {
-	defer base.Announce(std.Err, "adding kgen to go.mod and compiling it; this can take a minute the first time")()
-	tidy := module.IsTidy(ctx)
-	restore, err := module.Save()
-	if err != nil {
+// docFile holds the directive of a package that init creates.
+const docFile = "doc.go"
+
+// A newPackage is a package that init is about to create.
+type newPackage struct {
+	dir        string
+	importPath string
+	doc        []byte        // contents of docFile
+	files      []output.File // generated files
+}
+
+// checkDir rejects a directory with Go files, unless the same init command wrote them.
+func (p *newPackage) checkDir() error {
+	if doc, _ := os.ReadFile(filepath.Join(p.dir, docFile)); bytes.Equal(doc, p.doc) {
+		return nil
+	}
+	registry, _ := os.ReadFile(filepath.Join(p.dir, codegen.RegistryFile))
+	if output.IsOwn(codegen.RegistryFile, registry) {
+		return fmt.Errorf("%s already contains a generated package; edit its directive and run go generate", p.dir)
+	}
+	entries, err := os.ReadDir(p.dir)
+	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
-	remove, err := writePackage(ctx, opts.out, files)
-	if err != nil {
-		return err
-	}
-	defer func() {
-		if err != nil {
-			err = errors.Join(err, remove(), restore())
-		}
-	}()
-	hadKgen := module.HasKgen()
-	checkout, err := module.AddKgen(ctx, opts.out, tidy)
-	if err != nil {
-		return err
-	}
-	if hadKgen {
-		// The module may use another version of kgen, whose output differs.
-		cmd := exec.CommandContext(ctx, "go", "tool", "kgen", "-update", ".")
-		cmd.Dir = opts.out
-		if out, err := cmd.CombinedOutput(); err != nil {
-			return fmt.Errorf("go tool kgen -update %s: %w\n%s", opts.out, err, bytes.ReplaceAll(bytes.TrimSpace(out), []byte("kgen: "), nil))
+	for _, entry := range entries {
+		if filepath.Ext(entry.Name()) == ".go" {
+			return fmt.Errorf("%s already contains Go files, such as %s; choose a new directory", p.dir, entry.Name())
 		}
 	}
-	fmt.Fprintf(std.Out, "Package %s is ready, with %s in %s.\n", path, phrase.Count(len(files), "file"), opts.out)
-	if checkout != "" {
-		fmt.Fprintf(std.Out, "go.mod takes kgen from %s.\n", checkout)
-	}
-	fmt.Fprintf(std.Out, `
-Next, see how to use it:
-	go doc %s
-After changing doc.go or the schemas, generate again:
-	go generate ./...
-In CI, check that the generated code is up to date:
-	go tool kgen -check ./...
-`, path)
 	return nil
 }
 
-// writePackage writes files to a folder without Go files. The function it returns
-// removes what was written.
-func writePackage(ctx context.Context, dir string, files []output.File) (remove func() error, err error) {
-	created := "" // the highest folder that did not exist
-	for folder := filepath.Clean(dir); ; folder = filepath.Dir(folder) {
-		if _, err := os.Stat(folder); err == nil {
-			break
-		}
-		created = folder
-	}
-	remove = func() error {
-		if created != "" {
-			return os.RemoveAll(created)
-		}
-		var failures []error
-		for _, f := range files {
-			if err := os.Remove(filepath.Join(dir, f.Name)); err != nil && !errors.Is(err, os.ErrNotExist) {
-				failures = append(failures, err)
-			}
-		}
-		return errors.Join(failures...)
-	}
-	doc, generated := files[0], files[1:]
-	if err = os.MkdirAll(dir, 0o755); err == nil {
-		err = os.WriteFile(filepath.Join(dir, doc.Name), doc.Content, 0o644)
-	}
-	if err == nil {
-		_, err = output.Apply(ctx, dir, generated, nil)
-	}
+// create writes the package, adds kgen to the module, and describes the changes to the module.
+// On failure it restores both.
+func (p *newPackage) create(ctx context.Context, module *gomod.Module) (changes []string, err error) {
+	edit, err := module.Edit(ctx)
 	if err != nil {
-		return nil, errors.Join(err, remove())
+		return nil, err
 	}
-	return remove, nil
+	defer func() {
+		if err != nil {
+			err = errors.Join(err, edit.Undo())
+		}
+	}()
+	if err := p.write(ctx, &edit.Journal); err != nil {
+		return nil, err
+	}
+	if err := edit.AddKgen(ctx, p.importPath); err != nil {
+		return nil, err
+	}
+	if !edit.UsesRunningKgen {
+		// The module's version of kgen may generate different code.
+		pattern := "." + strings.TrimPrefix(p.importPath, module.Path)
+		if _, err := module.Run(ctx, "tool", "kgen", "-update", pattern); err != nil {
+			return nil, err
+		}
+	}
+	return edit.Changes(ctx)
+}
+
+// write writes the package. docFile comes first, because checkDir recognizes an interrupted run by it.
+func (p *newPackage) write(ctx context.Context, journal *gomod.Journal) error {
+	if err := journal.WriteFile(filepath.Join(p.dir, docFile), p.doc); err != nil {
+		return err
+	}
+	for _, f := range p.files {
+		if err := journal.Save(filepath.Join(p.dir, f.Name)); err != nil {
+			return err
+		}
+	}
+	_, err := output.Apply(ctx, p.dir, p.files, (*output.Plan).KeepStale)
+	return err
+}
+
+func (p *newPackage) printSummary(w io.Writer, changes []string) {
+	fmt.Fprintf(w, "Package %s is ready, with %s in %s.\n", p.importPath, phrase.Count(len(p.files)+1, "file"), p.dir)
+	for _, change := range changes {
+		fmt.Fprintln(w, change)
+	}
+	fmt.Fprintf(w, `
+To see its API:
+	go doc %s
+To regenerate it after changing doc.go or the schemas:
+	go generate ./...
+To check in CI that it is up to date:
+	go tool kgen -check ./...
+`, p.importPath)
 }

@@ -1,0 +1,196 @@
+package gomod
+
+import (
+	"cmp"
+	"context"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// minGo is the go directive of kgen's own go.mod.
+const minGo = "1.24.0"
+
+// An Edit is a change to a module that can be described and undone.
+type Edit struct {
+	// Journal covers the module's files. Callers can add their own files to undo them too.
+	Journal
+	// UsesRunningKgen is set by AddKgen if "go tool kgen" is known to be the running version.
+	UsesRunningKgen bool
+
+	module        *Module
+	mod, work     *modFile // before the edit; work is nil without a workspace
+	modPath       string   // go.mod, or the file that -modfile names
+	wasTidy       bool
+	vendorChanges []string
+}
+
+// Edit records the state of m. Call it before adding code that imports kgen.
+func (m *Module) Edit(ctx context.Context) (e *Edit, err error) {
+	e = &Edit{module: m}
+	if e.modPath, err = m.modFilePath(ctx); err != nil {
+		return nil, err
+	}
+	if e.mod, err = readModFile(ctx, m.Dir); err != nil {
+		return nil, err
+	}
+	if m.Workspace != "" {
+		if e.work, err = readWorkFile(ctx, m.Workspace); err != nil {
+			return nil, err
+		}
+	}
+	_, err = m.runAlone(ctx, "mod", "tidy", "-diff")
+	e.wasTidy = err == nil
+	return e, e.Save(e.files()...)
+}
+
+// modFilePath returns the path of the file that the go command uses as go.mod.
+func (m *Module) modFilePath(ctx context.Context) (string, error) {
+	flags, err := m.runAlone(ctx, "env", "GOFLAGS")
+	path := "go.mod"
+	for _, match := range modFileFlag.FindAllStringSubmatch(string(flags), -1) {
+		path = cmp.Or(match[1:]...)
+	}
+	return resolve(m.Dir, path), err
+}
+
+// modFileFlag matches -modfile in GOFLAGS, where a whole flag can be quoted.
+var modFileFlag = regexp.MustCompile(`"--?modfile=([^"]+)"|'--?modfile=([^']+)'|-modfile=(\S+)`)
+
+// files returns the files that the go command may rewrite.
+func (e *Edit) files() []string {
+	paths := []string{e.modPath, strings.TrimSuffix(e.modPath, ".mod") + ".sum"}
+	if e.work != nil {
+		paths = append(paths, e.module.Workspace, e.module.Workspace+".sum")
+	}
+	return paths
+}
+
+// AddKgen adds kgen to the module as a tool, along with whatever the given packages import.
+// It uses the kgen that the module or its workspace already refers to, or else the running one.
+// A tidy module stays tidy. Steps that are already done are skipped, so a second call completes
+// an interrupted one.
+func (e *Edit) AddKgen(ctx context.Context, packages ...string) error {
+	if err := e.addDirectives(ctx); err != nil {
+		return err
+	}
+	m := e.module
+	listArgs := append([]string{"-deps", kgenTool}, packages...)
+	load := func() error {
+		_, err := m.Run(ctx, append([]string{"list"}, listArgs...)...)
+		return err
+	}
+	// With a complete vendor directory, kgen's source need not be available.
+	if !e.wasTidy && m.isVendored() && load() == nil {
+		return nil
+	}
+	addRequirements := append([]string{"list", "-mod=mod"}, listArgs...)
+	if e.wasTidy {
+		addRequirements = []string{"mod", "tidy"}
+	}
+	// A module that depends on its workspace cannot be resolved alone. It does not have to be:
+	// in a workspace, the go command needs no indirect requirements and maintains go.work.sum.
+	mayNeedWorkspace := e.work != nil && !e.wasTidy
+	_, err := m.runAlone(ctx, addRequirements...)
+	resolvesAlone := err == nil
+	if !resolvesAlone && !mayNeedWorkspace {
+		return err
+	}
+	if err := e.raiseWorkspaceGo(ctx); err != nil {
+		return err
+	}
+	if err := e.updateVendor(ctx, m); err != nil {
+		return err
+	}
+	if e.work != nil && resolvesAlone {
+		// Builds with GOWORK=off use the module's own vendor directory.
+		if err := e.updateVendor(ctx, &Module{Dir: m.Dir}); err != nil {
+			return err
+		}
+	}
+	return load()
+}
+
+// addDirectives adds the go, tool, require and replace directives that go.mod lacks.
+func (e *Edit) addDirectives(ctx context.Context) error {
+	flags, err := e.requirementFlags(ctx)
+	if err != nil {
+		return err
+	}
+	if e.mod.goBefore(minGo) {
+		flags = append(flags, "-go="+minGo)
+	}
+	if !slices.Contains(e.mod.Tool, moduleVersion{Path: kgenTool}) {
+		flags = append(flags, "-tool="+kgenTool)
+	}
+	if len(flags) == 0 {
+		return nil
+	}
+	_, err = e.module.runAlone(ctx, append([]string{"mod", "edit"}, flags...)...)
+	return err
+}
+
+// requirementFlags returns the flags of "go mod edit" that make the module require kgen.
+func (e *Edit) requirementFlags(ctx context.Context) ([]string, error) {
+	if e.mod.kgenVersion() != "" || e.mod.Module.Path == kgenModule {
+		return nil, nil
+	}
+	kgen, err := e.inheritedRequirement(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if kgen == nil {
+		if kgen, err = e.module.runningRequirement(); err != nil {
+			return nil, err
+		}
+		e.UsesRunningKgen = true
+	}
+	flags := []string{"-require=" + kgenModule + "@" + kgen.version}
+	if kgen.replacement.Path != "" {
+		flags = append(flags, "-replace="+kgenModule+"="+kgen.replacement.argument())
+	}
+	return flags, nil
+}
+
+// raiseWorkspaceGo raises the Go version of go.work to that of the module, as the go command requires.
+func (e *Edit) raiseWorkspaceGo(ctx context.Context) error {
+	if e.work == nil {
+		return nil
+	}
+	mod, err := readModFile(ctx, e.module.Dir)
+	if err != nil || !e.work.goBefore(mod.Go) {
+		return err
+	}
+	_, err = e.module.Run(ctx, "work", "use")
+	return err
+}
+
+// Changes describes what the edit has changed in the module, one change per line.
+func (e *Edit) Changes(ctx context.Context) ([]string, error) {
+	mod, err := readModFile(ctx, e.module.Dir)
+	if err != nil {
+		return nil, err
+	}
+	details := map[string][]string{e.modPath: describeChanges(filepath.Base(e.modPath), e.mod, mod)}
+	if e.work != nil {
+		path := e.module.Workspace
+		work, err := readWorkFile(ctx, path)
+		if err != nil {
+			return nil, err
+		}
+		details[path] = describeChanges(filepath.Base(path), e.work, work)
+	}
+	var lines []string
+	for _, path := range e.files() {
+		lines = append(lines, details[path]...)
+		if len(details[path]) == 0 && e.changed(path) {
+			lines = append(lines, "Updated "+filepath.Base(path))
+		}
+	}
+	lines = append(lines, e.vendorChanges...)
+	if e.mod.goBefore("1.22") {
+		lines = append(lines, "Note: as of go 1.22, loop variables are per iteration. This affects the whole module.")
+	}
+	return lines, nil
+}

@@ -1,0 +1,88 @@
+package gomod
+
+import (
+	"bytes"
+	"errors"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+)
+
+// A Journal records the contents of files so that they can be restored. The zero value is ready to use.
+type Journal struct {
+	contents map[string][]byte // of the files that existed
+	missing  map[string]bool   // files and directories that did not
+}
+
+// Save records the current state of files, which need not exist. The first record of a file wins.
+func (j *Journal) Save(paths ...string) error {
+	if j.contents == nil {
+		j.contents = map[string][]byte{}
+		j.missing = map[string]bool{}
+	}
+	for _, path := range paths {
+		if _, saved := j.contents[path]; saved || j.missing[path] {
+			continue
+		}
+		if !exists(path) {
+			for ; !exists(path) && !j.missing[path]; path = filepath.Dir(path) {
+				j.missing[path] = true
+			}
+			continue
+		}
+		content, err := os.ReadFile(path)
+		if err != nil {
+			return err
+		}
+		j.contents[path] = content
+	}
+	return nil
+}
+
+// changed reports whether a file differs from its record.
+func (j *Journal) changed(path string) bool {
+	if j.missing[path] {
+		return exists(path)
+	}
+	content, err := os.ReadFile(path)
+	return err != nil || !bytes.Equal(content, j.contents[path])
+}
+
+// Undo restores the saved files, and removes the files and directories that did not exist.
+func (j *Journal) Undo() error {
+	var errs []error
+	// Removing comes first, in case the disk is full. In reverse order, a directory follows its files.
+	for _, path := range slices.Backward(slices.Sorted(maps.Keys(j.missing))) {
+		if exists(path) {
+			errs = append(errs, os.Remove(path))
+		}
+	}
+	for path, content := range j.contents {
+		if j.changed(path) {
+			errs = append(errs, os.WriteFile(path, content, 0o666))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// WriteFile saves a file and then replaces it atomically, creating its directory if necessary.
+func (j *Journal) WriteFile(path string, content []byte) error {
+	// The name is fixed so that the next run reuses a file that a killed process left behind.
+	temp := filepath.Join(filepath.Dir(path), "."+filepath.Base(path)+".init")
+	if err := j.Save(path, temp); err != nil {
+		return err
+	}
+	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
+		return err
+	}
+	if err := os.WriteFile(temp, content, 0o666); err != nil {
+		return err
+	}
+	return os.Rename(temp, path)
+}
+
+func exists(path string) bool {
+	_, err := os.Lstat(path)
+	return err == nil
+}
