@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 
 import org.apache.kafka.common.message.ApiMessageType;
@@ -20,7 +21,7 @@ import org.apache.kafka.common.protocol.ObjectSerializationCache;
  *
  * <ul>
  * <li>names: lists all messages with their lowest and highest version.
- * <li>vectors SEED: prints test vectors, one JSON object a line.
+ * <li>vectors SEED [NAME...]: prints test vectors of the named messages, or of all, one JSON object a line.
  * <li>misfits SEED: fills messages for one version and encodes them in all other versions. Prints the bytes
  * or Kafka's error.
  * <li>judge: reads lines with a message name, a version and hexadecimal bytes, separated by tabs. For each
@@ -42,7 +43,10 @@ public final class MessageTool {
                 Message m = Catalog.create(type);
                 OUT.println(name + '\t' + m.lowestSupportedVersion() + '\t' + m.highestSupportedVersion());
             });
-        } else if (args.length == 2 && args[0].equals("vectors")) {
+        } else if (args.length >= 2 && args[0].equals("vectors")) {
+            if (args.length > 2) {
+                MESSAGES.keySet().retainAll(List.of(args).subList(2, args.length));
+            }
             vectors(Long.parseLong(args[1]));
         } else if (args.length == 2 && args[0].equals("misfits")) {
             misfits(Long.parseLong(args[1]));
@@ -51,7 +55,7 @@ public final class MessageTool {
         } else if (args.length == 1 && args[0].equals("judge-json")) {
             judge(true);
         } else {
-            System.err.println("usage: MessageTool names | vectors seed | misfits seed | judge | judge-json");
+            System.err.println("usage: MessageTool names | vectors seed [name...] | misfits seed | judge | judge-json");
             System.exit(2);
         }
         OUT.flush();

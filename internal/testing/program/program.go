@@ -150,9 +150,9 @@ func (m *Module) Build(driver, function string) (string, error) {
 	if err := os.WriteFile(filepath.Join(m.Dir, "main.go"), source, 0o644); err != nil {
 		return "", err
 	}
-	// The folder differs each time. Without -trimpath, the build cache would treat the
-	// packages as new.
-	return filepath.Join(m.Dir, "program"), m.Go("build", "-trimpath", "-o", "program", ".")
+	// Compiler flags such as -trimpath would rebuild the standard library. Linking without
+	// symbols is faster.
+	return filepath.Join(m.Dir, "program"), m.Go("build", "-ldflags=-s -w", "-o", "program", ".")
 }
 
 // Go runs the go command in the module, without access to the network.
