@@ -3,6 +3,11 @@ SHELL = bash
 .SHELLFLAGS = -o pipefail -ec
 GO ?= go
 STATICCHECK = $(GO) run honnef.co/go/tools/cmd/staticcheck@v0.8.2
+APIDIFF = golang.org/x/exp/cmd/apidiff@v0.0.0-20261121134650-e1094eeca1b5
+OTHER_MODULES = interop conformance internal/testing/mutants
+
+# Collecting garbage less often speeds up the compiler and the tests.
+build test testall test32 race oldest newest windows lint: export GOGC ?= 400
 
 .DEFAULT_GOAL := build
 
@@ -14,10 +19,10 @@ build: ## build bin/kgen and show what it does; needs only Go
 generate: ## generate gen/ anew from schemas/
 	$(GO) generate ./...
 
-# make test leaves out packages whose tests start the go command, check the test
-# tools or are examples, and go vet. make check runs all of them.
-PACKAGES = $$($(GO) list ./... | grep -vE '/(docs$$|examples/|gen/|internal/generate$$|internal/testing/)')
-QUICK = $(PACKAGES) ./internal/testing/{compat,limits,vectors,wire}
+# make test skips go vet, the docs, the examples and the tests of the test tools.
+# make check runs everything.
+PACKAGES = $$($(GO) list ./... | grep -vE '/(docs$$|examples/|gen/|internal/generate$$|internal/pruned/|internal/testing/)')
+QUICK = $(PACKAGES) ./internal/testing/{cases,compat,limits,vectors,wire}
 OLDEST = go$$($(GO) list -m -f "{{.GoVersion}}")
 RESULTS = $(GO) run ./internal/testing/skips
 
@@ -27,6 +32,10 @@ test: ## run the quick tests; needs only Go
 
 testall: ## run all tests, including those that start the go command
 	$(GO) test -timeout 60m -json ./... | $(RESULTS)
+	$(GO) -C internal/testing/mutants test .
+
+race: ## run the runtime packages, the examples and tap under the race detector; needs a C compiler
+	$(GO) test -race -short -vet=off -timeout 30m -json ./k... ./examples/... ./internal/inspect/tap | $(RESULTS)
 
 test32: ## run the quick tests and those of generated code with 32-bit ints; needs a machine that runs 386 programs
 	GOARCH=386 $(GO) vet ./...
@@ -37,22 +46,25 @@ oldest: ## vet everything and test the runtime with the oldest Go that go.mod al
 	GOTOOLCHAIN=$(OLDEST) $(GO) vet ./...
 	GOTOOLCHAIN=$(OLDEST) $(GO) test -short -vet=off ./gen ./k...
 
+newest: ## run the quick tests with the newest version of every dependency
+	.ci/newest $(PACKAGES) ./internal/testing/limits
+
 windows: ## run the quick tests as Windows programs, if Wine can be installed
 	.ci/windows $(PACKAGES)
 
-check: lint testall test32 ## everything that a change must pass here: lint, testall and test32
+check: lint testall race test32 ## lint, testall, race and test32
 
-lint: ## formatting, vet, staticcheck, tidy modules, generated code up to date
+lint: ## formatting, vet, staticcheck, tidy modules, generated code up to date, API compatibility
 	@unformatted=$$(gofmt -l .); echo "gofmt -l . $$unformatted"; test -z "$$unformatted"
 	$(GO) vet ./...
 	$(STATICCHECK) ./...
 	$(GO) run ./cmd/kgen -check ./...
 	$(GO) mod tidy -diff
-	cd interop && $(GO) vet ./... && $(STATICCHECK) ./... && $(GO) mod tidy -diff
-	cd conformance && $(GO) vet ./... && $(STATICCHECK) ./... && $(GO) mod tidy -diff
+	for module in $(OTHER_MODULES); do (cd $$module; $(GO) vet ./...; $(STATICCHECK) ./...; $(GO) mod tidy -diff); done
+	$(GO) test -count=1 -v ./internal/testing/compat -run APIDiff -apidiff $(APIDIFF)
 
 vectors: ## say how many of Kafka's vectors are identical, and how many checks each case makes
-	$(GO) test -count=1 -v -run '^Test(Vectors|Cases|Constructs)$$' ./internal/testing/vectors ./internal/testing/cases | grep -v '^ *===\|^ *---'
+	$(GO) test -count=1 -v -run '^Test(Vectors|HistoryVectors|Cases|Constructs)$$' ./internal/testing/vectors ./internal/testing/cases | grep -v '^ *===\|^ *---'
 
 vectortable: ## write Kafka's vectors to bin/ as a table for other languages; see examples/vectors
 	$(GO) run ./internal/testing/vectors/table bin
@@ -90,9 +102,10 @@ fuzz: ## fuzz each target for FUZZTIME (default 10s)
 	.ci/fuzz
 
 mutants: ## change the code of PKG in small ways, tell what no test notices; FLAGS such as "-sample 150"
-	$(GO) run ./internal/testing/mutants $(FLAGS) $(PKG)
+	$(GO) -C internal/testing/mutants build -o "$(CURDIR)/bin/" .
+	bin/mutants $(FLAGS) $(PKG)
 
 help: ## list the targets
 	@grep -hE '^[a-z0-9]+:.*##' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 14
 
-.PHONY: build generate test testall test32 oldest windows check lint vectors vectortable interop conformance seeds follow releases releasetable sizes bench fuzz mutants help
+.PHONY: build generate test testall race test32 oldest newest windows check lint vectors vectortable interop conformance seeds follow releases releasetable sizes bench fuzz mutants help

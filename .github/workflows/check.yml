@@ -45,6 +45,8 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # apidiff compares with the commits of releases
       - uses: actions/setup-go@v6
         with:
           go-version: stable

@@ -1,7 +1,5 @@
-# Once a week: is there a Kafka release that schemas/ does not describe, or that
-# makes a list in the code wrong; do the schemas of all releases still give Go
-# that passes the newest vet; does fuzzing find anything, or a test with other
-# random values; does a vulnerability concern what kgen uses?
+# Checks whose result can change without a commit: new releases of Kafka, Go and
+# dependencies, fuzzing, other random seeds, and vulnerabilities.
 name: weekly
 
 on:
@@ -55,6 +53,15 @@ jobs:
         with:
           go-version: stable
       - run: make fuzz FUZZTIME=60s
+
+  newest:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+      - run: make newest
 
   seeds:
     runs-on: ubuntu-latest

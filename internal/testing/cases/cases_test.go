@@ -20,9 +20,7 @@ func TestCases(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !testing.Short() { // it starts the go command
-		runProgram(t, list)
-	}
+	runProgram(t, list)
 	for _, c := range list {
 		t.Run(c.ID, func(t *testing.T) {
 			f := &facts{TB: t, c: c}

@@ -4,7 +4,7 @@
 // statement, or an ignored error. Such a surviving mutant shows a missing test
 // or code without effect.
 //
-//	go run ./internal/testing/mutants [flags] packages
+//	make mutants PKG=packages [FLAGS=flags]
 //
 // All mutants are compiled together, and an environment variable turns one of
 // them on. So a mutant only costs the time of the tests that reach it. These
