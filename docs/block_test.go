@@ -50,6 +50,17 @@ func parseBlocks(page string) []block {
 	return blocks
 }
 
+// testedCode returns the text of all blocks that are not skipped.
+func testedCode(blocks []block) string {
+	var code strings.Builder
+	for _, b := range blocks {
+		if !b.skip {
+			code.WriteString(b.text)
+		}
+	}
+	return code.String()
+}
+
 var (
 	omission = regexp.MustCompile(`\n|(// )?\.\.\.`)
 	// An abridged schema may omit any member of an object.

@@ -51,13 +51,7 @@ func newReader(t *testing.T, shared *fixtures, page string) *reader {
 
 func (r *reader) follow(page string) {
 	blocks := parseBlocks(page)
-	var code strings.Builder
-	for _, b := range blocks {
-		if !b.skip {
-			code.WriteString(b.text)
-		}
-	}
-	r.prepare(code.String())
+	r.prepare(testedCode(blocks))
 	for _, b := range blocks {
 		r.apply(b)
 	}
