@@ -60,7 +60,7 @@ func (r *reader) message(literal *ast.CompositeLit) (*model.Message, error) {
 		return nil, nil
 	}
 	facts.used = true
-	if err := readFacts(m, facts.value); err != nil {
+	if err := addStructs(m, facts.value); err != nil {
 		return nil, r.editedError(facts.pos, err.Error())
 	}
 	return m, r.complete(m, facts.pos)

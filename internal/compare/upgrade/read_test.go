@@ -173,7 +173,7 @@ func TestReadEdited(t *testing.T) {
 		{"an unknown type", "facts.go", "bool 0+;", "boolean 0+;", "unknown type boolean"},
 		{"invalid versions", "facts.go", "bool 0+;", "bool zero;", "invalid versions"},
 		{"a missing word", "facts.go", "bool 0+;", "bool;", "missing name, type or versions"},
-		{"a duplicate struct", "facts.go", "\nShade:", "\nWick:", "missing or duplicate struct name"},
+		{"a duplicate struct", "facts.go", "\nShade:", "\nWick:", "duplicate struct Wick"},
 		{"an unknown struct", "facts.go", "\nShade:", "\nShadow:", "unknown type Shade"},
 		{"facts without a message", "facts.go", "(*Lamp) SchemaFacts()", "(*Torch) SchemaFacts()", "type Torch has no kwire.Info"},
 		{"facts that are not a literal", "facts.go", "return `", "return \"\" + `", "must only return a string literal"},
