@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Shows what kgen does, with one message: its schema becomes Go, and a value of
-# it becomes bytes, which are explained. make runs it after building bin/kgen.
+# Demonstrates kgen on one message: generates its Go code, encodes a value, and
+# explains the bytes. make runs this script after building bin/kgen.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 out=$(mktemp -d)
@@ -29,4 +29,4 @@ echo "\$ echo $bytes | bin/kgen decode -message HeartbeatRequest -version 4"
 bin/kgen decode -message HeartbeatRequest -version 4 <<<"$bytes"
 echo '
 Next: make test                              run the tests
-      bin/kgen init DIR -only Fetch,Metadata start a package in folder DIR of your own module'
+      bin/kgen init DIR -only Fetch,Metadata generate a package in your own module'

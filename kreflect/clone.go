@@ -8,9 +8,9 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// Clone returns a deep copy of m. The copy shares no memory with m or with the
-// bytes that m was decoded from. Clone allocates once for each string, bytes
-// field and unknown tagged field. If m is nil, it returns nil.
+// Clone returns a deep copy of m that aliases neither m nor the input that m
+// was decoded from. It allocates separately for each string, slice and unknown
+// tagged field. If m is nil, Clone returns nil.
 func Clone[M kwire.Message](m M) M {
 	v := reflect.ValueOf(m)
 	if !v.IsValid() || v.IsNil() {

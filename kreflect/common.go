@@ -9,13 +9,13 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// ThrottleTime returns how long the client must wait because of a quota. Most
-// responses have it, in the field ThrottleTimeMs; for other messages the result
-// is 0.
+// ThrottleTime returns the ThrottleTimeMs field of a response: how long the
+// client must back off after exceeding a quota. It returns 0 if m has no such
+// field.
 func ThrottleTime(m kwire.Message) time.Duration { return milliseconds(m, "ThrottleTimeMs") }
 
-// Timeout returns how long the broker may take to answer a request, from the
-// field TimeoutMs. For messages without this field the result is 0.
+// Timeout returns the TimeoutMs field of a request: how long the broker may
+// take to respond. It returns 0 if m has no such field.
 func Timeout(m kwire.Message) time.Duration { return milliseconds(m, "TimeoutMs") }
 
 func milliseconds(m kwire.Message, field string) time.Duration {
@@ -26,9 +26,9 @@ func milliseconds(m kwire.Message, field string) time.Duration {
 	return time.Duration(v.Int()) * time.Millisecond
 }
 
-// ErrorCode returns the error code of the response as a whole. Some responses
-// have error codes only in their elements, for example one for each partition.
-// For these, found is false; use [Errors] instead.
+// ErrorCode returns the top-level error code of a response. If the response has
+// only nested codes, such as one per partition, found is false; use [Errors]
+// instead.
 func ErrorCode(m kwire.Message) (code kerror.Code, found bool) {
 	v, found := bodyField(m, "ErrorCode", Int16)
 	if !found {
@@ -37,8 +37,8 @@ func ErrorCode(m kwire.Message) (code kerror.Code, found bool) {
 	return kerror.Code(v.Int()), true
 }
 
-// SetErrorCode sets the error code of the response as a whole. It reports
-// whether the response has such a field.
+// SetErrorCode sets the top-level error code of a response and reports whether
+// the response has one.
 func SetErrorCode(m kwire.Message, code kerror.Code) bool {
 	v, found := bodyField(m, "ErrorCode", Int16)
 	if found {
@@ -67,14 +67,15 @@ type CodeField struct {
 	Message string
 }
 
-// Errors iterates over all error codes in m except [kerror.None]. It includes
-// those in nested structs, such as the code of each partition.
-// [Field.IsErrorCode] defines which fields are error codes. Parts of a message
-// that cannot contain any are skipped at no cost.
+// Errors iterates over the error codes in m other than [kerror.None], including
+// nested ones such as the code of each partition. [Field.IsErrorCode] defines
+// which fields count. Parts of the message that cannot contain a code are not
+// traversed.
 //
-// Codes in tagged fields are left out. They are not failures, because old clients
-// ignore them: TopicConfigErrorCode of CreateTopics, for example, is the reason
-// why a new topic is returned without its configuration.
+// Errors skips codes in tagged fields, which old clients ignore and which
+// therefore cannot signal failure. For example, TopicConfigErrorCode in a
+// CreateTopics response only explains why a successfully created topic is
+// returned without its configs.
 func Errors(m kwire.Message) iter.Seq[CodeField] {
 	facts := mustOf(m)
 	return func(yield func(CodeField) bool) {
@@ -100,7 +101,8 @@ func (w *errorWalk) structure(s *Struct, v reflect.Value) bool {
 		switch {
 		case f.IsErrorCode() && !f.Tagged.Empty():
 		case f.IsErrorCode():
-			if code := kerror.Code(value.Int()); code != kerror.None && !w.yield(CodeField{pathText(w.path), code, s.errorMessage(v)}) {
+			code := kerror.Code(value.Int())
+			if code != kerror.None && !w.yield(CodeField{pathText(w.path), code, s.errorMessage(v)}) {
 				return false
 			}
 		case f.Struct == nil || !f.Struct.hasErrorCodes():

@@ -19,14 +19,14 @@ type Difference struct {
 	// A and B are the values in the first and the second message. Their type is
 	// that of the Go field, or of its elements if a single element differs.
 	// They are nil for null and for an element that exists only in the other
-	// message. They share memory with the messages.
+	// message. They alias the messages.
 	A, B any
 
 	secret bool
 }
 
 // String returns the path and both values, as in "TimeoutMs: 5, then 0". Long
-// values are shortened and secrets are left out.
+// values are truncated and secrets are redacted.
 func (d Difference) String() string {
 	if d.secret {
 		return d.Path + ": " + redacted + ", changed"
@@ -38,19 +38,17 @@ func (d Difference) String() string {
 // it, a JSON handler would log A and B in full, including secrets.
 func (d Difference) LogValue() slog.Value { return slog.StringValue(d.String()) }
 
-// Equal reports whether a and b are equal in the given version: whether they
-// have the same type and encode to the same bytes. This means:
+// Equal reports whether a and b have the same type and encode to the same bytes
+// in the given version. In particular:
 //
-//   - Fields that the version does not have are ignored if they are ignorable.
-//     Other fields are compared, because they could not be encoded. Some
-//     functions fill them in, such as NewForm of package kapi: it moves values
-//     from old fields to new ones.
-//   - Nil and empty are equal, unless the version allows null in the field.
-//   - Unknown tagged fields are compared only in flexible versions, which can
-//     carry them.
+//   - Ignorable fields that the version lacks are skipped. Other fields that it
+//     lacks are still compared, since they can hold data: kapi.NewForm, for
+//     example, moves values from legacy fields into them.
+//   - Nil and empty are equal unless the field is nullable in the version.
+//   - Unknown tagged fields are compared only in flexible versions.
 //
 // A nil pointer is equal only to another nil pointer. Equal panics if the
-// messages have no schema facts; see [Of].
+// messages have no schema metadata; see [Of].
 func Equal(a, b kwire.Message, version int16) bool {
 	if reflect.TypeOf(a) != reflect.TypeOf(b) {
 		return false
@@ -70,7 +68,7 @@ func Equal(a, b kwire.Message, version int16) bool {
 // ones differ.
 //
 // Diff panics if a or b is nil, if their types differ, or if they have no
-// schema facts; see [Of].
+// schema metadata; see [Of].
 func Diff[M kwire.Message](a, b M, version int16) []Difference {
 	x, y := reflect.ValueOf(a), reflect.ValueOf(b)
 	if x.Type() != y.Type() {
@@ -132,13 +130,15 @@ func (c *comparer) equalStructs(s *Struct, a, b reflect.Value) bool {
 		if !c.equalField(f, a.Field(f.index), b.Field(f.index), secret) {
 			same = false
 		}
-		if c.version = version; !same && c.found == nil {
+		c.version = version
+		if !same && c.found == nil {
 			return false
 		}
 	}
 	c.path = c.path[:depth]
 	if c.flexible && !s.tags(a).Equal(s.tags(b)) {
-		if same = false; c.found != nil {
+		same = false
+		if c.found != nil {
 			path := pathText(c.path) + ".UnknownTags"
 			if depth == 0 {
 				path = "UnknownTags"

@@ -1,10 +1,7 @@
-// Package kreflect works with any message that kgen generates, including those
-// from your own schemas. Its functions find and change values in messages, compare
-// messages, copy them, log them and convert them to JSON.
+// Package kreflect inspects, copies, compares, logs and rewrites any message
+// that kgen generates, including messages from your own schemas.
 //
-// Three functions to start with:
-//
-//	// Visit finds all values with the same meaning, here all topic names.
+//	// Visit finds all values of one kind, here topic names.
 //	for p := range kreflect.Visit(req, version, kreflect.TopicName) {
 //		p.SetText("test-" + p.Text())
 //	}
@@ -14,57 +11,55 @@
 //		fmt.Println(d) // Topics[1].ErrorCode: LEADER_NOT_AVAILABLE, then NONE
 //	}
 //
-//	// Log shows a message in one line, without passwords and tokens.
+//	// Log formats a message on one line, with secrets redacted.
 //	slog.Info("received", "request", kreflect.Log(req))
 //
-// # All functions
+// # Functions
 //
-//   - [Visit] and [Replace] read or change all values of one [Entity]: topic
-//     names, group ids, broker ids and so on. Visit yields a [Place] for each.
-//   - [Clone] copies a message. [Equal] compares two messages, and [Diff]
+//   - [Visit] and [Replace] read or modify all values of one [Entity], such as
+//     topic names, group IDs or broker IDs. Visit yields a [Place] for each.
+//   - [Clone] makes a deep copy. [Equal] compares two messages, and [Diff]
 //     returns each [Difference].
-//   - [Loss] returns the values that a version cannot carry, each as a [Lost].
-//     [LowestVersion] finds the first version that can carry them all, and [Trim]
-//     removes them.
-//   - [AppendJSON] and [ParseJSON] write and read the JSON of Kafka's own tools.
-//   - [Log], [LogWith] and [ReplaceAttr] log messages as a [LogText]: short, and
-//     without secrets.
+//   - [Loss] lists the values that would be [Lost] in a given version, and [Trim]
+//     removes them. [LowestVersion] finds the first version that loses nothing.
+//   - [AppendJSON] and [ParseJSON] use the JSON format of Kafka's own tools.
+//   - [Log], [LogWith] and [ReplaceAttr] format messages as a short, redacted
+//     [LogText].
 //   - [ThrottleTime], [Timeout], [ErrorCode] and [SetErrorCode] access fields
-//     that many messages have. [Errors] finds all error codes in a message, each
-//     as a [CodeField].
-//   - [Fail] and [Outline] prepare the response to a request, with an element
-//     for each topic, partition or other item in the request.
-//   - [Of] describes the fields of a message. It returns a [Message], which has a
-//     [Struct] for the body and for each nested struct. Each [Field] has a
-//     [Kind], [Versions], a default and more.
+//     that many messages share. [Errors] yields a [CodeField] for each error code
+//     in a message.
+//   - [Fail] and [Outline] prepare a response with one element for each topic,
+//     partition or other item in the request.
+//   - [Of] returns the schema metadata of a [Message]: a [Struct] for the body and
+//     each nested struct, and the [Kind], [Versions] and default of each [Field].
 //
 // # Secrets in logs
 //
-// Generated messages have no String and no LogValue method. If you print one with
-// %v or pass it to a logger, all its fields are shown, including passwords and
-// tokens. [Log] leaves them out. A program that uses slog can do the same for all
-// its messages with one option of the handler:
+// Generated messages have no String or LogValue method, so printing one with %v
+// or passing it to a logger exposes every field, including passwords and
+// tokens. [Log] redacts them. To redact every message that a slog handler
+// receives, set one option:
 //
 //	slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{ReplaceAttr: kreflect.ReplaceAttr})
 //
 // # Concurrency
 //
-// All functions may be called concurrently, as long as no goroutine changes a
-// message that another one is using.
+// All functions are safe for concurrent use, provided that no goroutine
+// modifies a message while another is using it.
 //
-// # How it works
+// # Schema metadata
 //
-// kgen does not generate methods such as Clone or Equal for each message. Instead,
-// it adds the facts about the schema to the generated code: a text of 50 bytes to
-// 2 KB for each message. The linker omits these texts from programs that do not
-// use this package.
+// Instead of generating methods such as Clone and Equal for every message, kgen
+// embeds 50 bytes to 2 KB of schema metadata per message. The linker drops it
+// from programs that do not use this package.
 //
-// A text is parsed when its message type is first used, which takes a few
-// microseconds, and the result is cached. Fields are then accessed by reflection.
-// Only Visit computes their addresses itself, which makes it almost as fast as a
-// loop written by hand.
+// The metadata is parsed on the first use of a message type, which takes a few
+// microseconds, and then cached. Fields are accessed through reflection, except
+// in Visit, which uses precomputed offsets and is almost as fast as a
+// hand-written loop.
 //
-// Code from an older kgen may lack the facts. [Clone] works without them, and
-// [Log] shows only the name of the message. All other functions return an error,
-// or panic if they have no error result. Generate the code again to fix this.
+// Code generated by an older kgen may lack the metadata. [Clone] does not need
+// it, and [Log] prints only the message name. The other functions return an
+// error, or panic if they have no error result. Regenerate the package to fix
+// this.
 package kreflect

@@ -12,8 +12,8 @@ func fieldError(path string, kind error, detail string) error {
 	return &kwire.Error{Path: path, Offset: -1, Err: kind, Detail: detail}
 }
 
-// prefixPath adds a field or an index, such as "Topics" or "[3]", to the front
-// of the path in err. The path is built this way while the error is passed up.
+// prefixPath prepends a field or an index, such as "Topics" or "[3]", to the
+// path in err as the error propagates.
 func prefixPath(step string, err error) error {
 	var e *kwire.Error
 	switch {

@@ -35,12 +35,12 @@ func ExampleReplace() {
 }
 
 func ExampleOf() {
-	facts, err := kreflect.Of(cluster())
+	schema, err := kreflect.Of(cluster())
 	if err != nil {
 		fmt.Println(err)
 		return
 	}
-	f := facts.Body.Field("ControllerId")
+	f := schema.Body.Field("ControllerId")
 	fmt.Println(f.Type(), f.Versions, f.Entity, f.Default())
 	// Output: int32 1-13 brokerId -1
 }
@@ -60,6 +60,28 @@ func ExampleLoss() {
 	// Output:
 	// [Topics[0].TopicId needs version 13]
 	// 13 true
+}
+
+func ExampleTrim() {
+	m := &kafka.HeartbeatRequest{GroupId: "billing", GroupInstanceId: kwire.StringOf("worker-1")}
+	fmt.Println(kreflect.Trim(m, 2))
+	fmt.Println(m.GroupInstanceId)
+	// Output:
+	// [GroupInstanceId needs version 3]
+	// null
+}
+
+func ExampleClone() {
+	input := []byte{0, 0, 0, 2, 'h', 'i'}
+	m := kafka.NewSaslAuthenticateRequest()
+	if err := m.Decode(input, 0); err != nil {
+		fmt.Println(err)
+		return
+	}
+	kept := kreflect.Clone(m)
+	clear(input) // m.AuthBytes aliases the input
+	fmt.Printf("%q %q\n", m.AuthBytes, kept.AuthBytes)
+	// Output: "\x00\x00" "hi"
 }
 
 func ExampleAppendJSON() {
@@ -87,7 +109,7 @@ func ExampleLog() {
 func ExampleReplaceAttr() {
 	options := &slog.HandlerOptions{ReplaceAttr: func(groups []string, a slog.Attr) slog.Attr {
 		if a.Key == slog.TimeKey {
-			return slog.Attr{} // so that the example prints the same each time
+			return slog.Attr{} // keep the output deterministic
 		}
 		return kreflect.ReplaceAttr(groups, a)
 	}}

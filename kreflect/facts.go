@@ -10,8 +10,8 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// Message describes a message and its fields, as defined by the schema. All
-// callers of [Of] share it, so it must not be changed.
+// A Message holds the schema metadata of a message type. It is shared by all
+// callers of [Of] and must not be modified.
 type Message struct {
 	// Info describes the message as a whole.
 	Info kwire.Info
@@ -28,8 +28,8 @@ type Struct struct {
 	// Name is the name in the schema, such as "FetchTopic". The name of the Go
 	// type starts with that of the message: FetchRequestTopic.
 	Name string
-	// Fields lists the fields in the order of the schema. Fields that no version
-	// has are left out.
+	// Fields lists the fields in schema order, omitting those that exist in no
+	// valid version.
 	Fields []*Field
 
 	goType    reflect.Type
@@ -74,9 +74,9 @@ type Field struct {
 	// Versions are the versions that have the field. Nullable are those in
 	// which it can be null, and Tagged those in which it is a tagged field.
 	Versions, Nullable, Tagged Versions
-	// Flexible are the versions in which a string or bytes field has a compact
-	// length. These are the flexible versions of the message, except for the
-	// client id in the header of requests.
+	// Flexible holds the versions in which a string or bytes field has a
+	// compact length. In Kafka's schemas these are the message's flexible
+	// versions, except for the client ID in the request header.
 	Flexible Versions
 	// Tag is the number of a tagged field, and -1 for other fields.
 	Tag int
@@ -172,14 +172,14 @@ func (k Kind) String() string {
 	return fmt.Sprintf("Kind(%d)", uint8(k))
 }
 
-// Entity is the meaning of a field's values, which schemas define as
-// "entityType". For example, the names of topics have the kind [String] and the
-// entity [TopicName].
+// An Entity says what a field's value identifies, as declared by "entityType"
+// in the schema. For example, a topic name has kind [String] and entity
+// [TopicName].
 type Entity string
 
 // The entities of Kafka's schemas, with the type of their values. The keys in
 // FindCoordinator messages have no entity, because another field determines whether they
-// are ids of groups or of transactions.
+// are group IDs or transactional IDs.
 const (
 	TopicName       Entity = "topicName"       // string
 	GroupID         Entity = "groupId"         // string
@@ -188,17 +188,16 @@ const (
 	ProducerID      Entity = "producerId"      // int64
 )
 
-// TopicResource selects the names of resources that are topics. Requests and
-// responses for configurations and ACLs can refer to several types of
-// resources. They have the name in the field ResourceName or
-// ResourceNameFilter, and the type in another field. In ACLs the name can also
-// be a prefix, or "*" for all topics.
+// TopicResource selects the topic names in config and ACL messages. These store
+// a name in ResourceName or ResourceNameFilter, and a separate field says
+// whether it names a topic. In an ACL, the name can also be a prefix, or "*"
+// for all topics.
 //
 // Schemas do not use this entity, but [Visit] and [Replace] support it.
 const TopicResource Entity = "topicResource"
 
-// Versions is a range of versions that includes both Low and High. It is empty
-// if High is less than Low.
+// Versions is the inclusive range from Low to High. It is empty if High is less
+// than Low.
 type Versions struct {
 	Low, High int16
 }

@@ -104,7 +104,7 @@ func TestOf(t *testing.T) {
 	if _, err := kreflect.Of(nil); err == nil || err.Error() != "the message is nil" {
 		t.Errorf("nil: got error %v", err)
 	}
-	if _, err := kreflect.Of(plain{}); err == nil || !strings.Contains(err.Error(), "plain has no schema facts") {
+	if _, err := kreflect.Of(plain{}); err == nil || !strings.Contains(err.Error(), "plain has no schema metadata") {
 		t.Errorf("error for a message without facts: %v", err)
 	}
 }

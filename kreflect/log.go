@@ -27,35 +27,33 @@ type LogText struct {
 	decode func([]byte) kwire.Message
 }
 
-// Log returns m in a form for logs. It prints as a single line with the fields
-// that are not at their default:
+// Log wraps m for logging. The result prints on one line and includes only the
+// fields that differ from their defaults:
 //
 //	FetchRequest{MaxWaitMs: 500, Topics: [{Topic: "orders", Partitions: [{FetchOffset: 7}]}]}
 //
-// The line is about a kilobyte long at most. It shows up to four elements of
-// each array, and only the length of bytes and records. The text is built when
-// it is printed, so a message below the log level costs nothing.
+// The line is truncated at about a kilobyte. It shows up to four elements of
+// each array, and only the length of bytes and records. Formatting is lazy, so
+// it is skipped if the log level is disabled.
 //
-// Secrets are left out: passwords, tokens, the data of SASL exchanges, and the
-// values of configurations that are marked as sensitive or whose names suggest
-// a secret, such as "ssl.keystore.password". This works only for the result of
-// Log. Printing m itself, with %v or as JSON, shows everything.
+// Log redacts passwords, tokens, SASL payloads, and the values of configs that
+// are marked sensitive or whose names suggest a secret, such as
+// "ssl.keystore.password". Printing m itself, with %v or as JSON, redacts
+// nothing.
 func Log(m kwire.Message) LogText { return LogText{m: m} }
 
-// LogWith is like [Log] but also shows messages that are encoded in bytes
-// fields. It calls decode with the content of each bytes field in the line. If
-// decode returns nil, the line shows the length as usual. Package kapi has a
-// Log function that does this for Kafka's messages.
+// LogWith is like [Log] but also shows messages embedded in bytes fields. It
+// calls decode for each bytes field that it prints, and falls back to the
+// length if decode returns nil. kapi.Log does this for Kafka's messages.
 func LogWith(m kwire.Message, decode func([]byte) kwire.Message) LogText { return LogText{m, decode} }
 
 // LogValue implements [slog.LogValuer] and returns the text of String.
 func (t LogText) LogValue() slog.Value { return slog.StringValue(t.String()) }
 
-// ReplaceAttr makes a slog handler show messages as [Log] does. It is for the
-// field of the same name in [slog.HandlerOptions]: a program sets it once, and
-// its logs contain no secrets even where a call forgets Log. It works for
-// messages that are attributes, but not for messages inside other structs or
-// slices.
+// ReplaceAttr formats messages as [Log] does. Set it in [slog.HandlerOptions]
+// to redact secrets even where a caller forgets to use Log. It applies to
+// messages that are attribute values, but not to messages inside other structs
+// or slices.
 func ReplaceAttr(_ []string, a slog.Attr) slog.Attr {
 	if a.Value.Kind() != slog.KindAny {
 		return a
@@ -72,7 +70,7 @@ func ReplaceAttr(_ []string, a slog.Attr) slog.Attr {
 	return a
 }
 
-// String returns the line. It never fails: if the message has no schema facts,
+// String returns the line. It never fails: if the message has no schema metadata,
 // only its name is shown.
 func (t LogText) String() string {
 	if t.m == nil || reflect.ValueOf(t.m).IsNil() {
@@ -194,7 +192,7 @@ func (w *logWriter) value(f *Field, v reflect.Value) {
 }
 
 // nested writes a message that was decoded from a bytes field. It returns
-// false, and writes nothing, if m is nil or has no schema facts.
+// false, and writes nothing, if m is nil or has no schema metadata.
 func (w *logWriter) nested(m kwire.Message) bool {
 	if m == nil {
 		return false

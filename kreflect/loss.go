@@ -7,9 +7,10 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// Lost is a value of a message that a version cannot carry; see [Loss]. Encode
-// leaves the value out if the version does not have the field and the field is
-// ignorable. In all other cases, Encode returns an error.
+// Lost describes a value that a version cannot represent; see [Loss]. If the
+// version lacks the field, Encode drops the value when the field is ignorable
+// or the package was generated with -omit-absent. Otherwise Encode returns an
+// error.
 type Lost struct {
 	// Path is the path to the value, such as "Topics[3].TopicId".
 	Path string
@@ -48,13 +49,16 @@ func (l Lost) String() string {
 //   - it is an unknown tagged field, and the version has no tagged fields.
 //
 // Nil in a field that cannot be null in any version means empty, and is not
-// lost. Loss panics if m has no schema facts; see [Of].
+// lost. Loss panics if m has no schema metadata; see [Of].
 func Loss(m kwire.Message, version int16) []Lost { return loss(m, version, false) }
 
-// Trim removes the values from m that the given version cannot carry, so that
-// Encode accepts it, and returns them like [Loss]. Fields are set to their
-// defaults, or to an empty value if the version does not allow null. A server can
-// use it to answer old clients.
+// Trim removes from m the values that the given version cannot represent, so
+// that Encode accepts it, and reports them as [Loss] does. It resets fields
+// that the version lacks to their defaults, and replaces a disallowed null with
+// an empty value. Servers can use it to respond to old clients.
+//
+// Trim modifies m in place, including the elements of its slices. If they are
+// shared, trim a [Clone].
 func Trim(m kwire.Message, version int16) []Lost { return loss(m, version, true) }
 
 func loss(m kwire.Message, version int16, trim bool) []Lost {
@@ -69,9 +73,8 @@ func loss(m kwire.Message, version int16, trim bool) []Lost {
 }
 
 // LowestVersion returns the lowest version in which m loses nothing; see
-// [Loss]. If there is no such version, found is false. This happens if m uses
-// fields that no version has together, such as the name and the id of a topic
-// in a FetchRequest.
+// [Loss]. If m combines fields that no single version has, such as a topic's
+// name and ID in a FetchRequest, found is false.
 func LowestVersion(m kwire.Message) (version int16, found bool) {
 	info := m.Info()
 	// v is an int because v++ would overflow an int16 if Highest is 32767.

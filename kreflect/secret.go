@@ -16,19 +16,21 @@ var secretNames = map[string]bool{
 	"Salt": true, "SaltedPassword": true, "StoredKey": true, "ServerKey": true, // SCRAM
 }
 
-// secretWords lists words that mark a name as that of a secret, in upper or
-// lower case.
+// secretWords lists case-insensitive substrings that mark a field or config
+// name as secret.
 var secretWords = []string{"password", "passphrase", "secret", "credential", "jaas", "privatekey", "private.key"}
 
-// secretConfigs lists more such words, for the names of configurations only.
+// secretConfigs lists further substrings that apply only to config names.
 var secretConfigs = []string{"token", "keystore.key", "basic.auth", "user.info"}
 
-// harmlessConfigs lists last words of the names of configurations that have no
-// secret values, such as retention.ms. Kafka treats all names that it does not know
-// as sensitive, because plugins can have any configuration.
-var harmlessConfigs = newSet("algorithm assignors bytes class count dir dirs disable enable enabled factor hours id isr jitter lag " +
-	"level limit listeners locks match mechanisms messages metrics minutes ms name num partitions policy preallocate protocol " +
-	"protocols rack ratio replicas reporters requests reset roles samples second seconds size tags threads type voters")
+// harmlessConfigs holds the final segments of config names that are known not
+// to be secret, such as the "ms" in retention.ms. Like Kafka, this package
+// treats unknown names as sensitive, because plugins can define any config.
+var harmlessConfigs = newSet(`
+	algorithm assignors bytes class count dir dirs disable enable enabled factor hours id isr jitter lag
+	level limit listeners locks match mechanisms messages metrics minutes ms name num partitions policy preallocate
+	protocol protocols rack ratio replicas reporters requests reset roles samples second seconds size tags threads
+	type voters`)
 
 func newSet(words string) map[string]bool {
 	set := map[string]bool{}
@@ -64,12 +66,19 @@ func (s *Struct) isSecret(f *Field, v reflect.Value) bool {
 		return false
 	}
 	name := s.configName(v)
-	return hasSecretWord(name, secretConfigs...) || s.isUnmarkedConfig() && !harmlessConfigs[name[strings.LastIndexByte(name, '.')+1:]]
+	if hasSecretWord(name, secretConfigs...) {
+		return true
+	}
+	return s.isUnmarkedConfig() && !harmlessConfigs[lastSegment(name)]
 }
 
-// isUnmarkedConfig reports whether s describes a configuration without the mark of
-// [Struct.isSensitive]. Structs with a Key and a Value, such as tags of clients, are not
-// configurations.
+// lastSegment returns the part of a config name after the last dot.
+func lastSegment(name string) string {
+	return name[strings.LastIndexByte(name, '.')+1:]
+}
+
+// isUnmarkedConfig reports whether s is a config entry that has no IsSensitive
+// field. Key-value structs, such as client tags, are not config entries.
 func (s *Struct) isUnmarkedConfig() bool {
 	return (s.goField("Name") != nil || s.goField("ConfigName") != nil) && s.goField("IsSensitive") == nil
 }

@@ -11,22 +11,20 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// Visit iterates over all values in m that have the given entity, such as all
-// topic names, no matter which fields they are in. With [BrokerID], a
-// MetadataResponse has the ids of brokers, controller, partition leaders and
-// replicas:
+// Visit iterates over all values of the given entity in m, whichever fields
+// hold them. For example, [BrokerID] in a MetadataResponse yields the IDs of
+// the brokers, the controller, the partition leaders and the replicas:
 //
 //	for p := range kreflect.Visit(resp, version, kreflect.BrokerID) {
 //		fmt.Println(p.Path(), p.Int()) // Brokers[0].NodeId 1
 //	}
 //
-// Fields that the given version does not have are skipped, and so are null
-// strings. If the message does not have the version at all, there are no
-// values. Parts of the message that cannot contain the entity are skipped at no
-// cost.
+// Visit skips null strings and fields that the version lacks, and yields
+// nothing for an unsupported version. Parts of the message that cannot contain
+// the entity are not traversed.
 //
-// The loop may change the values. Visit panics if m has no schema facts; see
-// [Of].
+// The loop body may modify the values. Visit panics if m has no schema
+// metadata; see [Of].
 func Visit(m kwire.Message, version int16, entity Entity) iter.Seq[*Place] {
 	facts := mustOf(m)
 	return func(yield func(*Place) bool) {
@@ -59,8 +57,8 @@ func Replace[T string | int32 | int64](m kwire.Message, version int16, entity En
 	return changed
 }
 
-// Place is the position of a value in a message; see [Visit]. It is reused for
-// the next value, so do not keep it after the loop body.
+// A Place is the location of a value in a message. [Visit] reuses it, so it is
+// valid only for the current iteration.
 type Place struct {
 	// Version is the version that was passed to Visit.
 	Version int16
@@ -290,8 +288,8 @@ func planFor(m *Message, entity Entity) *plan {
 	if known, found := plans.Load(key); found {
 		return known.(*plan)
 	}
-	made, _ := plans.LoadOrStore(key, newPlan(m.Body, entity))
-	return made.(*plan)
+	stored, _ := plans.LoadOrStore(key, newPlan(m.Body, entity))
+	return stored.(*plan)
 }
 
 // newPlan returns the plan for s. Its recursion ends because kgen rejects
@@ -299,7 +297,10 @@ func planFor(m *Message, entity Entity) *plan {
 func newPlan(s *Struct, entity Entity) *plan {
 	p := new(plan)
 	for _, f := range s.Fields {
-		st := step{field: f, versions: f.Versions, offset: f.offset, array: f.Array, pointer: f.pointer(), nullable: f.nullString()}
+		st := step{
+			field: f, versions: f.Versions, offset: f.offset,
+			array: f.Array, pointer: f.pointer(), nullable: f.nullString(),
+		}
 		if f.Array {
 			st.size = f.goType.Elem().Size()
 		}

@@ -1,7 +1,7 @@
-// Package client is an example of a client without package kapi: it uses only the
-// messages of gen/kafka, the runtime kwire and the record batches of kwire/records.
-// It sends one request at a time to one broker, and shows which fields a request
-// needs. It does not retry, follow leaders or balance load.
+// Package client shows how to write a client without kapi, using only
+// gen/kafka, kwire and kwire/records. It sends one request at a time to a
+// single broker and demonstrates which fields each request needs. It does not
+// retry, follow leaders or balance load.
 package client
 
 import (
@@ -21,8 +21,7 @@ const (
 	timeout = 30 * time.Second
 )
 
-// A Client is a connection to one broker. It must not be used by several
-// goroutines at a time.
+// A Client is a connection to one broker. It is not safe for concurrent use.
 type Client struct {
 	conn     net.Conn
 	clientID string
@@ -34,16 +33,16 @@ type Client struct {
 	Sent map[Request]int
 }
 
-// A Range is from the lowest to the highest version.
+// A Range is an inclusive range of versions.
 type Range struct{ Lowest, Highest int16 }
 
-// A Request is an API in a version.
+// A Request identifies one version of an API.
 type Request struct {
 	Key     kafka.Key
 	Version int16
 }
 
-// Dial connects to the broker at addr and asks which versions it knows.
+// Dial connects to the broker at addr and negotiates versions.
 func Dial(ctx context.Context, addr, clientID string) (*Client, error) {
 	var dialer net.Dialer
 	conn, err := dialer.DialContext(ctx, "tcp", addr)
@@ -58,8 +57,8 @@ func Dial(ctx context.Context, addr, clientID string) (*Client, error) {
 	return c, nil
 }
 
-// New returns a client that uses a connection. Call APIVersions before other
-// requests.
+// New returns a client for an existing connection. Call APIVersions before
+// sending other requests.
 func New(conn net.Conn, clientID string) *Client {
 	return &Client{
 		conn: conn, clientID: clientID,
@@ -72,7 +71,7 @@ func New(conn net.Conn, clientID string) *Client {
 // Close closes the connection.
 func (c *Client) Close() error { return c.conn.Close() }
 
-// APIVersions asks which versions the broker knows, and remembers them.
+// APIVersions fetches and stores the versions that the broker supports.
 func (c *Client) APIVersions() (*kafka.ApiVersionsResponse, error) {
 	req := kafka.NewApiVersionsRequest()
 	version, err := c.Version(kafka.KeyApiVersions)
@@ -95,8 +94,8 @@ func (c *Client) APIVersions() (*kafka.ApiVersionsResponse, error) {
 	return resp, nil
 }
 
-// Versions returns the versions of an API that both sides know, or false if they
-// have no version in common.
+// Versions returns the versions of an API that both sides support, and whether
+// there are any.
 func (c *Client) Versions(key kafka.Key) (common Range, found bool) {
 	theirs, found := c.offered[key]
 	req, err := kafka.NewRequest(key)
@@ -108,7 +107,8 @@ func (c *Client) Versions(key kafka.Key) (common Range, found bool) {
 	return common, common.Lowest <= common.Highest
 }
 
-// Pin sets the version for requests of an API. Without it, they have the highest one.
+// Pin overrides the version used for an API, which defaults to the highest
+// common one.
 func (c *Client) Pin(key kafka.Key, version int16) { c.pinned[key] = version }
 
 // Version returns the version in which requests of an API are sent.
@@ -141,7 +141,8 @@ func (c *Client) Do(req, resp kwire.Message) error {
 	if _, err := c.conn.Write(c.request); err != nil {
 		return fmt.Errorf("%s v%d: %w", key, version, err)
 	}
-	// Each response gets new memory, because its bytes fields refer to the frame.
+	// Read each response into a new buffer, because decoded bytes fields alias
+	// it.
 	frame, err := kwire.ReadFrame(c.conn, nil, maxFrame)
 	if err != nil {
 		return fmt.Errorf("%s v%d: %w", key, version, err)
@@ -151,7 +152,7 @@ func (c *Client) Do(req, resp kwire.Message) error {
 		return err
 	}
 	if header.CorrelationId != c.next {
-		return fmt.Errorf("%s v%d: got the response to request %d, not to %d", key, version, header.CorrelationId, c.next)
+		return fmt.Errorf("%s v%d: response has correlation ID %d, want %d", key, version, header.CorrelationId, c.next)
 	}
 	c.Sent[Request{key, version}]++
 	return nil

@@ -13,10 +13,10 @@ const (
 	protocolName = "all-to-leader"
 )
 
-// The types of keys that coordinators have.
+// Key types for FindCoordinator.
 const (
-	GroupKey       = 0 // the name of a consumer group
-	TransactionKey = 1 // the id of a transactional producer
+	GroupKey       = 0 // a group ID
+	TransactionKey = 1 // a transactional ID
 )
 
 // FindCoordinator returns the id of the broker that coordinates the group or
@@ -101,7 +101,7 @@ func (c *Client) SyncGroup(group string, joined *kafka.JoinGroupResponse, topics
 	return got, got.Decode(resp.Assignment[2:], int16(binary.BigEndian.Uint16(resp.Assignment)))
 }
 
-// versioned encodes data for other clients: the version, then the message.
+// versioned encodes m with a version prefix, as the consumer protocol requires.
 func versioned(m kwire.Message, version int16) ([]byte, error) {
 	return m.Encode(binary.BigEndian.AppendUint16(nil, uint16(version)), version)
 }
@@ -117,7 +117,7 @@ func (c *Client) Heartbeat(group string, joined *kafka.JoinGroupResponse) error 
 	return resp.ErrorCode.Err()
 }
 
-// LeaveGroup ends the membership of a classic group.
+// LeaveGroup removes a member from a classic group.
 func (c *Client) LeaveGroup(group, member string) error {
 	req := kafka.NewLeaveGroupRequest()
 	req.GroupId = group
@@ -148,8 +148,9 @@ func (c *Client) InitProducerID(transactionalID string) (*kafka.InitProducerIdRe
 	return resp, resp.ErrorCode.Err()
 }
 
-// ConsumerHeartbeat joins a group of the newer kind (KIP-848), stays in it or leaves
-// it. The epoch is 0 to join, -1 to leave, and that of the last response to stay.
+// ConsumerHeartbeat sends a heartbeat in the KIP-848 consumer protocol. Pass
+// epoch 0 to join the group, -1 to leave it, and otherwise the epoch from the
+// last response.
 func (c *Client) ConsumerHeartbeat(group, member string, epoch int32, topics ...string) (*kafka.ConsumerGroupHeartbeatResponse, error) {
 	req := kafka.NewConsumerGroupHeartbeatRequest()
 	req.GroupId, req.MemberId, req.MemberEpoch = group, member, epoch

@@ -44,13 +44,12 @@ func (c *Client) Produce(topic Topic, codec records.Codec, recs ...records.Recor
 	return p.BaseOffset, p.ErrorCode.Err()
 }
 
-// Fetch returns the records of partition 0 of a topic from an offset on, as many as
-// the broker sends in one response.
+// Fetch sends one Fetch request for partition 0 of a topic and returns the
+// records starting at offset.
 func (c *Client) Fetch(topic Topic, offset int64) ([]records.Record, error) {
 	req := kafka.NewFetchRequest()
 	req.MaxWaitMs, req.MinBytes, req.MaxBytes = 500, 1, maxFrame/2
-	partition := kafka.FetchRequestPartition{}
-	partition.SetDefaults()
+	partition := *kafka.NewFetchRequestPartition()
 	partition.FetchOffset, partition.PartitionMaxBytes = offset, maxFrame/2
 	req.Topics = []kafka.FetchRequestTopic{{
 		Topic: topic.Name, TopicId: topic.ID, Partitions: []kafka.FetchRequestPartition{partition},
@@ -81,14 +80,12 @@ func (c *Client) Fetch(topic Topic, offset int64) ([]records.Record, error) {
 	return recs, nil
 }
 
-// ListOffset returns the offset of the first record of partition 0 that is not older
-// than a timestamp. For Earliest and Latest it returns the offset of the first record
-// and of the next record.
+// ListOffset returns the offset of the first record in partition 0 at or after
+// timestamp. Earliest and Latest select the start and the end of the log.
 func (c *Client) ListOffset(topic string, timestamp int64) (int64, error) {
 	req := kafka.NewListOffsetsRequest()
 	req.ReplicaId = -1
-	partition := kafka.ListOffsetsRequestPartition{}
-	partition.SetDefaults()
+	partition := *kafka.NewListOffsetsRequestPartition()
 	partition.Timestamp = timestamp
 	req.Topics = []kafka.ListOffsetsRequestTopic{{
 		Name: topic, Partitions: []kafka.ListOffsetsRequestPartition{partition},

@@ -5,16 +5,15 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// CommitOffset commits an offset of partition 0 of a topic, with a note. joined
-// is nil for a group without members.
+// CommitOffset commits an offset for partition 0 of a topic, with note as its
+// metadata. If the group has no members, joined is nil.
 func (c *Client) CommitOffset(group string, joined *kafka.JoinGroupResponse, topic Topic, offset int64, note string) error {
 	req := kafka.NewOffsetCommitRequest()
 	req.GroupId = group
 	if joined != nil {
 		req.GenerationIdOrMemberEpoch, req.MemberId = joined.GenerationId, joined.MemberId
 	}
-	partition := kafka.OffsetCommitRequestPartition{}
-	partition.SetDefaults()
+	partition := *kafka.NewOffsetCommitRequestPartition()
 	partition.CommittedOffset, partition.CommittedMetadata = offset, kwire.StringOf(note)
 	req.Topics = []kafka.OffsetCommitRequestTopic{{
 		Name: topic.Name, TopicId: topic.ID, Partitions: []kafka.OffsetCommitRequestPartition{partition},
@@ -41,8 +40,7 @@ func (c *Client) CommittedOffset(group string, topic Topic) (offset int64, note 
 		req.GroupId = group
 		req.Topics = []kafka.OffsetFetchRequestTopic{{Name: topic.Name, PartitionIndexes: []int32{0}}}
 	} else {
-		g := kafka.OffsetFetchRequestGroup{}
-		g.SetDefaults()
+		g := *kafka.NewOffsetFetchRequestGroup()
 		g.GroupId = group
 		g.Topics = []kafka.OffsetFetchRequestTopics{{Name: topic.Name, TopicId: topic.ID, PartitionIndexes: []int32{0}}}
 		req.Groups = []kafka.OffsetFetchRequestGroup{g}

@@ -11,11 +11,11 @@ import (
 // timeoutMs limits the time that the broker works on a request.
 const timeoutMs = 20_000
 
-var errMissing = errors.New("the response does not have the requested item")
+var errMissing = errors.New("requested item missing from response")
 
-// A Topic identifies a topic: old versions of requests have its name, new ones its
-// id. Requests have fields for both, and Encode leaves out the one that the version
-// does not have.
+// A Topic identifies a topic by name, for older request versions, and by ID,
+// for newer ones. The client sets both, and Encode omits the one that the
+// version lacks.
 type Topic struct {
 	Name string
 	ID   kwire.UUID

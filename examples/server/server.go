@@ -1,13 +1,14 @@
-// Package server is an example of a server without package kapi: a broker in memory
-// that uses only the messages of gen/kafka, the runtime kwire and the record batches of
-// kwire/records. It has the APIs for producing and fetching, and one partition for each
-// topic. Package fakebroker can do more with less code.
+// Package server shows how to write a server without kapi, using only
+// gen/kafka, kwire and kwire/records. It is an in-memory broker that supports
+// producing and fetching, with one partition per topic. Package fakebroker uses
+// kapi to do more with less code.
 package server
 
 import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"maps"
 	"net"
 	"sync"
 
@@ -19,15 +20,15 @@ import (
 // maxFrame limits the size of a request, in bytes.
 const maxFrame = 16 << 20
 
-// A Server is a broker. Several goroutines may use it at the same time.
+// A Server is an in-memory broker. It is safe for concurrent use.
 type Server struct {
 	mu     sync.Mutex
 	topics []*topic
-	// asked counts the requests by API and version.
-	asked map[Request]int
+	// requests counts the requests by API and version.
+	requests map[Request]int
 }
 
-// A Request is an API in a version.
+// A Request identifies one version of an API.
 type Request struct {
 	Key     kafka.Key
 	Version int16
@@ -35,7 +36,7 @@ type Request struct {
 
 // New returns a broker with the given topics, which are empty.
 func New(topics ...string) *Server {
-	s := &Server{asked: make(map[Request]int)}
+	s := &Server{requests: make(map[Request]int)}
 	for i, name := range topics {
 		t := &topic{name: name}
 		binary.BigEndian.PutUint64(t.id[8:], uint64(i+1))
@@ -48,14 +49,10 @@ func New(topics ...string) *Server {
 func (s *Server) Asked() map[Request]int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	asked := make(map[Request]int, len(s.asked))
-	for request, n := range s.asked {
-		asked[request] = n
-	}
-	return asked
+	return maps.Clone(s.requests)
 }
 
-// Serve answers all clients that connect, until l is closed.
+// Serve accepts and serves connections until l is closed.
 func (s *Server) Serve(l net.Listener) error {
 	host, port, err := address(l.Addr())
 	if err != nil {
@@ -86,12 +83,12 @@ func address(a net.Addr) (host string, port int32, err error) {
 type connection struct {
 	*Server
 	net.Conn
-	host string // the address for clients
+	host string // advertised to clients
 	port int32
 }
 
-// serve answers requests one after the other. It closes the connection after an
-// invalid request.
+// serve handles requests in order. It closes the connection after a malformed
+// or unsupported request.
 func (c *connection) serve() {
 	defer c.Close()
 	var out []byte
@@ -100,12 +97,12 @@ func (c *connection) serve() {
 		if err != nil {
 			return
 		}
-		header, resp, err := c.answer(frame)
+		header, resp, err := c.handle(frame)
 		if err != nil {
 			return
 		}
 		if resp == nil {
-			continue // the client wants no response
+			continue // Produce with acks=0 has no response
 		}
 		out, err = kafka.AppendResponse(out[:0], header.CorrelationId, resp, header.RequestApiVersion)
 		if err != nil {
@@ -117,14 +114,14 @@ func (c *connection) serve() {
 	}
 }
 
-func (c *connection) answer(frame []byte) (*kafka.RequestHeader, kwire.Message, error) {
+func (c *connection) handle(frame []byte) (*kafka.RequestHeader, kwire.Message, error) {
 	header, body, err := kafka.DecodeRequest(frame)
 	if header == nil {
 		return nil, nil, err
 	}
 	key, version := kafka.Key(header.RequestApiKey), header.RequestApiVersion
 	c.mu.Lock()
-	c.asked[Request{key, version}]++
+	c.requests[Request{key, version}]++
 	c.mu.Unlock()
 	if key == kafka.KeyApiVersions && errors.Is(err, kwire.ErrUnsupportedVersion) {
 		// The client is newer. It can read a response in version 0.
@@ -188,8 +185,7 @@ func (c *connection) metadata(req *kafka.MetadataRequest, version int16) *kafka.
 			resp.Topics = append(resp.Topics, t.metadata())
 			continue
 		}
-		unknown := kafka.MetadataResponseTopic{}
-		unknown.SetDefaults()
+		unknown := *kafka.NewMetadataResponseTopic()
 		unknown.Name, unknown.TopicId = wanted.Name, wanted.TopicId
 		unknown.ErrorCode = kerror.UnknownTopicOrPartition
 		resp.Topics = append(resp.Topics, unknown)

@@ -13,7 +13,7 @@ import (
 // nodeID is the id of the broker.
 const nodeID = 1
 
-// maxWait limits the wait for records, because the client may have gone.
+// maxWait caps long polls, because the client may have disconnected.
 const maxWait = time.Second
 
 // A topic has one partition.
@@ -26,11 +26,9 @@ type topic struct {
 }
 
 func (t *topic) metadata() kafka.MetadataResponseTopic {
-	m := kafka.MetadataResponseTopic{}
-	m.SetDefaults()
+	m := *kafka.NewMetadataResponseTopic()
 	m.Name, m.TopicId = kwire.StringOf(t.name), t.id
-	p := kafka.MetadataResponsePartition{}
-	p.SetDefaults()
+	p := *kafka.NewMetadataResponsePartition()
 	p.LeaderId, p.LeaderEpoch = nodeID, 0
 	p.ReplicaNodes, p.IsrNodes = []int32{nodeID}, []int32{nodeID}
 	m.Partitions = []kafka.MetadataResponsePartition{p}
@@ -76,8 +74,7 @@ func (s *Server) produce(req *kafka.ProduceRequest) *kafka.ProduceResponse {
 		t := s.find(wanted.Name, wanted.TopicId)
 		result := kafka.ProduceResponseTopicProduceResponse{Name: wanted.Name, TopicId: wanted.TopicId}
 		for _, partition := range wanted.PartitionData {
-			p := kafka.ProduceResponsePartitionProduceResponse{}
-			p.SetDefaults()
+			p := *kafka.NewProduceResponsePartitionProduceResponse()
 			p.Index, p.LogStartOffset = partition.Index, 0
 			code := errorCode(t, partition.Index)
 			if code == kerror.None {
@@ -95,8 +92,8 @@ func (s *Server) produce(req *kafka.ProduceRequest) *kafka.ProduceResponse {
 	return resp
 }
 
-// fetch answers at once if there are records or errors. Otherwise it waits as long as
-// the client allows, but at most maxWait.
+// fetch responds immediately if there are records or errors. Otherwise it waits
+// for the request's MaxWaitMs, up to maxWait.
 func (s *Server) fetch(req *kafka.FetchRequest) *kafka.FetchResponse {
 	resp, found := s.fetchNow(req)
 	if !found && req.MinBytes > 0 {
@@ -112,8 +109,7 @@ func (s *Server) fetchNow(req *kafka.FetchRequest) (resp *kafka.FetchResponse, f
 		t := s.find(wanted.Topic, wanted.TopicId)
 		result := kafka.FetchResponseFetchableTopicResponse{Topic: wanted.Topic, TopicId: wanted.TopicId}
 		for _, partition := range wanted.Partitions {
-			p := kafka.FetchResponsePartitionData{}
-			p.SetDefaults()
+			p := *kafka.NewFetchResponsePartitionData()
 			p.PartitionIndex, p.LogStartOffset = partition.Partition, 0
 			p.Records = []byte{}
 			code := errorCode(t, partition.Partition)
@@ -142,8 +138,7 @@ func (s *Server) listOffsets(req *kafka.ListOffsetsRequest) *kafka.ListOffsetsRe
 		t := s.find(wanted.Name, kwire.UUID{})
 		result := kafka.ListOffsetsResponseTopicResponse{Name: wanted.Name}
 		for _, partition := range wanted.Partitions {
-			p := kafka.ListOffsetsResponsePartitionResponse{}
-			p.SetDefaults()
+			p := *kafka.NewListOffsetsResponsePartitionResponse()
 			p.PartitionIndex = partition.PartitionIndex
 			code := errorCode(t, partition.PartitionIndex)
 			if code == kerror.None {
