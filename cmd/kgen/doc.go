@@ -106,6 +106,9 @@
 //	-listener LISTENER
 //	    leave out the APIs that brokers do not answer on this LISTENER:
 //	    broker, which clients use, or controller, for KRaft controllers
+//	-omit-absent
+//	    make Encode skip fields that the version lacks, instead of failing
+//	    if they are set
 //	-only LIST
 //	    generate only the messages (FetchRequest) or APIs (Fetch, for both
 //	    the request and the response) in LIST, separated by commas; may be
@@ -190,6 +193,9 @@
 //	-listener LISTENER
 //	    leave out the APIs that brokers do not answer on this LISTENER:
 //	    broker, which clients use, or controller, for KRaft controllers
+//	-omit-absent
+//	    make Encode skip fields that the version lacks, instead of failing
+//	    if they are set
 //	-only LIST
 //	    generate only the messages (FetchRequest) or APIs (Fetch, for both
 //	    the request and the response) in LIST, separated by commas; may be

@@ -19,13 +19,14 @@ import (
 
 // A Config describes the package to generate. Only Package is required.
 type Config struct {
-	Package   string                 // name of the Go package
-	Selection prune.Selection        // messages and versions to keep
-	Side      gogen.Side             // if set, omit the code that only the other side needs
-	Templates usertemplate.Templates // the user's templates and overrides
-	Tests     bool                   // also generate kgen_test.go
-	License   string                 // text for the top of each file
-	Arguments []string               // flags to record in [RegistryFile]
+	Package    string                 // name of the Go package
+	Selection  prune.Selection        // messages and versions to keep
+	Side       gogen.Side             // if set, omit the code that only the other side needs
+	OmitAbsent bool                   // make Encode skip the fields that a version lacks
+	Templates  usertemplate.Templates // the user's templates and overrides
+	Tests      bool                   // also generate kgen_test.go
+	License    string                 // text for the top of each file
+	Arguments  []string               // flags to record in [RegistryFile]
 }
 
 // A SelectionError reports a [Config.Selection] that does not match the set.
@@ -50,7 +51,7 @@ func Generate(set *model.Set, cfg Config) ([]output.File, []schema.Finding, erro
 	}
 	files = append(files, userFiles...)
 	if cfg.Tests {
-		tests, err := testgen.File(set, cfg.Package)
+		tests, err := testgen.Generate(set, cfg.goOptions())
 		if err != nil {
 			return nil, nil, internalError(err)
 		}
@@ -61,9 +62,13 @@ func Generate(set *model.Set, cfg Config) ([]output.File, []schema.Finding, erro
 	return files, nil, nil
 }
 
+func (cfg Config) goOptions() gogen.Options {
+	return gogen.Options{Package: cfg.Package, Side: cfg.Side, OmitAbsent: cfg.OmitAbsent, Overrides: cfg.Templates.Overrides}
+}
+
 // codecFiles renders the built-in templates, with the user's overrides.
 func codecFiles(set *model.Set, cfg Config) ([]output.File, []schema.Finding, error) {
-	opts := gogen.Options{Package: cfg.Package, Side: cfg.Side, Overrides: cfg.Templates.Overrides}
+	opts := cfg.goOptions()
 	rendered, diagnostics, err := gogen.Generate(set, opts)
 	if err != nil && len(opts.Overrides) == 0 {
 		return nil, nil, internalError(err)

@@ -41,11 +41,6 @@ type vector struct {
 // default in a version where the field is not nullable.
 const unencodable = "-"
 
-// File is Generate with default options.
-func File(set *model.Set, goPackage string) (output.File, error) {
-	return Generate(set, gogen.Options{Package: goPackage})
-}
-
 // Generate returns the tests for the package that [gogen.Generate] returns for
 // the same arguments.
 func Generate(set *model.Set, opts gogen.Options) (output.File, error) {

@@ -67,6 +67,7 @@ type generateOptions struct {
 	templates   string
 	licence     string
 	tests       bool
+	omitAbsent  bool
 	history     bool
 	packages    []string // patterns of packages to work on instead of out
 
@@ -86,6 +87,7 @@ func (opts *generateOptions) AddFlags(flags *flag.FlagSet) {
 	opts.flags = flags
 	base.SchemasFlag(flags, &opts.schemas)
 	base.HistoryFlag(flags, &opts.history)
+	flags.BoolVar(&opts.omitAbsent, "omit-absent", false, "make Encode skip fields that the version lacks, instead of failing if they are set")
 	flags.StringVar(&opts.out, "out", ".", "write to the folder `DIR`, which is created if it is missing")
 	flags.StringVar(&opts.packageName, "package", "", "the `NAME` of the Go package (default the name in other Go files of the output folder, "+
 		"else $GOPACKAGE if go generate runs kgen for that folder, else the name of the folder without invalid characters)")

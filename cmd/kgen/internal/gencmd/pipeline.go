@@ -61,10 +61,11 @@ func generateFiles(opts *generateOptions, std base.Stdio) ([]output.File, error)
 // config returns the generator's configuration. It reads the files that flags name.
 func (opts *generateOptions) config(goPackage string) (cfg codegen.Config, err error) {
 	cfg = codegen.Config{
-		Package:   goPackage,
-		Selection: opts.need.selection(opts.only),
-		Side:      gogen.Side(opts.need.side),
-		Tests:     opts.tests,
+		Package:    goPackage,
+		Selection:  opts.need.selection(opts.only),
+		Side:       gogen.Side(opts.need.side),
+		OmitAbsent: opts.omitAbsent,
+		Tests:      opts.tests,
 	}
 	if opts.templates != "" {
 		templates, err := usertemplate.Load(opts.templates)
