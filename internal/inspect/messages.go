@@ -11,6 +11,8 @@ import (
 
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/history"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // Hints is what the user knows about the input. The zero value describes the
@@ -123,7 +125,39 @@ func (s *stream) decodeRequest(src []byte) (*layout.Decoded, error) {
 	if len(src) >= requestIDOffset+4 {
 		s.pending[binary.BigEndian.Uint32(src[requestIDOffset:])] = request{m.APIKey, version}
 	}
-	return s.catalog.Decode(src, m, version, s.hints.Parts, s.opts)
+	decoded, err := s.catalog.Decode(src, m, version, s.hints.Parts, s.opts)
+	if err != nil {
+		return nil, err
+	}
+	if isMisreadResponse(decoded) {
+		return nil, fmt.Errorf("%w: invalid as %s v%d (%s)", ErrUnknownRequest, m.Name, version, decoded.Problem())
+	}
+	return decoded, nil
+}
+
+// isMisreadResponse reports whether a request is more likely a response. The
+// first correlation IDs of a connection read as the obsolete Produce v0 to v2,
+// so such a request must be well formed or have a readable client ID.
+func isMisreadResponse(d *layout.Decoded) bool {
+	obsoleteProduce := d.Message.APIName() == "Produce" && history.Has("Produce", d.Version)
+	wellFormed := d.Fault == nil && d.Leftover == 0
+	return obsoleteProduce && !wellFormed && !hasReadableClientID(d)
+}
+
+func hasReadableClientID(d *layout.Decoded) bool {
+	start := 10 // after the API key, version, correlation ID and string length
+	if d.Parts == layout.WholeFrame {
+		start += 4
+	}
+	if len(d.Bytes) < start {
+		return false
+	}
+	end := start + int(binary.BigEndian.Uint16(d.Bytes[start-2:]))
+	if end == start || end > len(d.Bytes) {
+		return false
+	}
+	id := string(d.Bytes[start:end])
+	return printable.Line(id) == id
 }
 
 // decodeResponse returns nil unless frame is a valid response to a pending

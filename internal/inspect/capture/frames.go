@@ -90,7 +90,7 @@ func (c *conversation) readFrame(s *side) bool {
 	at := s.captured(whole - 1)
 	c.consume(s, whole)
 	switch {
-	case s == c.client && c.sasl && !c.looksLikeRequest(frame):
+	case s == c.client && c.isToken(frame):
 		c.token(frame, at)
 	case s == c.client:
 		s.clientID = clientID(frame)

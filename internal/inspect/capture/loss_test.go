@@ -4,13 +4,16 @@ import (
 	"bytes"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/internal/inspect/capture"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/inspect/packet"
+	"github.com/kgen-go/kgen/schemas"
 )
 
 const responseWay = "10.0.0.2:9092 -> 10.0.0.1:4000"
@@ -226,35 +229,6 @@ func TestLosses(t *testing.T) {
 			"note: " + responseWay + ": 10 bytes without a Kafka request",
 		}},
 
-		{"versions that are too old", func(n *network) {
-			client, server := n.connect(4000)
-			for id := uint32(1); id < 4; id++ {
-				client.send(oldProduce(id, 1))
-				server.send(answer(id))
-			}
-			client.send(oldProduce(4, 0))
-			client.send(heartbeat(5))
-			server.send(answer(5))
-		}, []string{
-			"note: " + requestWay + ": unknown version 2 of ProduceRequest (known: 3-13)",
-			requestWay + " #1 Produce v2 26, 10 after 1ms", requestWay + " #2 Produce v2 26, 10 after 1ms", requestWay + " #3 Produce v2 26, 10 after 1ms",
-			requestWay + " #4 Produce v2 26, none expected", requestWay + " #5 Heartbeat v0 26, 10 after 1ms",
-		}},
-
-		{"versions that are too old, from the middle of a connection", func(n *network) {
-			client := &peer{n: n, port: 4000, seq: 77}
-			server := &peer{n: n, port: 9092, seq: 99, opposite: client}
-			client.opposite = server
-			server.send(answer(70))
-			client.send(oldProduce(71, 1)[:20])
-			client.send(oldProduce(71, 1)[20:])
-			server.send(answer(71))
-		}, []string{
-			"note: " + requestWay + ": unknown version 2 of ProduceRequest (known: 3-13)",
-			requestWay + " #71 Produce v2 26, 10 after 1ms",
-			"note: " + responseWay + ": 10 bytes are not complete frames",
-		}},
-
 		{"tokens", func(n *network) {
 			client, server := n.connect(4000)
 			client.send(frame("\x00\x11\x00\x00"+number(1)+"\x00\x02me", "\x00\x05PLAIN"))
@@ -366,6 +340,77 @@ func TestRandomLosses(t *testing.T) {
 		}
 		if len(some) < 150 || len(notes) > runs {
 			t.Errorf("seed %d: found %d calls and %d notes, want at least 150 calls and at most %d notes: %q", seed, len(some), len(notes), runs, notes)
+		}
+	}
+}
+
+// In a capture that starts mid-connection, a response with a small correlation
+// ID must not be taken for an obsolete Produce request, nor the reverse.
+func TestDirectionWithObsoleteVersions(t *testing.T) {
+	for name, body := range map[string]string{
+		"zeros":                   strings.Repeat("\x00", 16),
+		"a string as a client ID": number(1) + "\x00\x06orders" + number(0),
+	} {
+		n := newNetwork(t, false)
+		n.drop = func(number int) bool { return number < 3 } // the handshake
+		client, server := n.connect(4000)
+		server.send(frame(number(1), body))
+		client.send(frame("\x00\x00\x00\x00"+number(2)+"\x00\x02me", "\x00\x01"+number(100)+number(0)))
+		server.send(frame(number(2), number(0)))
+		want := requestWay + " #2 Produce v0 26, 12 after 1ms"
+		if lines := linesOf(t, n.bytes()); !slices.Contains(lines, want) {
+			t.Errorf("%s: got %q, want %q", name, lines, want)
+		}
+	}
+}
+
+// Requests are found even if their version predates the schemas.
+func TestVersionsMissingFromSchemas(t *testing.T) {
+	withoutHistory, err := layout.Load(schemas.FS(), "kafka")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, test := range []struct {
+		name  string
+		build func(n *network)
+		want  []string
+	}{
+		{"versions that are too old", func(n *network) {
+			client, server := n.connect(4000)
+			for id := uint32(1); id < 4; id++ {
+				client.send(oldProduce(id, 1))
+				server.send(answer(id))
+			}
+			client.send(oldProduce(4, 0))
+			client.send(heartbeat(5))
+			server.send(answer(5))
+		}, []string{
+			"note: " + requestWay + ": unknown version 2 of ProduceRequest (known: 3-13)",
+			requestWay + " #1 Produce v2 26, 10 after 1ms", requestWay + " #2 Produce v2 26, 10 after 1ms", requestWay + " #3 Produce v2 26, 10 after 1ms",
+			requestWay + " #4 Produce v2 26, none expected", requestWay + " #5 Heartbeat v0 26, 10 after 1ms",
+		}},
+
+		{"versions that are too old, from the middle of a connection", func(n *network) {
+			client := &peer{n: n, port: 4000, seq: 77}
+			server := &peer{n: n, port: 9092, seq: 99, opposite: client}
+			client.opposite = server
+			server.send(answer(70))
+			client.send(oldProduce(71, 1)[:20])
+			client.send(oldProduce(71, 1)[20:])
+			server.send(answer(71))
+		}, []string{
+			"note: " + requestWay + ": unknown version 2 of ProduceRequest (known: 3-13)",
+			requestWay + " #71 Produce v2 26, 10 after 1ms",
+			"note: " + responseWay + ": 10 bytes are not complete frames",
+		}},
+	} {
+		n, l := newNetwork(t, false), &log{}
+		test.build(n)
+		if err := capture.Read(bytes.NewReader(n.bytes()), withoutHistory, l); err != nil {
+			t.Fatal(err)
+		}
+		if d := cmp.Diff(test.want, l.lines); d != "" {
+			t.Errorf("%s: -want +got:\n%s", test.name, d)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"math/rand/v2"
 	"net/netip"
+	"sync"
 	"testing"
 	"time"
 
@@ -14,10 +15,14 @@ import (
 	"github.com/kgen-go/kgen/schemas"
 )
 
+var loadCatalog = sync.OnceValues(func() (*layout.Catalog, error) {
+	return layout.LoadWithHistory(schemas.FS(), "kafka")
+})
+
 // catalog returns the messages of the client protocol.
 func catalog(t testing.TB) *layout.Catalog {
 	t.Helper()
-	c, err := layout.Load(schemas.FS(), "kafka")
+	c, err := loadCatalog()
 	if err != nil {
 		t.Fatal(err)
 	}

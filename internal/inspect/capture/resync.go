@@ -7,6 +7,7 @@ import (
 
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/history"
 )
 
 const (
@@ -175,7 +176,7 @@ func (c *conversation) looksLikeRequest(data []byte) bool {
 		return false
 	}
 	const apiVersions = 18
-	key, version := int16(binary.BigEndian.Uint16(data[4:])), int16(binary.BigEndian.Uint16(data[6:]))
+	key, version := keyAndVersion(data)
 	m := c.out.message(key)
 	return m != nil && (m.Valid.Contains(version) || key == apiVersions) && hasClientID(data)
 }
@@ -187,7 +188,7 @@ func (c *conversation) looksOutdated(data []byte) bool {
 	if len(data) < requestStart {
 		return false
 	}
-	key, version := int16(binary.BigEndian.Uint16(data[4:])), int16(binary.BigEndian.Uint16(data[6:]))
+	key, version := keyAndVersion(data)
 	m := c.out.message(key)
 	return m != nil && version >= 0 && version < m.Valid.Low && binary.BigEndian.Uint16(data[requestPrefix:]) > 0 && hasClientID(data)
 }
@@ -224,6 +225,18 @@ func hasClientID(data []byte) bool {
 	return end < requestStart+length || utf8.Valid(data[requestStart:end])
 }
 
+// isObsolete reports whether data, which looks like a request, has a version
+// that Kafka 4 dropped.
+func (c *conversation) isObsolete(data []byte) bool {
+	key, version := keyAndVersion(data)
+	return history.Has(c.out.message(key).APIName(), version)
+}
+
+// keyAndVersion returns the API key and version in a request frame.
+func keyAndVersion(frame []byte) (key, version int16) {
+	return int16(binary.BigEndian.Uint16(frame[4:])), int16(binary.BigEndian.Uint16(frame[6:]))
+}
+
 // isRequest decides whether data, which looks like a request, is one.
 // startsPacket is set if a packet begins with data.
 func (c *conversation) isRequest(s *side, data []byte, startsPacket bool) verdict {
@@ -233,6 +246,11 @@ func (c *conversation) isRequest(s *side, data []byte, startsPacket bool) verdic
 		return yes
 	case c.client == nil && c.opener != nil && c.opener != s:
 		return no // servers do not open connections
+	case c.isObsolete(data) && !s.fromStart:
+		// Zeros and small correlation IDs read as Produce v0, so the header proves little.
+		if !startsPacket || (id == "" && c.client == nil) {
+			return no
+		}
 	case startsPacket && s.clientID == "" && (id != "" || c.client == s || c.opener == s):
 		return yes
 	case c.client == nil && !startsPacket:

@@ -15,6 +15,14 @@ func isHandshake(call *Call) bool {
 	return call.APIKey == saslHandshake && call.Version == 0
 }
 
+// isToken reports whether a frame from the client is a raw SASL token.
+func (c *conversation) isToken(frame []byte) bool {
+	if !c.sasl {
+		return false
+	}
+	return !c.looksLikeRequest(frame) || (c.isObsolete(frame) && clientID(frame) != c.client.clientID)
+}
+
 // token stores a token until it is answered.
 func (c *conversation) token(frame []byte, at time.Time) {
 	c.tokens = append(c.tokens, &Call{
