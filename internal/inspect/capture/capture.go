@@ -7,6 +7,7 @@
 package capture
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -81,6 +82,9 @@ func Read(r io.Reader, catalog *layout.Catalog, h Handler) error {
 
 func read(r io.Reader, catalog *layout.Catalog, h Handler, limit int) error {
 	source, err := pcap.NewReader(r)
+	if errors.Is(err, pcap.ErrDecompressionLimit) {
+		return err
+	}
 	if err != nil {
 		return fmt.Errorf("not a packet capture in pcap or pcapng format: %w", err)
 	}
@@ -103,8 +107,11 @@ func read(r io.Reader, catalog *layout.Catalog, h Handler, limit int) error {
 	if p.truncated > 0 {
 		out.note("%s truncated by the capturing program", phrase.Count(p.truncated, "packet"))
 	}
-	if readErr != nil {
-		out.note("the capture ends within a packet: %v", readErr)
+	switch {
+	case errors.Is(readErr, io.ErrUnexpectedEOF):
+		out.note("the capture is truncated after %s", phrase.Count(p.number, "packet"))
+	case readErr != nil:
+		out.note("stopped reading after %s: %v", phrase.Count(p.number, "packet"), readErr)
 	}
 	return out.err
 }

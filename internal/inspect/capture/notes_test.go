@@ -17,7 +17,21 @@ import (
 func TestNotes(t *testing.T) {
 	section := []byte("\x0a\x0d\x0d\x0a\x1c\x00\x00\x00\x4d\x3c\x2b\x1a\x09\x00\x00\x00\xff\xff\xff\xff\xff\xff\xff\xff\x1c\x00\x00\x00") // of version 9.0
 	for want, damage := range map[string]func(n *network) []byte{
-		"note: the capture ends within a packet": func(n *network) []byte {
+		"note: stopped reading after 6 packets: block of 33554432 bytes exceeds": func(n *network) []byte {
+			return append(n.bytes(), 6, 0, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0)
+		},
+		"4001 -> 10.0.0.2:9092: 26 bytes skipped: sequence numbers out of range": func(n *network) []byte {
+			client, _ := n.connect(4001)
+			client.sendAt(1<<30+1, heartbeat(3))
+			return n.bytes()
+		},
+		"4002 -> 10.0.0.2:9092: 26 bytes skipped: sequence numbers out of range": func(n *network) []byte {
+			client := &peer{n: n, port: 4002, opposite: &peer{port: 9092}} // no handshake
+			client.sendAt(26, heartbeat(4))
+			client.sendAt(0, heartbeat(3))
+			return n.bytes()
+		},
+		"note: the capture is truncated after 5 packets": func(n *network) []byte {
 			whole := n.bytes()
 			return whole[:len(whole)-3]
 		},

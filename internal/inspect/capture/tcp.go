@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/kgen-go/kgen/internal/inspect/packet"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 const (
@@ -51,6 +52,8 @@ type stream struct {
 	gapSince int       // value of tcpConnection.packets when the gap was found
 	end      uint32    // sequence number after the last byte
 	hasEnd   bool
+	position int64 // distance from first to next, without wraparound
+	stray    int64 // bytes skipped because they precede first or are far from next
 }
 
 // segment is data that waits for earlier segments.
@@ -126,6 +129,11 @@ func (c *tcpConnection) addSegment(from int, tcp *packet.Segment, at time.Time) 
 
 func (s *stream) begin(seq uint32) { s.known, s.first, s.next = true, seq, seq }
 
+func (s *stream) advance(n int) {
+	s.next += uint32(n)
+	s.position += int64(n)
+}
+
 // startsBefore reports whether the start of the stream was guessed too high and
 // seq is its real start. It returns false if data was already delivered.
 func (s *stream) startsBefore(seq uint32) bool {
@@ -138,9 +146,14 @@ func (s *stream) startsBefore(seq uint32) bool {
 func (c *tcpConnection) addData(from int, seq uint32, data []byte, at time.Time) {
 	s := &c.streams[from]
 	d := distance(seq, s.next)
+	isKeepAlive := len(data) == 1
+	if early := -int64(d) - s.position; early > 0 && d >= -maxWindow && !isKeepAlive {
+		s.stray += min(early, int64(len(data)))
+	}
 	switch {
 	case d > maxWindow || d < -maxWindow:
-		return // cannot belong to this stream
+		s.stray += int64(len(data))
+		return
 	case d > 0:
 		if len(s.waiting) == 0 {
 			s.gapSince = c.packets
@@ -154,7 +167,7 @@ func (c *tcpConnection) addData(from int, seq uint32, data []byte, at time.Time)
 		return
 	}
 	data = data[-d:]
-	s.next += uint32(len(data))
+	s.advance(len(data))
 	c.receive(&c.sides[from], data, at)
 	c.deliver(from)
 }
@@ -173,7 +186,7 @@ func (c *tcpConnection) deliver(from int) {
 		s.bytes -= len(w.data)
 		c.addHeld(-len(w.data) - segmentCost)
 		if -d < len(w.data) {
-			s.next += uint32(len(w.data) + d)
+			s.advance(len(w.data) + d)
 			c.receive(&c.sides[from], w.data[-d:], w.at)
 		}
 	}
@@ -198,7 +211,7 @@ func (c *tcpConnection) skipLost(from int) {
 func (c *tcpConnection) skipTo(from int, seq uint32, at time.Time) {
 	s := &c.streams[from]
 	lost := distance(seq, s.next)
-	s.next = seq
+	s.advance(lost)
 	c.lose(&c.sides[from], lost, at)
 	c.deliver(from)
 }
@@ -221,6 +234,9 @@ func (c *tcpConnection) finish() {
 		s := &c.streams[i]
 		if lost := s.missingEnd(); lost > 0 {
 			c.lose(&c.sides[i], lost, time.Time{})
+		}
+		if s.stray > 0 {
+			c.out.note("%s: %s skipped: sequence numbers out of range", c.name(&c.sides[i]), phrase.Count(s.stray, "byte"))
 		}
 	}
 	c.conversation.finish()

@@ -1,87 +1,140 @@
 package packet
 
 import (
+	"bytes"
 	"net/netip"
 	"slices"
 	"time"
 )
 
 const (
-	// maxContent limits the content of an IP packet in bytes. Fragments beyond it
-	// are invalid.
+	// maxContent is the largest payload of an IP packet.
 	maxContent = 1<<16 - 1
-	// maxFragmented is the number of IP packets whose fragments are remembered.
+	// maxFragmented limits the packets that are reassembled concurrently.
 	maxFragmented = 64
-	// maxWait is the time after which a fragment belongs to a new packet with the
-	// same number. Receivers wait as long.
-	maxWait = 30 * time.Second
-	// unit is the size in which offsets of fragments are counted.
+	// maxEvicted limits the IDs of evicted packets that are remembered.
+	maxEvicted = 1 << 14
+	// reassemblyTimeout is the time after which an ID denotes a new packet.
+	reassemblyTimeout = 30 * time.Second
+	// unit is the granularity of fragment offsets, in bytes.
 	unit = 8
 )
 
-// Fragments assembles IP packets from their fragments.
+// Fragments reassembles IP packets. The zero value is ready to use.
 type Fragments struct {
-	// Unused is the number of fragments so far whose packets are not complete.
+	// Unused counts the fragments whose packets are incomplete.
 	Unused int
 
-	recent []*fragmented // oldest first
+	recent  []*reassembly // oldest first; complete ones stay to detect duplicates
+	evicted map[packetID]bool
 }
 
-// fragmented is an IP packet that was sent in fragments.
-type fragmented struct {
+// A reassembly collects the fragments of one packet.
+type reassembly struct {
 	id       packetID
 	since    time.Time // when the first fragment was captured
-	count    int       // number of fragments
-	content  [maxContent]byte
-	have     [maxContent/unit + 1]bool // the units of the content that were captured
-	size     int                       // of the content; 0 if unknown
+	count    int       // of fragments
+	content  []byte    // recycled, so valid only where have is set
+	have     [maxContent/unit + 1]bool
+	size     int // of the content, or 0 until the last fragment arrives
 	complete bool
 }
 
 // packetID identifies the packet of a fragment.
 type packetID struct {
-	from, to netip.Addr
-	protocol byte
 	number   uint32
+	protocol byte
+	from, to netip.Addr
 }
 
-// add adds a fragment. It returns the content of the IP packet if this was the last
-// missing fragment, and nil otherwise.
+// add adds a fragment. If that completes its packet, add returns the payload,
+// which is valid until the next call.
 func (f *Fragments) add(id packetID, at time.Time, offset int, isLast bool, data []byte) []byte {
-	i := slices.IndexFunc(f.recent, func(p *fragmented) bool { return p.id == id && at.Sub(p.since) < maxWait })
-	if i < 0 {
-		if len(f.recent) == maxFragmented {
-			f.recent = slices.Delete(f.recent, 0, 1)
-		}
-		i = len(f.recent)
-		f.recent = append(f.recent, &fragmented{id: id, since: at})
+	p := f.lookup(id, at)
+	if p == nil || offset+len(data) > maxContent {
+		f.Unused++
+		return nil
 	}
-	p := f.recent[i]
 	if p.complete {
-		return nil // captured twice
+		if offset <= p.size && bytes.HasPrefix(p.content[offset:p.size], data) {
+			return nil // captured twice
+		}
+		p.reset(id, at) // the sender reused the ID
 	}
-	p.count++
 	f.Unused++
-	end := offset + len(data)
-	if end > maxContent {
+	p.insert(offset, isLast, data)
+	if !p.complete {
 		return nil
 	}
-	if isLast {
-		p.size = end
-	} else {
-		end -= end % unit // the capture may have only the start of the fragment
-	}
-	copy(p.content[offset:end], data)
-	for i := offset / unit; i*unit < end; i++ {
-		p.have[i] = true
-	}
-	if p.size == 0 || slices.Contains(p.have[:(p.size+unit-1)/unit], false) {
-		return nil
-	}
-	p.complete = true
 	f.Unused -= p.count
 	return p.content[:p.size]
 }
+
+// lookup finds or starts the reassembly of a packet. It returns nil if there is
+// no room.
+func (f *Fragments) lookup(id packetID, at time.Time) *reassembly {
+	for _, p := range f.recent {
+		if p.id == id && !p.expired(at) {
+			return p
+		}
+	}
+	p := f.makeRoom(id, at)
+	if p == nil {
+		return nil
+	}
+	p.reset(id, at)
+	f.recent = append(f.recent, p)
+	return p
+}
+
+// makeRoom returns an unused reassembly, evicting the oldest if all are in
+// progress. It returns nil rather than evict for a packet that was itself
+// evicted: that one is lost anyway, and each loss would cause another.
+func (f *Fragments) makeRoom(id packetID, at time.Time) *reassembly {
+	if len(f.recent) < maxFragmented {
+		return &reassembly{content: make([]byte, maxContent+1)}
+	}
+	i := slices.IndexFunc(f.recent, func(p *reassembly) bool { return p.complete })
+	if i < 0 {
+		if f.evicted[id] && !f.recent[0].expired(at) {
+			return nil
+		}
+		if f.evicted == nil || len(f.evicted) == maxEvicted {
+			f.evicted = map[packetID]bool{}
+		}
+		i = 0
+		f.evicted[f.recent[i].id] = true
+	}
+	p := f.recent[i]
+	f.recent = slices.Delete(f.recent, i, i+1)
+	return p
+}
+
+func (p *reassembly) expired(now time.Time) bool { return now.Sub(p.since) >= reassemblyTimeout }
+
+func (p *reassembly) reset(id packetID, at time.Time) {
+	*p = reassembly{id: id, since: at, content: p.content}
+}
+
+// insert copies a fragment into p and updates p.complete.
+func (p *reassembly) insert(offset int, isLast bool, data []byte) {
+	p.count++
+	end := offset + len(data)
+	if isLast {
+		p.size = end
+	} else {
+		end -= end % unit // the fragment may be truncated
+	}
+	copy(p.content[offset:end], data)
+	clear(p.content[end : units(end)*unit])
+	for i := offset / unit; i < units(end); i++ {
+		p.have[i] = true
+	}
+	p.complete = p.size > 0 && !slices.Contains(p.have[:units(p.size)], false)
+}
+
+// units returns the number of units that n bytes occupy.
+func units(n int) int { return (n + unit - 1) / unit }
 
 // fragment reads a fragment of an IP packet. It returns the layer after IP when the
 // packet is complete.

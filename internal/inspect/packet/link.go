@@ -101,8 +101,10 @@ func etherType(t int, b []byte) (layer, []byte) {
 		return ppp, b
 	case 0x6558:
 		return ethernet, b
-	case 0x88be: // ERSPAN, type II
+	case erspan2Type:
 		return ethernet, after(b, 8)
+	case erspan3Type:
+		return erspan3, b
 	}
 	if t < 0x600 {
 		return llc, b[:min(t, len(b))]

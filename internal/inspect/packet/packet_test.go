@@ -94,6 +94,7 @@ func TestOthers(t *testing.T) {
 		{"GUE with a field", 101, "4500 0050 0000 0000 40 11 0000 c0a80001 c0a80002 c350 17c0 003c 0000 01 04 0000 00000000" + inner, packet.TCP},
 		{"GUE without a header", 101, "4500 0048 0000 0000 40 11 0000 c0a80001 c0a80002 c350 17c0 0034 0000" + inner, packet.TCP},
 		{"GUE control message", 101, "4500 004c 0000 0000 40 11 0000 c0a80001 c0a80002 c350 17c0 0038 0000 20 04 0000" + inner, packet.NotTCP},
+		{"ERSPAN III without Ethernet", 101, "4500 0050 0000 0000 40 2f 0000 c0a80001 c0a80002 0000 22eb 2001 0001 00000000 0000 0800" + inner, packet.TCP},
 		{"ARP", 1, "000000000000 000000000000 0806" + strings.Repeat("00", 28), packet.NotTCP},
 		{"encrypted wireless", 105, "0841 0000 000000000000 000000000000 000000000000 0000 aaaa03 000000 0800" + inner, packet.NotTCP},
 		{"unknown link type", 300, inner, packet.UnknownLink},

@@ -112,7 +112,33 @@ func gre(_ *decoder, b []byte) (layer, []byte) {
 			break
 		}
 	}
+	if next == erspan2Type && flags&sequence == 0 {
+		return ethernet, b // ERSPAN type I has neither a sequence number nor a header
+	}
 	return etherType(next, b)
+}
+
+// The EtherTypes of ERSPAN, which carries mirrored traffic.
+const (
+	erspan2Type = 0x88be // also type I
+	erspan3Type = 0x22eb
+)
+
+func erspan3(_ *decoder, b []byte) (layer, []byte) {
+	size := 12
+	if len(b) < size {
+		return nil, nil
+	}
+	if hasSubheader := b[11]&1 != 0; hasSubheader {
+		size += 8
+	}
+	switch frameType := b[10] >> 2 & 0x1f; frameType {
+	case 0:
+		return ethernet, after(b, size)
+	case 2:
+		return ip, after(b, size)
+	}
+	return nil, nil
 }
 
 // mpls reads labels. The packet after the last one has no type.

@@ -40,7 +40,7 @@ func (r *Reader) openClassic() error {
 			return r.readFileHeader()
 		}
 	}
-	return fmt.Errorf("it begins with the bytes % x", magic)
+	return fmt.Errorf("unknown magic number % x", magic)
 }
 
 func (r *Reader) readFileHeader() error {
@@ -72,7 +72,7 @@ func (r *Reader) nextClassic() (Packet, error) {
 		captured, size = size, captured
 	}
 	if captured < 0 || captured > maxPacket {
-		return Packet{}, fmt.Errorf("a packet claims to have %d bytes", uint32(captured))
+		return Packet{}, tooLarge("packet", uint32(captured))
 	}
 	data, err := r.read(captured)
 	if err != nil {

@@ -57,10 +57,15 @@ type Reader struct {
 // 64 KiB of IP.
 const maxPacket = 16 << 20
 
+// tooLarge returns the error for a packet or block that exceeds maxPacket.
+func tooLarge(what string, size uint32) error {
+	return fmt.Errorf("%s of %d bytes exceeds the packet size limit of %d MiB", what, size, maxPacket>>20)
+}
+
 // NewReader returns a Reader for a file in either format, which may be
 // compressed.
 func NewReader(r io.Reader) (*Reader, error) {
-	plain, err := decompress(bufio.NewReaderSize(r, 1<<16))
+	plain, err := decompress(r)
 	if err != nil {
 		return nil, err
 	}
@@ -70,42 +75,49 @@ func NewReader(r io.Reader) (*Reader, error) {
 	case err != nil && !errors.Is(err, io.EOF):
 		return nil, err
 	case err != nil:
-		return nil, errors.New("it has fewer than 4 bytes")
+		return nil, errors.New("file too short for a pcap header")
 	case binary.BigEndian.Uint32(magic) == sectionHeader:
 		return reader, reader.openNG()
 	}
-	if program := madeBy(plain); program != "" {
-		return nil, fmt.Errorf("it is a file of %s; convert it with Wireshark: editcap FILE new.pcapng", program)
+	if program := unsupportedFormat(plain); program != "" {
+		return nil, fmt.Errorf("unsupported %s format; convert it with Wireshark: editcap FILE new.pcapng", program)
 	}
 	return reader, reader.openClassic()
 }
 
-// madeBy returns the program that wrote a capture in another format, or "".
-func madeBy(r *bufio.Reader) string {
+// unsupportedFormat returns the program that wrote a capture in another format, or "".
+func unsupportedFormat(r *bufio.Reader) string {
 	head, _ := r.Peek(8)
 	if !bytes.Contains(head, []byte{0}) {
 		return "" // this is text, such as base64
 	}
-	return foreign[string(head[:min(4, len(head))])]
+	return unsupportedFormats[string(head[:min(4, len(head))])]
 }
 
-// foreign has the programs that write captures in other formats, by the first
+// unsupportedFormats has the programs that write captures in other formats, by the first
 // bytes of these.
-var foreign = map[string]string{"GMBU": "Microsoft Network Monitor", "RTSS": "Microsoft Network Monitor", "snoo": "snoop", "XCP\x00": "NetXRay"}
+var unsupportedFormats = map[string]string{
+	"GMBU":    "Microsoft Network Monitor",
+	"RTSS":    "Microsoft Network Monitor",
+	"snoo":    "snoop",
+	"XCP\x00": "NetXRay",
+}
 
 // IsCapture reports whether a file that begins with head is a capture. For a
 // compressed one, head must contain the whole first block.
 func IsCapture(head []byte) bool {
-	plain, err := decompress(bufio.NewReader(bytes.NewReader(head)))
+	plain, err := decompress(bytes.NewReader(head))
 	if err != nil {
 		return false
 	}
 	magic, err := plain.Peek(4)
 	if err != nil {
-		return false
+		return errors.Is(err, ErrDecompressionLimit) // let NewReader report it
 	}
 	known := []uint32{sectionHeader, microseconds, nanoseconds, modified}
-	return slices.Contains(known, binary.LittleEndian.Uint32(magic)) || slices.Contains(known, binary.BigEndian.Uint32(magic)) || madeBy(plain) != ""
+	return slices.Contains(known, binary.LittleEndian.Uint32(magic)) ||
+		slices.Contains(known, binary.BigEndian.Uint32(magic)) ||
+		unsupportedFormat(plain) != ""
 }
 
 // Next returns the next packet. Its data is valid until the following call. The
@@ -119,13 +131,13 @@ func (r *Reader) read(n int) ([]byte, error) {
 	r.data.Reset()
 	// The buffer grows with the data, so a wrong size needs no memory.
 	if _, err := io.CopyN(&r.data, r.r, int64(n)); err != nil {
-		return nil, inside(err)
+		return nil, noEOF(err)
 	}
 	return r.data.Bytes(), nil
 }
 
-// inside returns the error for a file that ends where more bytes are needed.
-func inside(err error) error {
+// noEOF returns the error for a file that ends where more bytes are needed.
+func noEOF(err error) error {
 	if errors.Is(err, io.EOF) {
 		return io.ErrUnexpectedEOF
 	}

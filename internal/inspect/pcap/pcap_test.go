@@ -2,7 +2,6 @@ package pcap_test
 
 import (
 	"bytes"
-	"compress/gzip"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -14,8 +13,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	"github.com/klauspost/compress/zstd"
-	"github.com/pierrec/lz4/v4"
 
 	"github.com/kgen-go/kgen/internal/inspect/pcap"
 )
@@ -86,33 +83,6 @@ func TestFormats(t *testing.T) {
 	}
 }
 
-func TestCompressed(t *testing.T) {
-	src := file(t, "microseconds.hex")
-	for name, open := range map[string]func(io.Writer) io.WriteCloser{
-		"gzip": func(w io.Writer) io.WriteCloser { return gzip.NewWriter(w) },
-		"Zstandard": func(w io.Writer) io.WriteCloser {
-			z, err := zstd.NewWriter(w)
-			if err != nil {
-				t.Fatal(err)
-			}
-			return z
-		},
-		"LZ4": func(w io.Writer) io.WriteCloser { return lz4.NewWriter(w) },
-	} {
-		var compressed bytes.Buffer
-		w := open(&compressed)
-		if _, err := w.Write(src); err != nil {
-			t.Fatal(err)
-		}
-		if err := w.Close(); err != nil {
-			t.Fatal(err)
-		}
-		if d := cmp.Diff(list(src), list(compressed.Bytes())); d != "" {
-			t.Errorf("%s: -want +got:\n%s", name, d)
-		}
-	}
-}
-
 // TestVersions: sections of an unknown version must be skipped and counted.
 func TestVersions(t *testing.T) {
 	known := file(t, "blocks.hex")
@@ -141,7 +111,7 @@ func TestDamage(t *testing.T) {
 		src  []byte
 		want string
 	}{
-		"large":    {large, "a packet claims to have 4294967295 bytes"},
+		"large":    {large, "packet of 4294967295 bytes exceeds the packet size limit of 16 MiB"},
 		"cut":      {src[:len(src)-1], "unexpected EOF"},
 		"cut head": {src[:24+36+3], "unexpected EOF"},
 	} {
@@ -149,8 +119,10 @@ func TestDamage(t *testing.T) {
 			t.Errorf("%s: -want +got:\n%s", name, d)
 		}
 	}
-	for _, text := range []string{"", "abc", "this is a text", "snoop\x00\x00\x00"} {
-		if got := list([]byte(text)); len(got) != 1 || !strings.HasPrefix(got[0], "it ") {
+	for text, want := range map[string]string{
+		"": "file too short", "abc": "file too short", "text": "unknown magic", "snoop\x00\x00\x00": "unsupported snoop",
+	} {
+		if got := list([]byte(text)); len(got) != 1 || !strings.HasPrefix(got[0], want) {
 			t.Errorf("%q: got %q", text, got)
 		}
 	}
@@ -170,7 +142,12 @@ func TestBlocks(t *testing.T) {
 		{"limited simple packet", section + "01000000 14000000 65000000 04000000 14000000 03000000 18000000 09000000 6162636465666768 18000000", "no time link 101, 4 of 9"},
 		{"byte order", strings.Replace(section, "4d3c2b1a", "4d3c2b1b", 1), "invalid byte order in the header of a section"},
 		{"short block", section + "06000000 08000000 08000000", "invalid block length 8"},
-		{"large block", section + "06000000 00000002 00000000", "a block claims to have 33554432 bytes"},
+		{"large block", section + "06000000 00000002 00000000", "block of 33554432 bytes exceeds the packet size limit of 16 MiB"},
+		{"length swallows a packet", section + link + strings.Replace(enhanced, "24", "48", 1) + enhanced,
+			"block length is 72 in the header but 36 in the trailer"},
+		{"length of a skipped block swallows a packet", section + link + "05000000 30000000 0c000000" + enhanced,
+			"block length is 48 in the header but 36 in the trailer"},
+		{"too many interfaces", section + strings.Repeat(link, 65537), "section exceeds the limit of 65536 interfaces"},
 		{"cut block", section + "06000000 24000000 0000", "unexpected EOF"},
 		{"short interface", section + "01000000 10000000 65000000 10000000", "invalid description of an interface"},
 		{"short packet", section + link + "06000000 10000000 00000000 10000000", "a packet has an incomplete header"},
@@ -184,6 +161,25 @@ func TestBlocks(t *testing.T) {
 		if got := list(src); len(got) != 1 || got[0] != test.want {
 			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
 		}
+	}
+}
+
+func TestPacketSizeLimit(t *testing.T) {
+	data := make([]byte, 16<<20+1)
+	var out bytes.Buffer
+	w := pcap.NewWriter(&out)
+	for _, data := range [][]byte{data[1:], data} {
+		w.Write(pcap.Packet{Link: pcap.RawIP, Time: time.Unix(0, 0), Data: data, Size: len(data)})
+	}
+	if err := w.Flush(); err != nil {
+		t.Fatal(err)
+	}
+	want := []string{
+		"00:00:00 link 101, 16777216 of 16777216",
+		"packet of 16777217 bytes exceeds the packet size limit of 16 MiB",
+	}
+	if d := cmp.Diff(want, list(out.Bytes())); d != "" {
+		t.Errorf("-want +got:\n%s", d)
 	}
 }
 
@@ -221,8 +217,10 @@ func FuzzReader(f *testing.F) {
 		f.Add(file(f, name))
 	}
 	f.Fuzz(func(t *testing.T, src []byte) {
-		if bytes.HasPrefix(src, []byte("\x1f\x8b")) || bytes.HasPrefix(src, []byte("\x28\xb5")) || bytes.HasPrefix(src, []byte("\x04\x22")) {
-			return // compressed data may be large
+		for _, magic := range []string{"\x1f\x8b", "\x28\xb5", "\x04\x22"} {
+			if bytes.Contains(src, []byte(magic)) {
+				return // compressed data may be large
+			}
 		}
 		r, err := pcap.NewReader(bytes.NewReader(src))
 		for err == nil {

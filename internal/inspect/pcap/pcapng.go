@@ -18,6 +18,15 @@ const (
 	enhancedPacket       = 6
 )
 
+const (
+	// blockFraming is the size of a block's type and its two lengths.
+	blockFraming = 12
+	// maxBlock leaves room for the header and options of the largest packet.
+	maxBlock = maxPacket + 128<<10
+	// maxInterfaces limits the interfaces of a section, which stay in memory.
+	maxInterfaces = 1 << 16
+)
+
 // byteOrderMagic follows the length of a section header.
 const byteOrderMagic = 0x1a2b3c4d
 
@@ -46,7 +55,7 @@ func (r *Reader) openNG() error {
 			return errors.New("unsupported pcapng version")
 		}
 		if err != nil {
-			return inside(err)
+			return noEOF(err)
 		}
 		if kind == sectionHeader && r.startSection(body) {
 			return nil
@@ -67,6 +76,9 @@ func (r *Reader) nextNG() (Packet, error) {
 			if len(body) < 8 {
 				return Packet{}, errors.New("invalid description of an interface")
 			}
+			if len(r.interfaces) == maxInterfaces {
+				return Packet{}, fmt.Errorf("section exceeds the limit of %d interfaces", maxInterfaces)
+			}
 			r.interfaces = append(r.interfaces, r.describe(body))
 		case kind == simplePacket || kind == oldPacket || kind == enhancedPacket:
 			return r.packet(kind, body)
@@ -77,12 +89,12 @@ func (r *Reader) nextNG() (Packet, error) {
 // block returns the next block without its type and lengths. The body is nil
 // for types that do not matter.
 func (r *Reader) block() (kind uint32, body []byte, err error) {
-	start, err := r.r.Peek(12)
+	start, err := r.r.Peek(blockFraming)
 	if err != nil && len(start) == 0 {
 		return 0, nil, err
 	}
 	if err != nil {
-		return 0, nil, inside(err)
+		return 0, nil, noEOF(err)
 	}
 	if binary.BigEndian.Uint32(start) == sectionHeader {
 		r.order = binary.LittleEndian
@@ -93,26 +105,45 @@ func (r *Reader) block() (kind uint32, body []byte, err error) {
 		}
 	}
 	kind = r.order.Uint32(start)
-	const around = 12 // the type, and the length at both ends
-	size := int64(r.order.Uint32(start[4:])) - around
-	if size < 0 {
-		return 0, nil, fmt.Errorf("invalid block length %d", size+around)
+	length := r.order.Uint32(start[4:])
+	if length < blockFraming {
+		return 0, nil, fmt.Errorf("invalid block length %d", length)
 	}
 	if _, err := r.r.Discard(8); err != nil {
 		return 0, nil, err
 	}
+	body, err = r.blockBody(kind, length)
+	if err != nil {
+		return 0, nil, err
+	}
+	return kind, body, r.blockTrailer(length)
+}
+
+// blockBody reads the body of a block, or skips it if its type is irrelevant.
+func (r *Reader) blockBody(kind, length uint32) ([]byte, error) {
 	switch kind {
 	case sectionHeader, interfaceDescription, oldPacket, simplePacket, enhancedPacket:
-		if size > maxPacket {
-			return 0, nil, fmt.Errorf("a block claims to have %d bytes", size+around)
+		if length > maxBlock {
+			return nil, tooLarge("block", length)
 		}
-		if body, err = r.read(int(size) + 4); err != nil {
-			return 0, nil, err
-		}
-		return kind, body[:size], nil
+		return r.read(int(length - blockFraming))
 	}
-	_, err = io.CopyN(io.Discard, r.r, size+4)
-	return kind, nil, inside(err)
+	_, err := io.CopyN(io.Discard, r.r, int64(length-blockFraming))
+	return nil, noEOF(err)
+}
+
+// blockTrailer verifies the copy of the length that ends a block. Otherwise a
+// corrupt length could swallow the following packets.
+func (r *Reader) blockTrailer(length uint32) error {
+	trailer, err := r.r.Peek(4)
+	if err != nil {
+		return noEOF(err)
+	}
+	if repeated := r.order.Uint32(trailer); repeated != length {
+		return fmt.Errorf("block length is %d in the header but %d in the trailer", length, repeated)
+	}
+	_, err = r.r.Discard(4)
+	return err
 }
 
 // startSection reads the header of a section. It returns false if the version
@@ -180,6 +211,9 @@ func (r *Reader) packet(kind uint32, body []byte) (Packet, error) {
 	}
 	if captured < 0 || captured > len(data) {
 		return Packet{}, fmt.Errorf("a packet claims to have %d bytes, but its block has %d", captured, len(data))
+	}
+	if captured > maxPacket {
+		return Packet{}, tooLarge("packet", uint32(captured))
 	}
 	p.Data = data[:captured]
 	return p, nil
