@@ -38,6 +38,9 @@ type forwarder struct {
 
 	mu      sync.Mutex
 	awaited map[int32]request // requests whose response may have addresses
+	// older is the previous generation of awaited. Entries must age out, because
+	// a Produce request with acks=0 never gets a response.
+	older map[int32]request
 }
 
 // request has what is needed to decode its response.
@@ -71,9 +74,11 @@ func (f *forwarder) remember(head []byte) {
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if len(f.awaited) < maxAwaited {
-		f.awaited[int32(binary.BigEndian.Uint32(head[8:]))] = r
+	if len(f.awaited) == maxAwaited {
+		f.older = f.awaited
+		f.awaited = map[int32]request{}
 	}
+	f.awaited[int32(binary.BigEndian.Uint32(head[8:]))] = r
 }
 
 // responses forwards the data of the server. It replaces the addresses of
@@ -108,7 +113,11 @@ func (f *forwarder) awaitedRequest(head []byte) (request, bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	r, found := f.awaited[id]
+	if !found {
+		r, found = f.older[id]
+	}
 	delete(f.awaited, id)
+	delete(f.older, id)
 	return r, found
 }
 

@@ -3,6 +3,7 @@ package tap_test
 import (
 	"bytes"
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -42,6 +43,21 @@ func TestForward(t *testing.T) {
 		_, got := tap.Forward(catalog(t), ask, metadata(1, broker))
 		if d := cmp.Diff(fmt.Sprintf("%x", metadata(1, want)), fmt.Sprintf("%x", got)); d != "" {
 			t.Errorf("%s (-want +got):\n%s", broker, d)
+		}
+	}
+}
+
+// Produce requests with acks=0 must not crowd out later requests.
+func TestRewriteAfterManyUnansweredRequests(t *testing.T) {
+	ask := framed(metadataRequest + number(1) + "\xff\xff" + number(0))
+	var produces []byte
+	for id := range 1 << 16 {
+		produces = append(produces, framed("\x00\x00\x00\x03"+number(id+2))...)
+	}
+	for _, requests := range [][]byte{slices.Concat(produces, ask), slices.Concat(ask, produces)} {
+		_, got := tap.Forward(catalog(t), requests, metadata(1, "b:1"))
+		if want := metadata(1, "10.0.0.9:7"); !bytes.Equal(got, want) {
+			t.Errorf("the client received %x, want %x", got, want)
 		}
 	}
 }

@@ -9,12 +9,11 @@ import (
 	"fmt"
 	"net"
 	"strconv"
-	"strings"
 	"sync"
 	"time"
-	"unicode"
 
 	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // maxBrokers limits the number of listeners. A response may name any number of
@@ -71,16 +70,14 @@ func Start(catalog *layout.Catalog, listen, broker string, w Watcher, log func(t
 	if _, _, err := net.SplitHostPort(broker); err != nil {
 		return nil, err
 	}
-	// The names of brokers may contain control characters for terminals.
-	printable := func(text string) {
-		log(strings.Map(func(r rune) rune {
-			if !unicode.IsPrint(r) {
-				return '?'
-			}
-			return r
-		}, text))
+	t := &Tap{
+		catalog: catalog,
+		watch:   newQueue(w),
+		log:     func(text string) { log(printable.Line(text)) }, // host names come from the network
+		host:    host,
+		ports:   map[string]int{},
+		conns:   map[net.Conn]bool{},
 	}
-	t := &Tap{catalog: catalog, watch: newQueue(w), log: printable, host: host, ports: map[string]int{}, conns: map[net.Conn]bool{}}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if _, err := t.listen(listen, broker); err != nil {

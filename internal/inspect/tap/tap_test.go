@@ -21,7 +21,7 @@ import (
 
 func catalog(t testing.TB) *layout.Catalog {
 	t.Helper()
-	c, err := layout.Load(schemas.FS(), "kafka")
+	c, err := layout.LoadWithHistory(schemas.FS(), "kafka")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -373,8 +373,8 @@ func TestControlCharacters(t *testing.T) {
 	}
 	defer tapped.Close()
 	ask(t, dial(t, tapped.Addr().String()), framed(metadataRequest+number(1)+"\xff\xff"+number(0)))
-	if all := remarks.snapshot(); !strings.HasSuffix(all[len(all)-1], " leads to broker a?c?:1") {
-		t.Errorf("log %q, want the broker a?c?:1 at the end", all)
+	if all := remarks.snapshot(); !strings.HasSuffix(all[len(all)-1], ` leads to broker a\x1bc\n:1`) {
+		t.Errorf("log %q, want the escaped host name at the end", all)
 	}
 }
 

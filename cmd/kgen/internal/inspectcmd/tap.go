@@ -89,24 +89,26 @@ func (opts *tapOptions) Run(std base.Stdio) error {
 	return opts.forward(ctx, catalog, p, std)
 }
 
-// forward runs the tap until ctx ends.
-func (opts *tapOptions) forward(ctx context.Context, catalog *layout.Catalog, p *tapPrinter, std base.Stdio) (err error) {
+// forward runs the tap until ctx is canceled, and writes the capture of -write.
+func (opts *tapOptions) forward(ctx context.Context, catalog *layout.Catalog, p *tapPrinter, std base.Stdio) error {
 	calls := tap.NewCalls(catalog, p)
-	watchers := tap.All{calls}
-	if opts.write != "" {
-		f, err := os.Create(opts.write)
-		if err != nil {
-			return err
-		}
-		defer f.Close()
-		w := tap.NewPacketWriter(f)
-		watchers = append(watchers, w)
-		defer func() {
-			err = errors.Join(err, w.Flush(), f.Close())
-		}()
+	if opts.write == "" {
+		err := opts.serve(ctx, catalog, calls, std)
+		return errors.Join(err, calls.Err())
 	}
+	f, err := os.Create(opts.write)
+	if err != nil {
+		return err
+	}
+	packets := tap.NewPacketWriter(f)
+	err = opts.serve(ctx, catalog, tap.All{calls, packets}, std)
+	return errors.Join(err, calls.Err(), packets.Flush(), f.Close())
+}
+
+// serve reports traffic to w until ctx is canceled.
+func (opts *tapOptions) serve(ctx context.Context, catalog *layout.Catalog, w tap.Watcher, std base.Stdio) error {
 	var mu sync.Mutex
-	t, err := tap.Start(catalog, opts.listen, opts.to, watchers, func(text string) {
+	t, err := tap.Start(catalog, opts.listen, opts.to, w, func(text string) {
 		mu.Lock()
 		defer mu.Unlock()
 		fmt.Fprintln(std.Err, text)
@@ -116,7 +118,7 @@ func (opts *tapOptions) forward(ctx context.Context, catalog *layout.Catalog, p 
 	}
 	<-ctx.Done()
 	t.Close()
-	return calls.Err()
+	return nil
 }
 
 // A tapPrinter prints the calls of some APIs, or of all if apis is empty.
