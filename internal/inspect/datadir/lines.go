@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kgen-go/kgen/internal/text/phrase"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // Lines describes the contents of an index or a checkpoint. It calls line for
@@ -54,7 +55,9 @@ type listing struct {
 	lines, problems func(text string)
 }
 
-func (l *listing) line(format string, args ...any) { l.lines(fmt.Sprintf(format, args...)) }
+func (l *listing) line(format string, args ...any) {
+	l.lines(printable.Line(fmt.Sprintf(format, args...)))
+}
 
 func (l *listing) problem(format string, args ...any) { l.problems(fmt.Sprintf(format, args...)) }
 

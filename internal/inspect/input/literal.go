@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // isLiteral reports whether text is a string in quotes. As in Python, there may
@@ -116,7 +118,7 @@ func unescape(text string) ([]byte, error) {
 			dst = append(dst, escapes[c])
 			continue
 		default:
-			return nil, fmt.Errorf(`invalid escape \%c`, c)
+			return nil, fmt.Errorf(`invalid escape \%s`, printable.Line(text[i:i+1]))
 		}
 		n, err := strconv.ParseUint(digits, base, bits)
 		if err != nil || base == 16 && len(digits) != bits/4 {

@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"github.com/kgen-go/kgen/internal/text/phrase"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // Tree is the result of decoding bytes.
@@ -82,7 +83,7 @@ type Fault struct {
 	Short bool
 }
 
-func (f *Fault) String() string { return "want " + f.Want + ", have " + f.Have }
+func (f *Fault) String() string { return printable.Line("want " + f.Want + ", have " + f.Have) }
 
 // Category is the part of a message that a node belongs to.
 type Category uint8

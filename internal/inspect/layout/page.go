@@ -9,6 +9,7 @@ import (
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/internal/text/phrase"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // Page describes one version of an API or of another message. It has an example
@@ -87,7 +88,7 @@ func (p *Page) Facts() []Fact {
 		facts = append(facts, Fact{Title(d.Message) + " versions", versions})
 	}
 	if len(first.Listeners) > 0 {
-		facts = append(facts, Fact{"Listeners", strings.Join(first.Listeners, ", ")})
+		facts = append(facts, Fact{"Listeners", printable.Line(strings.Join(first.Listeners, ", "))})
 	}
 	if within, found := p.holders(); found {
 		facts = append(facts, within)
@@ -145,7 +146,10 @@ func (p *Page) WriteText(w io.Writer, palette Palette) error {
 			return err
 		}
 		if file := p.catalog.File(d.Message); file != nil {
-			fmt.Fprintf(b, "\nSchema %s:\n\n%s", file.Name, file.Format())
+			fmt.Fprintf(b, "\nSchema %s:\n\n", printable.Line(file.Name))
+			for line := range strings.Lines(file.Format()) {
+				fmt.Fprintln(b, printable.Line(strings.TrimSuffix(line, "\n")))
+			}
 		}
 	}
 	return b.Flush()

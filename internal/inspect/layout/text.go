@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // WriteText writes the tree with one line for each node:
@@ -39,10 +41,10 @@ func (w *treeWriter) children(prefix string, n *Node) {
 
 func (w *treeWriter) line(prefix string, n *Node) {
 	w.WriteString(prefix)
-	w.WriteString(w.palette.Paint(n.Category, n.Heading()))
+	w.WriteString(w.palette.Paint(n.Category, printable.Line(n.Heading())))
 	fmt.Fprintf(w, " [0x%04x, %dB]", n.Offset, n.Length)
 	if n.About != "" {
-		w.WriteString(" " + shortened(n.About))
+		w.WriteString(" " + printable.Line(shortened(n.About)))
 	}
 	w.WriteByte('\n')
 	if n.Fault != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/inspect/site/markup"
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // page is the input of the template for pages.
@@ -104,13 +105,22 @@ func newMessagePart(catalog *layout.Catalog, m *model.Message) messagePart {
 	}
 	for _, paragraph := range strings.Split(strings.Join(m.Comments, "\n"), "\n\n") {
 		if paragraph != "" {
-			part.History = append(part.History, strings.Split(paragraph, "\n"))
+			part.History = append(part.History, printableLines(paragraph))
 		}
 	}
 	if file := catalog.File(m); file != nil {
-		part.Schema = file.Format()
+		part.Schema = strings.Join(printableLines(file.Format()), "\n")
 	}
 	return part
+}
+
+// printableLines splits text into lines and makes control characters visible.
+func printableLines(text string) []string {
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		lines[i] = printable.Line(line)
+	}
+	return lines
 }
 
 // field is a line of the table of fields.
@@ -153,7 +163,7 @@ func fields(catalog *layout.Catalog, m *model.Message) []field {
 }
 
 func newField(m *model.Message, f *model.Field, depth int) field {
-	row := field{Name: f.Name, Depth: depth, Type: f.Type.String(), Versions: f.Versions.String(), About: f.About}
+	row := field{Name: f.Name, Depth: depth, Type: f.Type.String(), Versions: f.Versions.String(), About: printable.Line(f.About)}
 	var notes []string
 	if !f.Nullable.Empty() {
 		notes = append(notes, "nullable "+f.Nullable.String())
@@ -170,7 +180,7 @@ func newField(m *model.Message, f *model.Field, depth int) field {
 	if f.MapKey {
 		notes = append(notes, "key of its array")
 	}
-	row.Notes = strings.Join(notes, ", ")
+	row.Notes = printable.Line(strings.Join(notes, ", "))
 	for version := m.Valid.Low; version <= m.Valid.High; version++ {
 		row.Cells = append(row.Cells, newCell(f, version))
 	}

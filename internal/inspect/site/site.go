@@ -20,6 +20,7 @@ import (
 	"github.com/kgen-go/kgen/internal/kafkadata/releases"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/schema"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 //go:embed *.tmpl style.css script.js decoder.js
@@ -254,7 +255,7 @@ func firstSentence(comments []string) string {
 	if end < 0 {
 		end = len(comments)
 	}
-	paragraph := strings.Join(comments[:end], " ")
+	paragraph := printable.Line(strings.Join(comments[:end], " "))
 	if sentence, _, found := strings.Cut(paragraph, ". "); found {
 		return sentence + "."
 	}

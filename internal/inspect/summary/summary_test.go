@@ -21,7 +21,7 @@ import (
 
 func catalog(t testing.TB) *layout.Catalog {
 	t.Helper()
-	c, err := layout.Load(schemas.FS(), "kafka")
+	c, err := layout.LoadWithHistory(schemas.FS(), "kafka")
 	if err != nil {
 		t.Fatal(err)
 	}

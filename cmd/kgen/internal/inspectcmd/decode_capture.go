@@ -174,8 +174,8 @@ func (p *capturePrinter) json(c *capture.Call, request, response *layout.Decoded
 		*message.to = text
 	}
 	text, err := json.Marshal(j)
-	if err == nil {
-		_, err = fmt.Fprintf(p.std.Out, "%s\n", text)
+	if err != nil {
+		return err
 	}
-	return err
+	return printJSON(p.std.Out, text)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/kgen-go/kgen/internal/inspect/datadir"
 	"github.com/kgen-go/kgen/internal/inspect/input"
 	"github.com/kgen-go/kgen/internal/text/charset"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // maxInput limits the size of a file or standard input that is read at once.
@@ -87,7 +88,7 @@ func (opts *decodeOptions) open(std base.Stdio) (*source, error) {
 		if name == "-" {
 			name = "standard input"
 		}
-		fmt.Fprintf(std.Err, "%s: %s\n", name, in.kind)
+		fmt.Fprintf(std.Err, "%s: %s\n", printable.Line(name), in.kind)
 	}
 	return in, nil
 }

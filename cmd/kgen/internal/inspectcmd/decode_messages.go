@@ -102,8 +102,7 @@ func (p *printer) message(catalog *layout.Catalog, d *layout.Decoded) error {
 		if !catalog.Reversible(d) {
 			p.report(d, notReversible)
 		}
-		_, err = fmt.Fprintf(p.std.Out, "%s\n", text)
-		return err
+		return printJSON(p.std.Out, text)
 	}
 	if p.printed > 0 {
 		fmt.Fprintln(p.std.Out)

@@ -16,6 +16,7 @@ import (
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/internal/text/phrase"
+	"github.com/kgen-go/kgen/internal/text/printable"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -164,7 +165,7 @@ func (p *segmentPrinter) record(rec *records.Record) {
 	}
 	fmt.Fprintf(p.std.Out, "  #%d %s key %s value %s", rec.Offset, when, p.content(rec, rec.Key, k), p.content(rec, rec.Value, v))
 	for _, h := range rec.Headers {
-		fmt.Fprintf(p.std.Out, " %s=%s", h.Key, p.plain(h.Value))
+		fmt.Fprintf(p.std.Out, " %s=%s", printable.Line(h.Key), p.plain(h.Value))
 	}
 	fmt.Fprintln(p.std.Out)
 }
@@ -191,7 +192,7 @@ func (p *segmentPrinter) content(rec *records.Record, data []byte, content *layo
 		p.complain(fmt.Sprintf("record %d: %v", rec.Offset, err))
 		return p.plain(data)
 	}
-	return fmt.Sprintf("%s v%d %s", content.Message.Name, content.Version, text)
+	return fmt.Sprintf("%s v%d %s", content.Message.Name, content.Version, escapeControls(text))
 }
 
 // maxPlain is the number of bytes of a key or value on a line, unless -full is set.

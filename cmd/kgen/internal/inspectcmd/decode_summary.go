@@ -1,7 +1,6 @@
 package inspectcmd
 
 import (
-	"encoding/json"
 	"fmt"
 	"path/filepath"
 
@@ -11,12 +10,13 @@ import (
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/inspect/site"
 	"github.com/kgen-go/kgen/internal/inspect/summary"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // summarise prints tables for a capture or a log segment.
 func summarise(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, in *source) error {
 	if base.IsTerminal(std.Err) {
-		defer base.Announce(std.Err, "reading "+in.name)()
+		defer base.Announce(std.Err, "reading "+printable.Line(in.name))()
 	}
 	var err error
 	s := &summaryPrinter{summary.New(catalog, func(text string) { fmt.Fprintln(std.Err, text) })}
@@ -40,10 +40,7 @@ func summarise(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, in 
 	case base.FormatHTML:
 		err = site.Summary(std.Out, filepath.Base(in.name), r)
 	case base.FormatJSON:
-		var text []byte
-		if text, err = json.MarshalIndent(r, "", "  "); err == nil {
-			_, err = fmt.Fprintf(std.Out, "%s\n", text)
-		}
+		err = printIndented(std.Out, r)
 	default:
 		err = r.WriteText(std.Out)
 	}

@@ -1,7 +1,6 @@
 package inspectcmd
 
 import (
-	"encoding/json"
 	"flag"
 	"fmt"
 	"slices"
@@ -77,11 +76,7 @@ func (opts *layoutOptions) Run(std base.Stdio) error {
 	case base.FormatHTML:
 		return site.Single(std.Out, catalog, page)
 	case base.FormatJSON:
-		text, err := json.MarshalIndent(page, "", "  ")
-		if err == nil {
-			_, err = fmt.Fprintf(std.Out, "%s\n", text)
-		}
-		return err
+		return printIndented(std.Out, page)
 	}
 	return page.WriteText(std.Out, palette(opts.colour, std.Out))
 }

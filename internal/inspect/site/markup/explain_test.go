@@ -21,7 +21,7 @@ import (
 )
 
 var catalog = sync.OnceValue(func() *layout.Catalog {
-	c, err := layout.Load(schemas.FS())
+	c, err := layout.LoadWithHistory(schemas.FS())
 	if err != nil {
 		panic(err)
 	}

@@ -11,10 +11,14 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // rowLength is the number of bytes in a row.
 const rowLength = 16
+
+// escape returns text as one line of HTML with control characters made visible.
+func escape(text string) string { return html.EscapeString(printable.Line(text)) }
 
 // class returns the CSS class of a category.
 func class(c layout.Category) string {
@@ -43,14 +47,14 @@ func byteGrid(d *layout.Tree) string {
 			}
 			fmt.Fprintf(&b, `<b class="%s" data-n="%d" tabindex="%s">%02x</b>`, class(painted[start+i]), owners[start+i], focus, v)
 		}
-		b.WriteString(`<span class="t">` + html.EscapeString(printable(row)) + `</span>`)
+		b.WriteString(`<span class="t">` + escape(asciiColumn(row)) + `</span>`)
 	}
 	return b.String()
 }
 
-// printable returns row as text, with a dot for each byte that is not printable
+// asciiColumn returns row as text, with a dot for each byte that is not printable
 // ASCII.
-func printable(row []byte) string {
+func asciiColumn(row []byte) string {
 	text := make([]byte, len(row))
 	for i, c := range row {
 		if text[i] = c; c < ' ' || c >= 0x7f {
@@ -95,22 +99,22 @@ func tree(d *layout.Tree) string {
 		if !inside {
 			fmt.Fprintf(&b, ` data-o="%d" data-l="%d"`, n.Offset, n.Length)
 		}
-		b.WriteString("><code><b>" + html.EscapeString(n.Name) + "</b>")
+		b.WriteString("><code><b>" + escape(n.Name) + "</b>")
 		if n.Type != "" {
-			b.WriteString(" <i>" + html.EscapeString(n.Type) + "</i>")
+			b.WriteString(" <i>" + escape(n.Type) + "</i>")
 		}
 		if n.Value != "" {
-			b.WriteString(" = " + html.EscapeString(n.Value))
+			b.WriteString(" = " + escape(n.Value))
 		}
 		if n.Form != "" {
-			b.WriteString(" (" + html.EscapeString(n.Form) + ")")
+			b.WriteString(" (" + escape(n.Form) + ")")
 		}
 		fmt.Fprintf(&b, "</code> <small>[0x%04x, %dB]</small>", n.Offset, n.Length)
 		if n.About != "" {
-			b.WriteString(" <span>" + html.EscapeString(n.About) + "</span>")
+			b.WriteString(" <span>" + escape(n.About) + "</span>")
 		}
 		if n.Fault != nil {
-			b.WriteString(" <strong>at 0x" + strconv.FormatInt(int64(n.Fault.Offset), 16) + ": " + html.EscapeString(n.Fault.String()) + "</strong>")
+			b.WriteString(" <strong>at 0x" + strconv.FormatInt(int64(n.Fault.Offset), 16) + ": " + escape(n.Fault.String()) + "</strong>")
 		}
 		b.WriteString("</li>\n")
 		for _, child := range n.Children {
@@ -123,7 +127,7 @@ func tree(d *layout.Tree) string {
 
 // Example writes a section with the problems, the bytes and the tree.
 func Example(b *bytes.Buffer, title, summary string, t *layout.Tree) {
-	fmt.Fprintf(b, "<section class=\"example\">\n<h3>%s</h3>\n<p>%s</p>\n", html.EscapeString(title), html.EscapeString(summary))
+	fmt.Fprintf(b, "<section class=\"example\">\n<h3>%s</h3>\n<p>%s</p>\n", escape(title), escape(summary))
 	for _, text := range problems(t) {
 		problem(b, text)
 	}
@@ -142,7 +146,7 @@ func Example(b *bytes.Buffer, title, summary string, t *layout.Tree) {
 
 // problem writes a paragraph about a problem.
 func problem(b *bytes.Buffer, text string) {
-	fmt.Fprintf(b, "<p class=\"problem\">%s</p>\n", html.EscapeString(text))
+	fmt.Fprintf(b, "<p class=\"problem\">%s</p>\n", escape(text))
 }
 
 // problems returns the problems in a tree.
