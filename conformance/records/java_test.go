@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/conformance/java"
+	"github.com/kgen-go/kgen/internal/testing/recordtool"
 )
 
 // kafka runs RecordTool and returns its output.
@@ -28,45 +29,10 @@ func kafka(t *testing.T, stdin []byte, verb string) []byte {
 // A reading has the bytes of a partition and their content as Kafka reads it.
 // It is the output of RecordTool.java.
 type reading struct {
-	Name    string  `json:"name"`
-	Data    []byte  `json:"data"`
-	Batches []batch `json:"batches"`
-	Error   string  `json:"error"`
-}
-
-type batch struct {
-	Magic         int8     `json:"magic"`
-	BaseOffset    int64    `json:"baseOffset"`
-	LastOffset    int64    `json:"lastOffset"`
-	LeaderEpoch   int32    `json:"leaderEpoch"`
-	CRC           uint32   `json:"crc"`
-	Codec         string   `json:"codec"`
-	AppendTime    bool     `json:"appendTime"`
-	Transactional bool     `json:"transactional"`
-	Control       bool     `json:"control"`
-	DeleteHorizon *int64   `json:"deleteHorizon"`
-	MaxTimestamp  int64    `json:"maxTimestamp"`
-	ProducerID    int64    `json:"producerId"`
-	ProducerEpoch int16    `json:"producerEpoch"`
-	BaseSequence  int32    `json:"baseSequence"`
-	Count         *int32   `json:"count"`
-	Size          int      `json:"size"`
-	Records       []record `json:"records"`
-}
-
-type record struct {
-	Offset           int64    `json:"offset"`
-	Timestamp        int64    `json:"timestamp"`
-	Key              []byte   `json:"key"`
-	Value            []byte   `json:"value"`
-	Headers          []header `json:"headers"`
-	ControlType      *int16   `json:"controlType,omitempty"`
-	CoordinatorEpoch *int32   `json:"coordinatorEpoch,omitempty"`
-}
-
-type header struct {
-	Key   []byte `json:"key"`
-	Value []byte `json:"value"`
+	Name    string             `json:"name"`
+	Data    []byte             `json:"data"`
+	Batches []recordtool.Batch `json:"batches"`
+	Error   string             `json:"error"`
 }
 
 func parse(t *testing.T, lines []byte) []reading {

@@ -17,6 +17,7 @@ import (
 	"github.com/pierrec/lz4/v4"
 
 	"github.com/kgen-go/kgen/internal/testing/randomschema"
+	"github.com/kgen-go/kgen/internal/testing/recordtool"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -44,7 +45,7 @@ func TestMixedSets(t *testing.T) {
 			refused++
 			continue
 		}
-		var want []record
+		var want []recordtool.Record
 		for _, b := range kafka.Batches {
 			want = append(want, b.Records...)
 		}
@@ -58,13 +59,13 @@ func TestMixedSets(t *testing.T) {
 	}
 }
 
-func recordsOf(data []byte) ([]record, error) {
-	var all []record
+func recordsOf(data []byte) ([]recordtool.Record, error) {
+	var all []recordtool.Record
 	for rec, err := range records.Iterate(data, nil) {
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, record{Offset: rec.Offset, Timestamp: rec.Timestamp, Key: rec.Key, Value: rec.Value, Headers: []header{}})
+		all = append(all, recordtool.Record{Offset: rec.Offset, Timestamp: rec.Timestamp, Key: rec.Key, Value: rec.Value, Headers: []recordtool.Header{}})
 	}
 	return all, nil
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/conformance/packed"
+	"github.com/kgen-go/kgen/internal/testing/recordtool"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -81,7 +82,7 @@ func levels(codec records.Codec) []int {
 // the same content as in its own batches.
 func TestKafkaReadsOurs(t *testing.T) {
 	partitions := make(map[string][]byte)
-	want := make(map[string]batch)
+	want := make(map[string]recordtool.Batch)
 	for _, v := range readVectors(t) {
 		if strings.Contains(v.Name, " inside magic ") {
 			continue // kwire/records writes one format in each message set
@@ -113,15 +114,15 @@ func TestKafkaReadsOurs(t *testing.T) {
 			t.Errorf("%s: Kafka reads %d batches, error %q", name, len(got.Batches), got.Error)
 			continue
 		}
-		diff(t, name, []batch{want[name]}, []batch{joined(got.Batches)})
+		diff(t, name, []recordtool.Batch{want[name]}, []recordtool.Batch{joined(got.Batches)})
 	}
 }
 
 // diff compares batches without their checksum and size, which depend on the
 // compression library.
-func diff(t *testing.T, name string, want, got []batch) {
+func diff(t *testing.T, name string, want, got []recordtool.Batch) {
 	t.Helper()
-	for _, batches := range [][]batch{want, got} {
+	for _, batches := range [][]recordtool.Batch{want, got} {
 		for i := range batches {
 			batches[i].CRC, batches[i].Size = 0, 0
 		}
@@ -133,7 +134,7 @@ func diff(t *testing.T, name string, want, got []batch) {
 
 // joined returns a single batch with the records of all batches. In the old
 // formats, Kafka returns each message of a set as a separate batch.
-func joined(batches []batch) batch {
+func joined(batches []recordtool.Batch) recordtool.Batch {
 	all := batches[0]
 	for _, b := range batches[1:] {
 		all.LastOffset = b.LastOffset

@@ -9,49 +9,16 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kgen-go/kgen/internal/testing/recordtool"
 )
 
 // A vector contains data that Kafka's Java classes have written, and the result
 // of reading it with them; see testdata/README.md.
 type vector struct {
-	Name    string        `json:"name"`
-	Data    []byte        `json:"data"`
-	Batches []vectorBatch `json:"batches"`
-}
-
-type vectorBatch struct {
-	Magic         int8           `json:"magic"`
-	BaseOffset    int64          `json:"baseOffset"`
-	LastOffset    int64          `json:"lastOffset"`
-	LeaderEpoch   int32          `json:"leaderEpoch"`
-	CRC           uint32         `json:"crc"`
-	Codec         string         `json:"codec"`
-	AppendTime    bool           `json:"appendTime"`
-	Transactional bool           `json:"transactional"`
-	Control       bool           `json:"control"`
-	DeleteHorizon *int64         `json:"deleteHorizon"`
-	MaxTimestamp  int64          `json:"maxTimestamp"`
-	ProducerID    int64          `json:"producerId"`
-	ProducerEpoch int16          `json:"producerEpoch"`
-	BaseSequence  int32          `json:"baseSequence"`
-	Count         *int32         `json:"count"`
-	Size          int            `json:"size"`
-	Records       []vectorRecord `json:"records"`
-}
-
-type vectorRecord struct {
-	Offset           int64          `json:"offset"`
-	Timestamp        int64          `json:"timestamp"`
-	Key              []byte         `json:"key"`
-	Value            []byte         `json:"value"`
-	Headers          []vectorHeader `json:"headers"`
-	ControlType      *ControlType   `json:"controlType"`
-	CoordinatorEpoch *int32         `json:"coordinatorEpoch"`
-}
-
-type vectorHeader struct {
-	Key   []byte `json:"key"`
-	Value []byte `json:"value"`
+	Name    string             `json:"name"`
+	Data    []byte             `json:"data"`
+	Batches []recordtool.Batch `json:"batches"`
 }
 
 func kafkaVectors(t testing.TB) []vector {
@@ -79,21 +46,21 @@ func kafkaVectors(t testing.TB) []vector {
 }
 
 // describe reads data and returns the result in the form of the vectors.
-func describe(t *testing.T, data []byte) []vectorBatch {
+func describe(t *testing.T, data []byte) []recordtool.Batch {
 	t.Helper()
-	var all []vectorBatch
+	var all []recordtool.Batch
 	r := NewReader(data, nil)
 	for b, err := range r.Batches() {
 		if err != nil {
 			t.Fatal(err)
 		}
-		v := vectorBatch{
+		v := recordtool.Batch{
 			Magic: b.Magic, BaseOffset: b.BaseOffset, LastOffset: b.LastOffset(),
 			LeaderEpoch: b.LeaderEpoch, CRC: b.CRC, Codec: b.Attributes.Codec().String(),
 			AppendTime: b.Attributes.IsLogAppendTime(), Transactional: b.Attributes.IsTransactional(),
 			Control: b.Attributes.IsControl(), MaxTimestamp: b.MaxTimestamp, ProducerID: b.ProducerID,
 			ProducerEpoch: b.ProducerEpoch, BaseSequence: b.BaseSequence, Size: b.Size(),
-			Records: []vectorRecord{},
+			Records: []recordtool.Record{},
 		}
 		if ms, ok := b.DeleteHorizon(); ok {
 			v.DeleteHorizon = &ms
@@ -116,14 +83,14 @@ func describe(t *testing.T, data []byte) []vectorBatch {
 	return all
 }
 
-func describeRecord(t *testing.T, rec Record) vectorRecord {
+func describeRecord(t *testing.T, rec Record) recordtool.Record {
 	t.Helper()
-	v := vectorRecord{
+	v := recordtool.Record{
 		Offset: rec.Offset, Timestamp: rec.Timestamp,
-		Key: rec.Key, Value: rec.Value, Headers: []vectorHeader{},
+		Key: rec.Key, Value: rec.Value, Headers: []recordtool.Header{},
 	}
 	for _, h := range rec.Headers {
-		v.Headers = append(v.Headers, vectorHeader{[]byte(h.Key), h.Value})
+		v.Headers = append(v.Headers, recordtool.Header{Key: []byte(h.Key), Value: h.Value})
 	}
 	if !rec.Attributes.IsControl() {
 		return v
@@ -132,7 +99,7 @@ func describeRecord(t *testing.T, rec Record) vectorRecord {
 	if err != nil {
 		t.Fatal(err)
 	}
-	v.ControlType = &kind
+	v.ControlType = (*int16)(&kind)
 	if kind == Abort || kind == Commit {
 		marker, err := rec.EndTxnMarker()
 		if err != nil {
