@@ -141,7 +141,7 @@ func (s *Struct) errorMessage(v reflect.Value) string {
 // field.
 func (s *Struct) hasErrorCodes() bool {
 	for _, f := range s.Fields {
-		if f.IsErrorCode() || f.Struct != nil && f.Struct.hasErrorCodes() {
+		if f.IsErrorCode() || (f.Struct != nil && f.Struct.hasErrorCodes()) {
 			return true
 		}
 	}

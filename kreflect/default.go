@@ -30,7 +30,7 @@ func (f *Field) isDefault(v reflect.Value) bool {
 		return f.isNull(v)
 	case !f.defaultValue.IsValid():
 		// IsZero is false for -0.0, but encoding treats it as 0.0.
-		return v.IsZero() || f.Kind == Float64 && v.Float() == 0
+		return v.IsZero() || (f.Kind == Float64 && v.Float() == 0)
 	}
 	return v.Equal(f.defaultValue)
 }

@@ -105,7 +105,7 @@ func (c *comparer) addDifference(f *Field, a, b reflect.Value, secret bool) bool
 
 // valueOrNil returns the value of v, or nil if it is null or missing.
 func valueOrNil(f *Field, v reflect.Value) any {
-	if !v.IsValid() || v.Type() == f.goType && f.isNull(v) {
+	if !v.IsValid() || (v.Type() == f.goType && f.isNull(v)) {
 		return nil
 	}
 	return v.Interface()
@@ -126,7 +126,7 @@ func (c *comparer) equalStructs(s *Struct, a, b reflect.Value) bool {
 			c.version = f.Versions.nearest(version) // for the structs in the field
 		}
 		c.path = append(c.path[:depth], pathStep{f, -1})
-		secret := c.secret && (f.isConfigValue() || f.Kind == StructKind) || s.isSecret(f, a) || s.isSecret(f, b)
+		secret := (c.secret && (f.isConfigValue() || f.Kind == StructKind)) || s.isSecret(f, a) || s.isSecret(f, b)
 		if !c.equalField(f, a.Field(f.index), b.Field(f.index), secret) {
 			same = false
 		}

@@ -224,27 +224,3 @@ func (v Versions) String() string {
 	}
 	return fmt.Sprintf("%d-%d", v.Low, v.High)
 }
-
-// parseVersions parses "none", "4", "4-7" or "4+". The last one ends with the
-// highest version of the message.
-func parseVersions(text string, highest int16) (Versions, error) {
-	if text == "none" {
-		return noVersions, nil
-	}
-	low, high, isRange := strings.Cut(text, "-")
-	if open, found := strings.CutSuffix(text, "+"); found {
-		low, high, isRange = open, strconv.Itoa(int(highest)), true
-	}
-	if !isRange {
-		high = low
-	}
-	l, err := strconv.ParseInt(low, 10, 16)
-	if err != nil {
-		return noVersions, fmt.Errorf(`invalid versions %q, want a form like "4", "4-7" or "4+"`, text)
-	}
-	h, err := strconv.ParseInt(high, 10, 16)
-	if err != nil || h < l {
-		return noVersions, fmt.Errorf(`invalid versions %q, want a form like "4", "4-7" or "4+"`, text)
-	}
-	return Versions{int16(l), int16(h)}, nil
-}

@@ -47,7 +47,8 @@ func compare(t *testing.T, message string, want *model.Struct, got *kreflect.Str
 		}
 	}
 	if want.Name != got.Name || len(fields) != len(got.Fields) {
-		t.Errorf("%s: struct %s with %d fields, want %s with %d", message, got.Name, len(got.Fields), want.Name, len(fields))
+		t.Errorf("%s: struct %s with %d fields, want %s with %d",
+			message, got.Name, len(got.Fields), want.Name, len(fields))
 		return
 	}
 	for i, f := range fields {
@@ -62,7 +63,7 @@ func compare(t *testing.T, message string, want *model.Struct, got *kreflect.Str
 		}
 		gotText := []any{
 			g.Name, g.Kind.String(), g.Array, g.Versions.String(), g.Nullable.String(), g.Tagged.String(),
-			string(g.Entity), g.MapKey, g.Ignorable, !g.Nullable.Empty() && isNull(g.Default()) || g.Kind == kreflect.Records,
+			string(g.Entity), g.MapKey, g.Ignorable, (!g.Nullable.Empty() && isNull(g.Default())) || g.Kind == kreflect.Records,
 		}
 		if diff := cmp.Diff(wantText, gotText); diff != "" {
 			t.Errorf("%s.%s.%s (-want +got):\n%s", message, want.Name, f.Name, diff)
@@ -115,7 +116,7 @@ type plain struct{ *kafka.FetchRequest }
 func (plain) SchemaFacts(int) {}
 
 // Of must be safe for concurrent use, in particular on the first call for a type.
-// The race detector finds mistakes here.
+// This test relies on the race detector.
 func TestOfConcurrently(t *testing.T) {
 	t.Parallel()
 	for range 4 {

@@ -120,7 +120,7 @@ func (w *logWriter) structure(s *Struct, v reflect.Value) {
 			break
 		}
 		w.b.WriteString(f.GoName + ": ")
-		if w.sensitive && f.isConfigValue() || s.isSecret(f, v) {
+		if (w.sensitive && f.isConfigValue()) || s.isSecret(f, v) {
 			w.b.WriteString(redacted)
 		} else {
 			w.field(f, value)

@@ -62,7 +62,7 @@ func TestClone(t *testing.T) {
 			frame[i] ^= 0xff
 		}
 		if got := encode(t, c, version); !bytes.Equal(got, wire) {
-			t.Fatalf("v%d: the clone shares memory with the frame:\ngot  %x\nwant %x", version, got, wire)
+			t.Fatalf("v%d: the clone aliases the frame:\ngot  %x\nwant %x", version, got, wire)
 		}
 	})
 }
@@ -108,7 +108,8 @@ func TestEqualMeansSameBytes(t *testing.T) {
 				t.Fatal(err)
 			}
 			if !kreflect.Equal(fresh, decoded, version) {
-				t.Fatalf("v%d: a new message differs after a round trip: %v", version, kreflect.Diff(fresh, decoded, version))
+				t.Fatalf("v%d: a new message differs after a round trip: %v",
+					version, kreflect.Diff(fresh, decoded, version))
 			}
 		}
 	})

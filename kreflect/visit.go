@@ -47,7 +47,8 @@ func Replace[T string | int32 | int64](m kwire.Message, version int16, entity En
 	for p := range Visit(m, version, entity) {
 		value, ok := pointerTo(p.field(), p.addr).(*T)
 		if !ok {
-			panic(fmt.Sprintf("kreflect: Replace of %s needs a function of type func(%[2]s) %[2]s, not %[3]T", entity, p.kind, f))
+			panic(fmt.Sprintf("kreflect: Replace of %s needs a function of type func(%[2]s) %[2]s, not %[3]T",
+				entity, p.kind, f))
 		}
 		if replaced := f(*value); replaced != *value {
 			*value = replaced

@@ -135,7 +135,7 @@ func (s scenario) topic() {
 	s.ok(s.DeleteTopic(s.name))
 }
 
-// find returns the topic with its id, once its partition has a leader.
+// find returns the topic with its ID, once its partition has a leader.
 // Metadata can name the leader a moment before the broker acts as one, so find
 // also waits until ListOffsets succeeds.
 func (s scenario) find() client.Topic {
@@ -237,7 +237,8 @@ func (s scenario) classicGroup(topic client.Topic) {
 		s.t.Errorf("committed offset %d, metadata %q, error %v; want 5, \"a note\", nil", offset, note, err)
 	}
 	if err := s.DeleteOffset(s.group, s.name); !errors.Is(err, kerror.GroupSubscribedToTopic.Err()) {
-		s.t.Errorf("deleting an offset while the group subscribes to the topic: got error %v, want %v", err, kerror.GroupSubscribedToTopic)
+		s.t.Errorf("deleting an offset while the group subscribes to the topic: got error %v, want %v",
+			err, kerror.GroupSubscribedToTopic)
 	}
 	s.ok(s.LeaveGroup(s.group, joined.MemberId))
 	s.ok(s.DeleteOffset(s.group, s.name))
@@ -246,7 +247,7 @@ func (s scenario) classicGroup(topic client.Topic) {
 	}
 }
 
-// producerID requests a producer id twice. The second response must have the
+// producerID requests a producer ID twice. The second response must have the
 // same id and the next epoch.
 func (s scenario) producerID() {
 	var first *kafka.InitProducerIdResponse

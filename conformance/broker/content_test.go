@@ -76,7 +76,8 @@ func clusterRecord(t *testing.T, rec *records.Record, text string) {
 		t.Fatalf("offset %d: %v in %s", rec.Offset, err, text)
 	}
 	if name := strings.ReplaceAll(dump.Type, "_", ""); !strings.EqualFold(name, m.Info().Name) || dump.Version != version {
-		t.Errorf("offset %d: the dump tool reads %s v%d, kgen %s v%d", rec.Offset, dump.Type, dump.Version, m.Info().Name, version)
+		t.Errorf("offset %d: the dump tool reads %s v%d, kgen %s v%d",
+			rec.Offset, dump.Type, dump.Version, m.Info().Name, version)
 	}
 	same(t, rec, m, dump.Data)
 }

@@ -44,12 +44,13 @@ func TestProduced(t *testing.T) {
 		answer := resp.Responses[0].PartitionResponses[0]
 		answers[answer.ErrorCode]++
 		if code, err := records.CheckProduce(data); code != answer.ErrorCode {
-			t.Errorf("%v:\nthe broker answers %v %v\nkgen returns %v, %v\n%x", changes, answer.ErrorCode, answer.ErrorMessage, code, err, data[:min(len(data), 300)])
+			t.Errorf("%v:\nthe broker answers %v %v\nkgen returns %v, %v\n%x",
+				changes, answer.ErrorCode, answer.ErrorMessage, code, err, data[:min(len(data), 300)])
 		}
 	}
 	t.Logf("seed %d: %v", seed, answers)
 	if answers[kerror.None] < 200 || len(answers) < 4 {
-		t.Errorf("got the answers %v, want more kinds", answers)
+		t.Errorf("got the responses %v, want more kinds", answers)
 	}
 }
 
@@ -137,7 +138,7 @@ var byteChanges = []struct {
 		data[11] = byte(49 + random.IntN(200)) // Kafka has no proper code for a shorter header
 		return data
 	}},
-	{"cut off", func(data []byte, random *rand.Rand) []byte { return data[:random.IntN(len(data))] }},
+	{"truncated", func(data []byte, random *rand.Rand) []byte { return data[:random.IntN(len(data))] }},
 	{"two batches", func(data []byte, _ *rand.Rand) []byte { return append(data, data...) }},
 	{"cut-off second batch", func(data []byte, random *rand.Rand) []byte { return append(data, data[:random.IntN(len(data))]...) }},
 	{"too large", func(_ []byte, random *rand.Rand) []byte {

@@ -74,7 +74,7 @@ func TestConsoleToolsThroughProxy(t *testing.T) {
 	if len(messages) < 10 {
 		t.Errorf("the proxy saw %d kinds of messages, want at least 10: %v", len(messages), messages)
 	}
-	t.Logf("messages that the proxy passed on: %v", messages)
+	t.Logf("messages that the proxy forwarded: %v", messages)
 }
 
 // GuessRelease must recognize the broker's release by the API versions that it

@@ -75,7 +75,8 @@ func compareWithDump(t *testing.T, path, decoder string, content func(t *testing
 			}
 			text, found := strings.CutPrefix(line(), recordLine(batch, &rec, index))
 			if !found {
-				t.Errorf("%s: different record\nthe dump tool prints %s\nkgen reads %s", path, text, recordLine(batch, &rec, index))
+				t.Errorf("%s: different record\nthe dump tool prints %s\nkgen reads %s",
+					path, text, recordLine(batch, &rec, index))
 			}
 			content(t, &rec, text)
 			index++
@@ -83,9 +84,11 @@ func compareWithDump(t *testing.T, path, decoder string, content func(t *testing
 		}
 	}
 	if position != len(data) || count == 0 {
-		t.Errorf("%s: read %d records in %d of %d bytes, want all bytes and at least one record", path, count, position, len(data))
+		t.Errorf("%s: read %d records in %d of %d bytes, want all bytes and at least one record",
+			path, count, position, len(data))
 	}
-	t.Logf("%s: %d records in %d bytes", filepath.Join(filepath.Base(filepath.Dir(path)), filepath.Base(path)), count, position)
+	t.Logf("%s: %d records in %d bytes",
+		filepath.Join(filepath.Base(filepath.Dir(path)), filepath.Base(path)), count, position)
 }
 
 // batchLine returns the line that the dump tool prints for a batch.

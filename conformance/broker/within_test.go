@@ -28,7 +28,7 @@ func catalog(t *testing.T) *layout.Catalog {
 
 // Every record in Kafka's internal topics must be decoded as a message, and so
 // must the messages inside its fields, without bytes left over. The test runs
-// groups of all types and a producer with a transactional id, so that the topics
+// groups of all types and a producer with a transactional ID, so that the topics
 // have all kinds of records.
 func TestInternalTopics(t *testing.T) {
 	b := theBroker(t)
@@ -139,8 +139,9 @@ func checkRecords(t *testing.T, known *layout.Catalog, batch []byte, topic strin
 		}
 		n++
 		k, v := known.RecordContents(topic, rec.Attributes.IsControl(), rec.Key, rec.Value)
-		if rec.Key != nil && (k == nil || k.Message == nil) || rec.Value != nil && (v == nil || v.Message == nil) {
-			t.Errorf("%s, offset %d: not decoded as messages: key %x is %+v, value %x is %+v", topic, rec.Offset, rec.Key, k, rec.Value, v)
+		if (rec.Key != nil && (k == nil || k.Message == nil)) || (rec.Value != nil && (v == nil || v.Message == nil)) {
+			t.Errorf("%s, offset %d: not decoded as messages: key %x is %+v, value %x is %+v",
+				topic, rec.Offset, rec.Key, k, rec.Value, v)
 		}
 	}
 	return n

@@ -29,9 +29,9 @@ log.cleaner.enable=true
 log.cleaner.min.cleanable.ratio=0.01
 `
 
-// Every file below the data folders must be read or named, with exit code 0, and all
+// Every file below the data directories must be read or named, with exit code 0, and all
 // records of Kafka's own topics must be decoded.
-func TestDataFolders(t *testing.T) {
+func TestDataDirectories(t *testing.T) {
 	c, err := cluster.StartWith(3, nil, cluster.RemoteStorage(t.TempDir())+settings)
 	if err != nil {
 		t.Fatal(err)

@@ -155,7 +155,7 @@ Copy the facts from Kafka's schemas, but write all descriptions in your own word
 }
 
 func TestInvalidVersion(t *testing.T) {
-	t.Setenv("KGEN_KAFKA_JARS", t.TempDir()) // a folder without releases
+	t.Setenv("KGEN_KAFKA_JARS", t.TempDir()) // a directory without releases
 	for _, version := range []string{"", "newest", "4.5", "4", "../4.4.0", "4.4.0/../x", "-rf"} {
 		if err := follow(version, t.TempDir(), &strings.Builder{}, nil); err == nil {
 			t.Errorf("no error for version %q", version)

@@ -2,13 +2,13 @@
 // of Kafka. It fetches the jars of the release with Maven, prints how their
 // schemas differ from schemas/, and writes a list of tasks.
 //
-// Run it in the folder of this module:
+// Run it in the directory of this module:
 //
 //	go run ./follow -kafka 4.5.0     a release
 //	go run ./follow -kafka 4.5       the newest release of 4.5
 //	go run ./follow -kafka newest    the newest release of all
 //
-// The list is a Markdown file, work/follow-VERSION.md. It has a box to tick for
+// The list is a Markdown file, work/follow-VERSION.md. It has a checkbox for
 // each new message, each field that needs a description, each changed fact, and
 // each rule, table or list in the code that the release makes outdated.
 package main

@@ -66,7 +66,7 @@ type testSchema struct {
 	errors []string
 }
 
-// writeSchemas creates random schemas and writes them to the new folder dir.
+// writeSchemas creates random schemas and writes them to the new directory dir.
 func writeSchemas(t *testing.T, seed uint64, dir string) []testSchema {
 	t.Helper()
 	if err := os.Mkdir(dir, 0o755); err != nil {
@@ -100,9 +100,9 @@ func build(t *testing.T, dir string, list []testSchema) string {
 		t.Fatal(err)
 	}
 	count := 0
-	var folder string
+	var schemaDir string
 	add := func() {
-		if err := module.Add(filepath.Base(folder), folder, model.Options{}); err != nil {
+		if err := module.Add(filepath.Base(schemaDir), schemaDir, model.Options{}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -111,17 +111,17 @@ func build(t *testing.T, dir string, list []testSchema) string {
 			continue
 		}
 		if count%perPackage == 0 {
-			if folder != "" {
+			if schemaDir != "" {
 				add()
 			}
-			// The Go package has the same name as the folder of its schemas.
-			folder = filepath.Join(dir, "accepted", fmt.Sprintf("random%d", count/perPackage))
-			if err := os.MkdirAll(folder, 0o755); err != nil {
+			// The Go package has the same name as the directory of its schemas.
+			schemaDir = filepath.Join(dir, "accepted", fmt.Sprintf("random%d", count/perPackage))
+			if err := os.MkdirAll(schemaDir, 0o755); err != nil {
 				t.Fatal(err)
 			}
 		}
 		count++
-		write(t, folder, s.Schema)
+		write(t, schemaDir, s.Schema)
 	}
 	add()
 	program, err := module.Build(samples.Path, "Main")

@@ -20,7 +20,7 @@ var ErrNotPublished = errors.New("not published")
 
 // A Set is one set of schemas.
 type Set struct {
-	Name     string // the folder in schemas/
+	Name     string // the directory in schemas/
 	Artifact string // the Maven artifact with Kafka's version of the set
 }
 
@@ -44,7 +44,7 @@ func FileName(artifact, version string) string { return artifact + "-" + version
 // Fetch returns the path of an artifact's jar. It looks in dir and in Maven's
 // local repository, and otherwise downloads the jar to dir.
 //
-// If the environment variable KGEN_KAFKA_JARS is set, it names a folder with all
+// If the environment variable KGEN_KAFKA_JARS is set, it names a directory with all
 // jars, and nothing else is searched. The error is [ErrNotPublished] if Maven
 // cannot find the artifact in this version.
 func Fetch(dir, artifact, version string) (string, error) {
@@ -73,7 +73,7 @@ func Fetch(dir, artifact, version string) (string, error) {
 	}
 	if _, err := exec.LookPath("mvn"); err != nil {
 		return "", fmt.Errorf("downloading %s needs Maven (mvn) and Java: install them, "+
-			"or set KGEN_KAFKA_JARS to a folder with Kafka's jars", name)
+			"or set KGEN_KAFKA_JARS to a directory with Kafka's jars", name)
 	}
 	return path, copyJar(group+":"+artifact+":"+version, path)
 }

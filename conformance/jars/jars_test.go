@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestFetchFromFolder(t *testing.T) {
+func TestFetchFromDirectory(t *testing.T) {
 	dir := t.TempDir()
 	t.Setenv("KGEN_KAFKA_JARS", dir)
 	path := filepath.Join(dir, "kafka-clients-1.2.3.jar")

@@ -29,7 +29,7 @@ const newestProject = `<project xmlns="http://maven.apache.org/POM/4.0.0">
 `
 
 // Newest returns the newest release of a line, such as "4.3.1" for "4.3", or the
-// newest of all if line is empty. It asks Maven, or looks in the folder
+// newest of all if line is empty. It asks Maven, or looks in the directory
 // KGEN_KAFKA_JARS if that is set.
 func Newest(line string) (string, error) {
 	dir := os.Getenv("KGEN_KAFKA_JARS")

@@ -1,4 +1,4 @@
-// Package java runs the Java programs in this folder, and Kafka's own, with the
+// Package java runs the Java programs in this directory, and Kafka's own, with the
 // jars of a Kafka release.
 package java
 
@@ -20,17 +20,17 @@ import (
 	"github.com/kgen-go/kgen/conformance/jars"
 )
 
-// programs has the files of this folder, for tests outside this module.
+// programs has the files of this directory, for tests outside this module.
 //
 //go:embed *.java *.xml
 var programs embed.FS
 
-var folder = sync.OnceValue(findFolder)
+var sourceDir = sync.OnceValue(findSourceDir)
 
-// findFolder returns the path of this folder. Outside this module, it returns a
+// findSourceDir returns the path of this directory. Outside this module, it returns a
 // copy in the user's cache.
-func findFolder() string {
-	const here = "../java" // from the folders of the tests
+func findSourceDir() string {
+	const here = "../java" // from the directories of the tests
 	if exists(filepath.Join(here, "java.go")) {
 		return here
 	}
@@ -46,15 +46,15 @@ func findFolder() string {
 	})
 	dir := filepath.Join(cache, "kgen", fmt.Sprintf("java-%x", sum.Sum(nil)[:8]))
 	if err := once(dir, func(dir string) error { return os.CopyFS(dir, programs) }); err != nil {
-		return here // using it then fails with an error that names the folder
+		return here // using it then fails with an error that names the directory
 	}
 	return dir
 }
 
-// Command returns a command that runs a main class from this folder or from
+// Command returns a command that runs a main class from this directory or from
 // Kafka. The first call downloads the jars, and the first call for a class of
-// this folder compiles it. heap is the maximum size, such as "256m". It should
-// be small, because the tests run at the same time.
+// this directory compiles it. heap is the maximum size, such as "256m". It should
+// be small, because the tests run concurrently.
 func Command(ctx context.Context, heap, class string, args ...string) (*exec.Cmd, error) {
 	jars, err := Jars()
 	if err != nil {
@@ -81,11 +81,11 @@ func Clients(ctx context.Context, jar, heap, class string, args ...string) (*exe
 // Generator returns a command that runs GeneratorTool with Kafka's message
 // generator.
 func Generator(ctx context.Context, heap string, args ...string) (*exec.Cmd, error) {
-	project, err := os.ReadFile(filepath.Join(folder(), "generator.xml"))
+	project, err := os.ReadFile(filepath.Join(sourceDir(), "generator.xml"))
 	if err != nil {
 		return nil, err
 	}
-	jars, err := filepath.Abs(filepath.Join(folder(), "target", fmt.Sprintf("generator-%x", sha256.Sum256(project))[:24]))
+	jars, err := filepath.Abs(filepath.Join(sourceDir(), "target", fmt.Sprintf("generator-%x", sha256.Sum256(project))[:24]))
 	if err != nil {
 		return nil, err
 	}
@@ -99,11 +99,12 @@ func Generator(ctx context.Context, heap string, args ...string) (*exec.Cmd, err
 func command(ctx context.Context, jars, heap, class string, args []string) (*exec.Cmd, error) {
 	for _, program := range []string{"java", "javac"} {
 		if _, err := exec.LookPath(program); err != nil {
-			return nil, fmt.Errorf("%s is missing: install a JDK of version 17 or later, such as the package openjdk-17-jdk-headless: %w", program, err)
+			return nil, fmt.Errorf("%s is missing: install a JDK of version 17 or later, such as the package openjdk-17-jdk-headless: %w",
+				program, err)
 		}
 	}
 	path := jars
-	if source := filepath.Join(folder(), class+".java"); exists(source) {
+	if source := filepath.Join(sourceDir(), class+".java"); exists(source) {
 		classes, err := compiled(jars, source)
 		if err != nil {
 			return nil, err
@@ -132,7 +133,7 @@ func Output(ctx context.Context, heap, class string, args ...string) ([]byte, er
 }
 
 // Jar returns the path of the jar of an artifact, such as "kafka-clients", in the
-// folder [Jars].
+// directory [Jars].
 func Jar(name string) (string, error) {
 	dir, err := Jars()
 	if err != nil {
@@ -151,7 +152,7 @@ var Version = sync.OnceValues(func() (string, error) {
 	if v := os.Getenv("KGEN_KAFKA_VERSION"); v != "" {
 		return v, nil
 	}
-	text, err := os.ReadFile(filepath.Join(folder(), "pom.xml"))
+	text, err := os.ReadFile(filepath.Join(sourceDir(), "pom.xml"))
 	if err != nil {
 		return "", err
 	}
@@ -162,7 +163,7 @@ var Version = sync.OnceValues(func() (string, error) {
 	return pom.Version, err
 })
 
-// Jars returns the folder with the jars of the release and of its dependencies.
+// Jars returns the directory with the jars of the release and of its dependencies.
 // This is KGEN_KAFKA_JARS if it is set. Otherwise, the first call downloads the
 // jars with Maven.
 func Jars() (string, error) {
@@ -173,27 +174,28 @@ func Jars() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	jars, err := filepath.Abs(filepath.Join(folder(), "target", "jars-"+version))
+	jars, err := filepath.Abs(filepath.Join(sourceDir(), "target", "jars-"+version))
 	if err != nil {
 		return "", err
 	}
 	return jars, once(jars, func(dir string) error { return fetch(dir, "pom.xml", "-Dkafka.version="+version) })
 }
 
-// fetch downloads the dependencies of a Maven project in this folder to dir.
+// fetch downloads the dependencies of a Maven project in this directory to dir.
 func fetch(dir, project string, options ...string) error {
 	if _, err := exec.LookPath("mvn"); err != nil {
-		return fmt.Errorf("mvn is missing: install Maven, such as the package maven, or set KGEN_KAFKA_JARS to a folder with Kafka's jars: %w", err)
+		return fmt.Errorf("mvn is missing: install Maven, such as the package maven, or set KGEN_KAFKA_JARS to a directory with Kafka's jars: %w",
+			err)
 	}
-	return run("mvn", append([]string{"-q", "-B", "-f", filepath.Join(folder(), project),
+	return run("mvn", append([]string{"-q", "-B", "-f", filepath.Join(sourceDir(), project),
 		"dependency:copy-dependencies", "-DincludeScope=runtime", "-DoutputDirectory=" + dir}, options...)...)
 }
 
-// compiled returns the folder with the compiled classes of a program. Each
+// compiled returns the directory with the compiled classes of a program. Each
 // program is compiled separately, because not all of them compile with every
 // release.
 func compiled(jars, source string) (string, error) {
-	sources, err := filepath.Glob(filepath.Join(folder(), "*.java"))
+	sources, err := filepath.Glob(filepath.Join(sourceDir(), "*.java"))
 	if err != nil {
 		return "", err
 	}
@@ -207,12 +209,12 @@ func compiled(jars, source string) (string, error) {
 		sum.Write(text)
 	}
 	name := strings.TrimSuffix(filepath.Base(source), ".java")
-	classes, err := filepath.Abs(filepath.Join(folder(), "target", fmt.Sprintf("%s-%x", name, sum.Sum(nil)[:8])))
+	classes, err := filepath.Abs(filepath.Join(sourceDir(), "target", fmt.Sprintf("%s-%x", name, sum.Sum(nil)[:8])))
 	if err != nil {
 		return "", err
 	}
 	return classes, once(classes, func(dir string) error {
-		return run("javac", "-cp", jars, "-sourcepath", folder(), "-d", dir, source)
+		return run("javac", "-cp", jars, "-sourcepath", sourceDir(), "-d", dir, source)
 	})
 }
 
@@ -221,7 +223,7 @@ func exists(path string) bool {
 	return err == nil
 }
 
-// once calls fill for a folder that does not exist yet. The folder gets its
+// once calls fill for a directory that does not exist yet. The directory gets its
 // name when it is complete, because tests of other packages may look for it at
 // the same time.
 func once(dir string, fill func(dir string) error) error {

@@ -15,7 +15,7 @@ func TestOutsideModule(t *testing.T) {
 	t.Setenv("HOME", t.TempDir())
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Chdir(t.TempDir())
-	dir := findFolder()
+	dir := findSourceDir()
 	for _, name := range append(want, "pom.xml") {
 		if _, err := os.Stat(filepath.Join(dir, name)); err != nil {
 			t.Error(err)

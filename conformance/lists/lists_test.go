@@ -153,7 +153,8 @@ func checkConfigs(t *testing.T, types map[string]string, show bool) {
 			t.Errorf("kreflect.Log shows the password %s; change secretWords in kreflect/secret.go", name)
 		}
 		if typ != "PASSWORD" && show && !shown {
-			t.Errorf("kreflect.Log hides %s, which is not secret; add its last word to harmlessConfigs in kreflect/secret.go", name)
+			t.Errorf("kreflect.Log hides %s, which is not secret; add its last word to harmlessConfigs in kreflect/secret.go",
+				name)
 		}
 	}
 }
@@ -196,7 +197,8 @@ func checkEnums(t *testing.T, lists map[string]map[string]string) {
 		e, found := enums[our.Name]
 		if !found {
 			if !slices.Contains(withoutClass, our.Name) {
-				t.Errorf("kenum/values.json has %s: add Kafka's class with its values to enums in conformance/lists/lists_test.go", our.Name)
+				t.Errorf("kenum/values.json has %s: add Kafka's class with its values to enums in conformance/lists/lists_test.go",
+					our.Name)
 			}
 			continue
 		}
@@ -213,12 +215,14 @@ func checkEnums(t *testing.T, lists map[string]map[string]string) {
 				name = documented
 			}
 			number, known := our.Values[name]
-			if our.Values != nil && (!known || strconv.FormatInt(number, 10) != value) || our.Values == nil && !slices.Contains(our.Words, value) {
-				t.Errorf("Kafka's %s has %s = %s: add it to %s in kenum/values.json, then run go generate ./kenum", e.class, name, value, our.Name)
+			if (our.Values != nil && (!known || strconv.FormatInt(number, 10) != value)) || (our.Values == nil && !slices.Contains(our.Words, value)) {
+				t.Errorf("Kafka's %s has %s = %s: add it to %s in kenum/values.json, then run go generate ./kenum",
+					e.class, name, value, our.Name)
 			}
 		}
 		if our.Values != nil && len(our.Values) != len(list) {
-			t.Errorf("%s in kenum/values.json has %d values, but Kafka's %s has %d: remove the values that Kafka does not have", our.Name, len(our.Values), e.class, len(list))
+			t.Errorf("%s in kenum/values.json has %d values, but Kafka's %s has %d: remove the values that Kafka does not have",
+				our.Name, len(our.Values), e.class, len(list))
 		}
 	}
 }
@@ -255,12 +259,14 @@ func checkListeners(t *testing.T, list map[string]string) {
 	for name := range list {
 		head, tail, _ := strings.Cut(strings.ToLower(name), "_")
 		word := head + upperFirst(tail)
-		text := fmt.Sprintf(`{"type": "request", "apiKey": 900, "listeners": [%q], "name": "AskRequest", "validVersions": "0", "flexibleVersions": "none", "fields": []}`, word)
+		text := fmt.Sprintf(`{"type": "request", "apiKey": 900, "listeners": [%q], "name": "AskRequest", "validVersions": "0", "flexibleVersions": "none", "fields": []}`,
+			word)
 		file, findings := schema.Parse("AskRequest.json", "AskRequest.json", []byte(text))
 		_, more := model.Build([]*schema.File{file}, model.Options{})
 		for _, f := range append(findings, more...) {
 			if f.Rule == "unknown-listener" {
-				t.Errorf("Kafka has listener %s: add it to listenerWords in internal/model/rules_file.go (%s)", word, f.Message)
+				t.Errorf("Kafka has listener %s: add it to listenerWords in internal/model/rules_file.go (%s)",
+					word, f.Message)
 			}
 		}
 	}
@@ -285,30 +291,31 @@ func checkTopics(t *testing.T, list map[string]string) {
 	}
 }
 
-// Each folder in schemas must belong to a jar in jars.Sets, and each set must
-// have a folder.
+// Each directory in schemas must belong to a jar in jars.Sets, and each set must
+// have a directory.
 func TestSets(t *testing.T) {
-	folders := map[string]bool{}
+	dirs := map[string]bool{}
 	entries, err := fs.ReadDir(schemas.FS(), ".")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, e := range entries {
-		folders[e.Name()] = true
+		dirs[e.Name()] = true
 	}
 	inJars := map[string]bool{}
 	for _, set := range jars.Sets() {
 		inJars[set.Name] = true
 	}
-	if d := cmp.Diff(slices.Sorted(maps.Keys(folders)), slices.Sorted(maps.Keys(inJars))); d != "" {
-		t.Errorf("the folders in schemas are not the sets in conformance/jars/jars.go: add a new folder there, with its jar (-folders +jars):\n%s", d)
+	if d := cmp.Diff(slices.Sorted(maps.Keys(dirs)), slices.Sorted(maps.Keys(inJars))); d != "" {
+		t.Errorf("the directories in schemas are not the sets in conformance/jars/jars.go: add a new directory there, with its jar (-dirs +jars):\n%s",
+			d)
 	}
 }
 
 // The project must have a set for each jar with schemas. The test looks in all
 // jars that a broker needs.
 func TestNoOtherJars(t *testing.T) {
-	folder, err := java.Jars()
+	jarDir, err := java.Jars()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -316,7 +323,7 @@ func TestNoOtherJars(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	paths, err := filepath.Glob(filepath.Join(folder, "kafka*-"+version+".jar"))
+	paths, err := filepath.Glob(filepath.Join(jarDir, "kafka*-"+version+".jar"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -328,7 +335,8 @@ func TestNoOtherJars(t *testing.T) {
 		}
 		found++
 		if !slices.ContainsFunc(jars.Sets(), func(s jars.Set) bool { return jars.FileName(s.Artifact, version) == filepath.Base(path) }) {
-			t.Errorf("%s has %d schemas: create a folder in schemas and a package in gen for them, and add the set to conformance/jars/jars.go", filepath.Base(path), len(files))
+			t.Errorf("%s has %d schemas: create a directory in schemas and a package in gen for them, and add the set to conformance/jars/jars.go",
+				filepath.Base(path), len(files))
 		}
 	}
 	if found != len(jars.Sets()) {

@@ -140,7 +140,8 @@ func (list differences) check(t *testing.T, q question, v verdict) {
 		case lenientErr == nil && strictErr != nil && d != nil:
 			d.count++
 		case lenientErr == nil || strictErr == nil:
-			t.Errorf("%v: Kafka rejects it (%s), but kgen does not: lenient decoding returns %v, strict decoding %v", q, v.Refuses, lenientErr, strictErr)
+			t.Errorf("%v: Kafka rejects it (%s), but kgen does not: lenient decoding returns %v, strict decoding %v",
+				q, v.Refuses, lenientErr, strictErr)
 		}
 		return
 	}
@@ -155,7 +156,8 @@ func (list differences) check(t *testing.T, q question, v verdict) {
 	case d != nil:
 		d.count++
 	default:
-		t.Errorf("%v: Kafka reads %s, but strict decoding fails with an error that is not on the list: %v", q, v.Value, strictErr)
+		t.Errorf("%v: Kafka reads %s, but strict decoding fails with an error that is not on the list: %v",
+			q, v.Value, strictErr)
 	}
 	list.checkValue(t, q, v, lenient)
 }
@@ -198,11 +200,11 @@ func (list differences) checkValue(t *testing.T, q question, v verdict, m kwire.
 
 // Both Kafka and kgen must behave as the examples of each difference show.
 func TestDifferences(t *testing.T) {
-	kafka := newJudge(t, "judge")
+	kafka := newOracle(t, "judge")
 	list := readDifferences(t)
 	for _, d := range list {
 		// The inputs of limits are long; TestLimits makes them.
-		if d.Reason == "" || len(d.Examples) == 0 && d.Mode != "limit" {
+		if d.Reason == "" || (len(d.Examples) == 0 && d.Mode != "limit") {
 			t.Errorf("%s: the reason or the example is missing", d.ID)
 		}
 		for _, e := range d.Examples {

@@ -23,7 +23,7 @@ import (
 )
 
 var (
-	duration = flag.Duration("duration", 30*time.Second, "total time for random values and damaged bytes")
+	duration = flag.Duration("duration", 30*time.Second, "total time for random values and corrupt bytes")
 	seed     = flag.Uint64("seed", 0, "seed of the random values; 0 means KGEN_SEED, or the default seed if that is not set")
 )
 
@@ -67,7 +67,7 @@ func bodies(t *testing.T, r *rand.Rand) []question {
 // bytes again. The value that Kafka reads must be the same, and so must the
 // JSON from Kafka's converters and from kreflect.
 func TestKafkaReadsOurs(t *testing.T) {
-	kafka := newJudge(t, "judge-json")
+	kafka := newOracle(t, "judge-json")
 	r := source(t)
 	compared, converted := 0, 0
 	for end := time.Now().Add(*duration / 3); compared == 0 || time.Now().Before(end); {
@@ -170,17 +170,17 @@ func TestReadKafkasMessages(t *testing.T) {
 	t.Logf("compared %d values", compared)
 }
 
-// Lenient decoding must accept the same damaged bytes as Kafka and read the same
+// Lenient decoding must accept the same corrupt bytes as Kafka and read the same
 // values. Strict decoding must reject those for which the list has a difference.
 func TestDamagedBytes(t *testing.T) {
-	kafka := newJudge(t, "judge")
+	kafka := newOracle(t, "judge")
 	r := source(t)
 	known := readDifferences(t)
 	accepted, compared := 0, 0
 	for end := time.Now().Add(*duration / 2); compared == 0 || time.Now().Before(end); {
 		questions := bodies(t, r)
 		for i := range questions {
-			questions[i].body = damage(r, slices.Clone(questions[i].body))
+			questions[i].body = corrupt(r, slices.Clone(questions[i].body))
 		}
 		for i, v := range kafka.ask(questions) {
 			if v.Refuses == "" {
@@ -190,7 +190,7 @@ func TestDamagedBytes(t *testing.T) {
 		}
 		compared += len(questions)
 	}
-	t.Logf("compared %d damaged bodies; Kafka accepts %d of them", compared, accepted)
+	t.Logf("compared %d corrupt bodies; Kafka accepts %d of them", compared, accepted)
 	known.log(t)
 }
 

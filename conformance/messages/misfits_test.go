@@ -42,7 +42,8 @@ func TestMisfits(t *testing.T) {
 			got, err := m.Encode(nil, f.Version)
 			switch {
 			case (err != nil) != (f.RefusesAgain != "") || hex.EncodeToString(got) != f.Again:
-				t.Errorf("%s v%d %s\nKafka writes %s, error %q\nkgen writes  %x, error %v", f.Message, f.Version, f.Value, f.Again, f.RefusesAgain, got, err)
+				t.Errorf("%s v%d %s\nKafka writes %s, error %q\nkgen writes  %x, error %v",
+					f.Message, f.Version, f.Value, f.Again, f.RefusesAgain, got, err)
 			case err != nil:
 				refused++
 			default:

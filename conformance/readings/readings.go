@@ -85,7 +85,7 @@ func (k *Kafka) Exchange(program string, seed uint64, file string, wanted func(m
 	byKafka = k.copy(f, wanted)
 	if questions := k.run(program, "write", strconv.FormatUint(seed, 10)); questions != nil {
 		// Write in the background: the Java program blocks if its output is not
-		// read at the same time.
+		// read concurrently.
 		go func() {
 			k.In.Write(questions)
 			k.In.Close()
@@ -136,7 +136,8 @@ func (k *Kafka) copy(w io.Writer, wanted func(message string) bool) Counts {
 		}
 		counts[fmt.Sprintf("%s v%d", r.Message, r.Version)]++
 		if r.Refuses != "" || r.RefusesAgain != "" || r.Left > 0 || r.Again != r.Sent {
-			k.t.Errorf("%s v%d: Kafka must read %s completely and write the same; error %q, %d bytes left, writes %s", r.Message, r.Version, r.Sent, r.Refuses+r.RefusesAgain, r.Left, r.Again)
+			k.t.Errorf("%s v%d: Kafka must read %s completely and write the same; error %q, %d bytes left, writes %s",
+				r.Message, r.Version, r.Sent, r.Refuses+r.RefusesAgain, r.Left, r.Again)
 			continue
 		}
 		if _, err := fmt.Fprintf(w, "%s\n", raw); err != nil {

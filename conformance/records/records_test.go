@@ -94,7 +94,7 @@ func TestKafkaReadsOurs(t *testing.T) {
 			}
 			wanted := v.Batches[i]
 			i++
-			if b.Magic < 2 && wanted.AppendTime || wanted.DeleteHorizon != nil || len(wanted.Records) == 0 {
+			if (b.Magic < 2 && wanted.AppendTime) || wanted.DeleteHorizon != nil || len(wanted.Records) == 0 {
 				continue // only brokers write such batches
 			}
 			for _, codec := range codecs(b.Magic) {

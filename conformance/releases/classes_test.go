@@ -59,7 +59,8 @@ func TestClasses(t *testing.T) {
 					t.Errorf("message versions written by %s (-want +got):\n%s", side, d)
 				}
 			}
-			t.Logf("%d message versions; %d values written by Kafka and %d by generated Go", len(want), byKafka.Sum(), byGo.Sum())
+			t.Logf("%d message versions; %d values written by Kafka and %d by generated Go",
+				len(want), byKafka.Sum(), byGo.Sum())
 		})
 	}
 }

@@ -171,7 +171,7 @@ func (c command) run(code int, args ...string) (stdout, stderr []byte) {
 	return out.Bytes(), log.Bytes()
 }
 
-// count returns the number of files in a folder that match a pattern.
+// count returns the number of files in a directory that match a pattern.
 func count(t *testing.T, dir, pattern string) int {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join(dir, pattern))

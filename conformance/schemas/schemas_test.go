@@ -53,6 +53,7 @@ func TestSameFacts(t *testing.T) {
 		if got != want {
 			t.Errorf("%s: the project has %+v, Kafka has %+v", set.Name, got, want)
 		}
-		t.Logf("%-22s %3d messages, %3d versions, %4d fields, compared with %s", set.Name, got.Messages, got.Versions, got.Fields, set.Artifact)
+		t.Logf("%-22s %3d messages, %3d versions, %4d fields, compared with %s",
+			set.Name, got.Messages, got.Versions, got.Fields, set.Artifact)
 	}
 }

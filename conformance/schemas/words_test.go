@@ -21,7 +21,8 @@ func TestOwnWords(t *testing.T) {
 			if official := theirs[path]; official != "" {
 				compared++
 				if s := similarity(about, official); s >= tooSimilar {
-					t.Errorf("%s: %s: the description %q is too similar (%.2f) to Kafka's %q", set.Name, path, about, s, official)
+					t.Errorf("%s: %s: the description %q is too similar (%.2f) to Kafka's %q",
+						set.Name, path, about, s, official)
 				}
 			}
 		}
@@ -74,7 +75,7 @@ func similarity(a, b string) float64 {
 func plainWords(text string) []string {
 	var words []string
 	for _, w := range strings.FieldsFunc(strings.ToLower(text), func(r rune) bool {
-		return !('a' <= r && r <= 'z' || '0' <= r && r <= '9')
+		return !(('a' <= r && r <= 'z') || ('0' <= r && r <= '9'))
 	}) {
 		if w != "the" && w != "a" && w != "an" {
 			words = append(words, w)

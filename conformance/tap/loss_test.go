@@ -33,7 +33,7 @@ type packet struct {
 
 // Captures with lost, swapped or repeated packets must not lead to false calls.
 // The test records brokers under load and damages the capture. All calls in the
-// damaged capture must also be in the complete one, and every true request that
+// corrupt capture must also be in the complete one, and every true request that
 // tshark finds must be found too.
 func TestLosses(t *testing.T) {
 	complete := recordLoad(t)
@@ -63,13 +63,14 @@ func TestLosses(t *testing.T) {
 			found := read(t, known, shuffled(complete, rand.New(rand.NewPCG(uint64(seed), 50))))
 			found.allIn(t, all)
 			if len(found.calls) != len(all.calls) || len(found.notes) > 0 {
-				t.Errorf("found %d of %d calls and the notes %q, want all calls and no notes", len(found.calls), len(all.calls), found.notes)
+				t.Errorf("found %d of %d calls and the notes %q, want all calls and no notes",
+					len(found.calls), len(all.calls), found.notes)
 			}
 		})
 	}
 }
 
-// recordLoad lets several clients produce and consume at the same time. It
+// recordLoad lets several clients produce and consume concurrently. It
 // returns the packets that the brokers receive and send.
 func recordLoad(t *testing.T) []packet {
 	t.Helper()

@@ -151,7 +151,8 @@ func compareSides(t *testing.T, client, broker []*connection, brokers map[string
 	for i, c := range client {
 		b := broker[i]
 		if !bytes.Equal(c.requests, b.requests) {
-			t.Errorf("connection to %s: the broker received different requests: %d bytes, want the %d bytes from the client", b.server, len(b.requests), len(c.requests))
+			t.Errorf("connection to %s: the broker received different requests: %d bytes, want the %d bytes from the client",
+				b.server, len(b.requests), len(c.requests))
 			continue
 		}
 		keys := map[int32]kafka.Key{}
@@ -164,7 +165,8 @@ func compareSides(t *testing.T, client, broker []*connection, brokers map[string
 		got, sent := frames(c.responses), frames(b.responses)
 		// A client may close its connection without reading the last response.
 		if len(got) > len(sent) || len(got)+1 < len(sent) {
-			t.Errorf("connection to %s: the client received %d responses, but the broker sent %d", b.server, len(got), len(sent))
+			t.Errorf("connection to %s: the client received %d responses, but the broker sent %d",
+				b.server, len(got), len(sent))
 			continue
 		}
 		for j, frame := range got {
@@ -175,14 +177,17 @@ func compareSides(t *testing.T, client, broker []*connection, brokers map[string
 			id := int32(binary.BigEndian.Uint32(frame[4:]))
 			changed[keys[id].String()]++
 			if original := withAddresses(t, frame, keys[id], versions[id], brokers); !bytes.Equal(original, sent[j]) {
-				t.Errorf("%s v%d: the response differs not only in addresses:\n%x\nthe broker sent\n%x", keys[id], versions[id], frame, sent[j])
+				t.Errorf("%s v%d: the response differs not only in addresses:\n%x\nthe broker sent\n%x",
+					keys[id], versions[id], frame, sent[j])
 			}
 		}
 	}
 	if requests < 30 || responses < 30 || changed["Metadata"] == 0 {
-		t.Errorf("compared %d requests and %d responses, want at least 30 of each; responses with changed addresses: %v, want some of Metadata", requests, responses, changed)
+		t.Errorf("compared %d requests and %d responses, want at least 30 of each; responses with changed addresses: %v, want some of Metadata",
+			requests, responses, changed)
 	}
-	t.Logf("%d connections, %d requests, %d responses; responses with changed addresses: %v", len(client), requests, responses, changed)
+	t.Logf("%d connections, %d requests, %d responses; responses with changed addresses: %v",
+		len(client), requests, responses, changed)
 }
 
 // withAddresses replaces the tap's addresses in a response with those of the

@@ -27,12 +27,12 @@ type result struct {
 }
 
 // missed and wrong findings fail a test.
-func (r result) faults() []string {
-	faults := slices.Concat(r.missedErrors, r.missedBytes, r.missedMeaning, r.falseAlarms)
+func (r result) problems() []string {
+	problems := slices.Concat(r.missedErrors, r.missedBytes, r.missedMeaning, r.falseAlarms)
 	if r.advice != r.needed {
-		faults = append(faults, fmt.Sprintf("advice %s, but the upgrade needs %s", r.advice, r.needed))
+		problems = append(problems, fmt.Sprintf("advice %s, but the upgrade needs %s", r.advice, r.needed))
 	}
-	return faults
+	return problems
 }
 
 // try upgrades a program from one package to another.
@@ -61,7 +61,7 @@ func (c *checker) try(from, to *generated) (result, error) {
 			r.missedErrors = append(r.missedErrors, name)
 		}
 	}
-	r.judge(findings)
+	r.score(findings)
 	r.advice, _ = upgrade.Advise(findings)
 	if r.needed, err = c.needed(r, from, to); err != nil {
 		return result{}, err
@@ -100,13 +100,13 @@ func isForetold(name, text string, set *model.Set) bool {
 	}
 	return slices.ContainsFunc(set.Messages, func(m *model.Message) bool {
 		message := gogen.StructName(m.Name, "")
-		isPart := strings.HasPrefix(thing, message) && thing != message || m.Type == model.Request && thing == "Key"+m.APIName()
+		isPart := (strings.HasPrefix(thing, message) && thing != message) || (m.Type == model.Request && thing == "Key"+m.APIName())
 		return isPart && !strings.Contains(thing, ".") && regexp.MustCompile(`\b`+message+`(,? \w+)*: gone|renamed, was `+message+`\b`).MatchString(text)
 	})
 }
 
-// judge compares findings with the changes.
-func (r *result) judge(findings []compare.Finding) {
+// score compares findings with the changes.
+func (r *result) score(findings []compare.Finding) {
 	for _, version := range r.bytes {
 		message, number, _ := strings.Cut(version, " ")
 		if !slices.ContainsFunc(findings, func(f compare.Finding) bool {
@@ -175,7 +175,7 @@ func (r *result) isTrue(f compare.Finding, renamed []string) bool {
 		return true
 	}
 	fails := func(name string) bool { return slices.Contains(r.errors, name) }
-	if fails(name) || fails(name+equality) || f.OldMessage != "" && fails(gogen.StructName(f.OldMessage, f.OldStruct)) {
+	if fails(name) || fails(name+equality) || (f.OldMessage != "" && fails(gogen.StructName(f.OldMessage, f.OldStruct))) {
 		return true
 	}
 	if f.Kind == compare.Name || f.Kind == compare.StructName {

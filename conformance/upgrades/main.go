@@ -1,10 +1,10 @@
-// Upgrades measures how well kgen foretells what new schemas change. For each Kafka
+// Upgrades measures how well kgen predicts what new schemas change. For each Kafka
 // release and the next one, it compiles a program that uses every exported name of the
 // old package with the new package, and compares the layouts of all messages. Then it
 // looks for each change in kgen's report, and for each finding among the changes.
 //
 // A second table does the same for packages that are generated with -only, and checks
-// which part of a module's version kgen advises to increase. Run this in the folder of
+// the version bump that kgen recommends. Run this in the directory of
 // this module:
 //
 //	go run ./upgrades
@@ -38,14 +38,14 @@ func main() {
 	} else if err == nil {
 		err = errors.Join(m.releases(jars.Releases()), m.parts())
 	}
-	if m.faults != nil {
-		fmt.Printf("\nMissed or wrong:\n%s\n", strings.Join(m.faults, "\n"))
+	if m.problems != nil {
+		fmt.Printf("\nMissed or wrong:\n%s\n", strings.Join(m.problems, "\n"))
 	}
 	switch {
 	case err != nil:
 		fmt.Fprintln(os.Stderr, "upgrades:", err)
 		os.Exit(2)
-	case m.faults != nil:
+	case m.problems != nil:
 		os.Exit(1)
 	}
 }
@@ -71,14 +71,14 @@ var moves = [][2]string{{"3.9.0", "4.0.0"}, {"4.0.0", "4.1.0"}, {"4.1.0", "4.2.0
 // A measurement prints tables and collects what kgen misses or gets wrong.
 type measurement struct {
 	*checker
-	work   string // the folder for jars
-	out    io.Writer
-	faults []string
+	work     string // the directory for jars
+	out      io.Writer
+	problems []string
 }
 
 func (m *measurement) add(title string, r result) {
-	for _, fault := range r.faults() {
-		m.faults = append(m.faults, title+": "+fault)
+	for _, problem := range r.problems() {
+		m.problems = append(m.problems, title+": "+problem)
 	}
 }
 
@@ -161,7 +161,7 @@ func load(work, release string) (*model.Set, error) {
 	}
 	set, findings := model.BuildSound(files, findings, model.Options{})
 	if schema.HasErrors(findings) {
-		return nil, errors.New(jar + ": the schemas have mistakes")
+		return nil, errors.New(jar + ": the schemas have errors")
 	}
 	return set, nil
 }

@@ -162,7 +162,7 @@ func firstMessage(pkg *types.Package) string {
 }
 
 // errors returns the names that no longer compile with another version of the
-// package. Members and constructors of a type that is gone are left out.
+// package. Members and constructors of a type that is gone are omitted.
 func (c *checker) errors(p program, pkg *types.Package) ([]string, error) {
 	file, err := parser.ParseFile(c.fset, "main.go", p.text, parser.SkipObjectResolution)
 	if err != nil {

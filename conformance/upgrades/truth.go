@@ -186,13 +186,13 @@ func meaning(from, to *model.Set, m, current *model.Message) []string {
 			continue // a compile error
 		}
 		inLatest := func(v model.Versions, version int16) bool { return version >= 0 && v.Contains(version) }
-		differs := inLatest(old.field.Versions, was) && inLatest(f.within.Versions, is) && !inLatest(f.field.Versions, is) ||
+		differs := (inLatest(old.field.Versions, was) && inLatest(f.within.Versions, is) && !inLatest(f.field.Versions, is)) ||
 			!sameDefault(old.field, f.field) ||
-			inLatest(old.field.Versions, was) && inLatest(f.field.Versions, is) && inLatest(old.field.Nullable, was) != inLatest(f.field.Nullable, is)
+			(inLatest(old.field.Versions, was) && inLatest(f.field.Versions, is) && inLatest(old.field.Nullable, was) != inLatest(f.field.Nullable, is))
 		for v := common.Low; v <= common.High && !differs; v++ {
 			had, has := old.field.Versions.Contains(v), f.field.Versions.Contains(v)
 			differs = old.within.Versions.Contains(v) && f.within.Versions.Contains(v) &&
-				(had != has || !had && !has && old.field.Ignorable != f.field.Ignorable)
+				(had != has || (!had && !has && old.field.Ignorable != f.field.Ignorable))
 		}
 		if differs {
 			changed = append(changed, name)

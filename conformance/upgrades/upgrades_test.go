@@ -28,18 +28,19 @@ func TestUpgrades(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, fault := range r.faults() {
-			t.Errorf("%s to %s, %v: %s", test.from, test.to, test.part.Names, fault)
+		for _, problem := range r.problems() {
+			t.Errorf("%s to %s, %v: %s", test.from, test.to, test.part.Names, problem)
 		}
 		if len(r.errors) != test.errors {
-			t.Errorf("%s to %s, %v: %d compile errors, want %d: %v", test.from, test.to, test.part.Names, len(r.errors), test.errors, r.errors)
+			t.Errorf("%s to %s, %v: %d compile errors, want %d: %v",
+				test.from, test.to, test.part.Names, len(r.errors), test.errors, r.errors)
 		}
 		t.Logf("%s to %s, %v: %d uses, %d compile errors, %d versions, %d fields with another meaning, advice %s",
 			test.from, test.to, test.part.Names, r.uses, len(r.errors), r.versions, len(r.meaning), r.advice)
 	}
 }
 
-// A report that does not mention a change must count as a fault.
+// A report that does not mention a change must count as a problem.
 func TestIsForetold(t *testing.T) {
 	set, err := load("../work", "4.0.0")
 	if err != nil {

@@ -3,7 +3,7 @@
 // Kafka's jars.
 //
 // After a new release of Kafka, add it to jars.Releases. Then run this in the
-// folder of this module, or make releases in the main folder:
+// directory of this module, or make releases in the repository root:
 //
 //	go run ./versiontable -out ../internal/kafkadata/releases/releases.txt
 package main

@@ -20,7 +20,8 @@ func TestCommittedTable(t *testing.T) {
 	}
 	releases := jars.Releases()
 	if newest := releases[len(releases)-1]; newest != version {
-		t.Fatalf("the newest release in conformance/jars/releases.go is %s, but the tests use %s: add it there", newest, version)
+		t.Fatalf("the newest release in conformance/jars/releases.go is %s, but the tests use %s: add it there",
+			newest, version)
 	}
 	want, err := readReleases("../work")
 	if err != nil {
@@ -49,7 +50,7 @@ func TestReadSchema(t *testing.T) {
 	}
 	for text, want := range tests {
 		a, stable, err := readSchema([]byte(text))
-		if err != nil || a != want.api || stable != want.stable && !(stable.Empty() && want.stable.Empty()) {
+		if err != nil || a != want.api || (stable != want.stable && !(stable.Empty() && want.stable.Empty())) {
 			t.Errorf("%s: %v %v %v, want %v", text, a, stable, err, want)
 		}
 	}

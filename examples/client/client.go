@@ -25,7 +25,7 @@ const (
 type Client struct {
 	conn     net.Conn
 	clientID string
-	next     int32 // correlation id
+	next     int32 // correlation ID
 	request  []byte
 	offered  map[kafka.Key]Range
 	pinned   map[kafka.Key]int16

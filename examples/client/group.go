@@ -19,7 +19,7 @@ const (
 	TransactionKey = 1 // a transactional ID
 )
 
-// FindCoordinator returns the id of the broker that coordinates the group or
+// FindCoordinator returns the ID of the broker that coordinates the group or
 // transactional producer with the given key.
 func (c *Client) FindCoordinator(keyType int8, key string) (node int32, err error) {
 	req := kafka.NewFindCoordinatorRequest()
@@ -137,7 +137,7 @@ func (c *Client) LeaveGroup(group, member string) error {
 	return resp.ErrorCode.Err()
 }
 
-// InitProducerID registers a transactional producer and returns its id and epoch.
+// InitProducerID registers a transactional producer and returns its ID and epoch.
 func (c *Client) InitProducerID(transactionalID string) (*kafka.InitProducerIdResponse, error) {
 	req := kafka.NewInitProducerIdRequest()
 	req.TransactionalId, req.TransactionTimeoutMs = kwire.StringOf(transactionalID), timeoutMs

@@ -174,7 +174,7 @@ func (c *connection) metadata(req *kafka.MetadataRequest, version int16) *kafka.
 	if version >= 2 {
 		resp.ClusterId = kwire.StringOf("example")
 	}
-	all := req.Topics == nil || version == 0 && len(req.Topics) == 0
+	all := req.Topics == nil || (version == 0 && len(req.Topics) == 0)
 	if all {
 		for _, t := range c.topics {
 			resp.Topics = append(resp.Topics, t.metadata())
@@ -193,11 +193,11 @@ func (c *connection) metadata(req *kafka.MetadataRequest, version int16) *kafka.
 	return resp
 }
 
-// find returns the topic with the given name, or with the given id if the name is
+// find returns the topic with the given name, or with the given ID if the name is
 // empty, or nil.
 func (s *Server) find(name string, id kwire.UUID) *topic {
 	for _, t := range s.topics {
-		if name != "" && t.name == name || name == "" && t.id == id {
+		if (name != "" && t.name == name) || (name == "" && t.id == id) {
 			return t
 		}
 	}

@@ -34,7 +34,7 @@ func TestNewerClient(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer conn.Close()
-	// Size, key 18, version 99, correlation id 7, no client id, no tagged fields, and
+	// Size, key 18, version 99, correlation ID 7, no client ID, no tagged fields, and
 	// any two bytes as the body.
 	if _, err := conn.Write([]byte{0, 0, 0, 13, 0, 18, 0, 99, 0, 0, 0, 7, 255, 255, 0, 1, 2}); err != nil {
 		t.Fatal(err)

@@ -10,7 +10,7 @@ import (
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
-// nodeID is the id of the broker.
+// nodeID is the ID of the broker.
 const nodeID = 1
 
 // maxWait caps long polls, because the client may have disconnected.
@@ -47,7 +47,8 @@ func (t *topic) append(data []byte) (offset int64, err error) {
 func (t *topic) read(offset int64, maxBytes int) (data []byte, next int64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if data = t.log.From(offset, maxBytes); data == nil {
+	data = t.log.From(offset, maxBytes)
+	if data == nil {
 		data = []byte{}
 	}
 	return data, t.log.End()

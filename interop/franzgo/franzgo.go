@@ -15,7 +15,7 @@ import (
 
 // Do sends a request and returns its response. client is a [*kgo.Client], which
 // sends the request to the controller or any broker. For requests that only a
-// certain broker can answer, pass the [*kgo.Broker] instead.
+// specific broker can serve, pass the [*kgo.Broker] instead.
 func Do[R kwire.Message](ctx context.Context, client kmsg.Requestor, req kapi.Request[R]) (R, error) {
 	resp := req.NewResponse()
 	m := &message{request: req, response: resp}
@@ -49,11 +49,11 @@ func (m *message) AppendTo(b []byte) []byte {
 }
 
 func (m *message) ReadFrom(b []byte) error {
-	err := m.response.Decode(b, m.version)
-	if err == nil {
-		kapi.NewForm(m.response, m.version)
+	if err := m.response.Decode(b, m.version); err != nil {
+		return err
 	}
-	return err
+	kapi.NewForm(m.response, m.version)
+	return nil
 }
 
 type request struct{ *message }

@@ -18,7 +18,7 @@ import (
 func TestKafkaGo(t *testing.T) {
 	compare(t, "kafka-go", func(m message) ([]byte, error) {
 		info := m.value.Info()
-		if info.Kind != kwire.KindRequest && info.Kind != kwire.KindResponse || !kafkaGoKnows(info.APIKey, m.Version) {
+		if (info.Kind != kwire.KindRequest && info.Kind != kwire.KindResponse) || !kafkaGoKnows(info.APIKey, m.Version) {
 			return nil, errUnsupported
 		}
 		var frame bytes.Buffer
@@ -64,7 +64,7 @@ func kafkaGoKnows(key, version int16) (known bool) {
 	return (err == nil || !strings.Contains(err.Error(), "unsupported")) && k.MinVersion() <= version && version <= k.MaxVersion()
 }
 
-// body returns a frame without size and header. The client id must be empty.
+// body returns a frame without size and header. The client ID must be empty.
 func body(info kwire.Info, version int16, frame []byte) []byte {
 	header := map[int16]int{0: 8, 1: 9}[info.HeaderVersion(version)]
 	if info.Kind == kwire.KindRequest {

@@ -18,7 +18,7 @@ type Meter struct {
 
 // Exceeds runs f and reports whether it allocates more than bound bytes. If so,
 // it also returns the number of bytes. Exceeds may run f twice. It includes
-// what other goroutines allocate at the same time.
+// what other goroutines allocate concurrently.
 func (m *Meter) Exceeds(bound uint64, f func()) (bytes uint64, exceeds bool) {
 	before := m.estimate()
 	f()
@@ -32,7 +32,7 @@ func (m *Meter) Exceeds(bound uint64, f func()) (bytes uint64, exceeds bool) {
 }
 
 // Bytes runs f and returns the number of bytes that it allocates. It includes
-// what other goroutines allocate at the same time.
+// what other goroutines allocate concurrently.
 func Bytes(f func()) uint64 {
 	before := total()
 	f()

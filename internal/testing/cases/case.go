@@ -1,5 +1,5 @@
 // Package cases runs cases: small schemas and the expected results. Most cases
-// are based on faults that users of other implementations have reported.
+// are based on bugs that users of other implementations have reported.
 //
 // A case is a txtar archive in testdata; see [Parse]. A program with a package
 // for each case calls [Main], which checks everything about generated code. The
@@ -33,7 +33,7 @@ type Case struct {
 // Schemas has the content of each schema file by name.
 type Schemas map[string]string
 
-// Write writes the schemas to a new folder.
+// Write writes the schemas to a new directory.
 func (s Schemas) Write(dir string) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
@@ -74,7 +74,7 @@ type Vector struct {
 	TotalBytes int    `json:"total_bytes,omitempty"`
 }
 
-// Load reads the archives in a folder, sorted by name.
+// Load reads the archives in a directory, sorted by name.
 func Load(dir string) ([]Case, error) {
 	files, err := filepath.Glob(filepath.Join(dir, "*.txtar"))
 	if err != nil {
@@ -99,7 +99,7 @@ func Load(dir string) ([]Case, error) {
 }
 
 // Parse parses an archive. It starts with a comment that describes the correct
-// behaviour, and can contain these files:
+// behavior, and can contain these files:
 //
 //   - schemas, named NAME.json
 //   - vectors.jsonl, with a [Vector] on each line
@@ -110,7 +110,7 @@ func Parse(id string, archive []byte) (Case, error) {
 	c := Case{ID: id, Schemas: Schemas{}}
 	a := txtar.Parse(archive)
 	if len(bytes.TrimSpace(a.Comment)) == 0 {
-		return c, errors.New("missing comment that describes the correct behaviour")
+		return c, errors.New("missing comment that describes the correct behavior")
 	}
 	for _, f := range a.Files {
 		var err error

@@ -30,7 +30,7 @@ func (f *facts) check() {
 	f.uuidText()
 	f.schemaErrors()
 	f.doubtfulFields()
-	f.faultyFiles()
+	f.invalidFiles()
 	f.unknownKeys()
 	f.badHeaderVersions()
 	f.reservedKeys()
@@ -73,7 +73,8 @@ func (f *facts) frame(want Frame) {
 		f.Fatal(err) // also if bytes are left over
 	}
 	if body.Info().Name != want.Message || headerVersion != want.HeaderVersion || correlationID != want.CorrelationID {
-		f.Errorf("%s: got %s, header version %d, correlation id %d, want %+v", want.Hex, body.Info().Name, headerVersion, correlationID, want)
+		f.Errorf("%s: got %s, header version %d, correlation id %d, want %+v",
+			want.Hex, body.Info().Name, headerVersion, correlationID, want)
 	}
 	if want.Value == nil {
 		return

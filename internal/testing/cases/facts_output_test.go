@@ -36,7 +36,7 @@ func generate(t testing.TB, files []*schema.File) map[string]string {
 	return contents
 }
 
-// load reads schemas from a folder.
+// load reads schemas from a directory.
 func load(t testing.TB, dir string) []*schema.File {
 	t.Helper()
 	files, found, err := schema.Load([]string{dir}, nil)

@@ -44,7 +44,8 @@ func holder(t testing.TB, field any) Schemas {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Schemas{"Holder.json": fmt.Sprintf(`{"type": "data", "name": "Holder", "validVersions": "0-2", "flexibleVersions": "none", "fields": [%s]}`, text)}
+	return Schemas{"Holder.json": fmt.Sprintf(`{"type": "data", "name": "Holder", "validVersions": "0-2", "flexibleVersions": "none", "fields": [%s]}`,
+		text)}
 }
 
 // schemaErrors checks that an invalid default causes an error that names the
@@ -64,7 +65,7 @@ func (f *facts) schemaErrors() {
 	}
 }
 
-// doubtfulFields checks that mistakes which Kafka accepts cause at least a
+// doubtfulFields checks that suspicious fields that Kafka accepts cause at least a
 // warning.
 func (f *facts) doubtfulFields() {
 	for _, field := range f.c.Facts.DoubtfulFields {
@@ -78,9 +79,9 @@ func (f *facts) doubtfulFields() {
 	}
 }
 
-// faultyFiles checks that each faulty schema causes an error with the file and
+// invalidFiles checks that each invalid schema causes an error with the file and
 // the field.
-func (f *facts) faultyFiles() {
+func (f *facts) invalidFiles() {
 	for name, want := range f.c.Facts.FaultyFiles {
 		f.checks++
 		// The name of the file differs from the message, which causes another
@@ -166,7 +167,8 @@ func (f *facts) reservedKeys() {
 			f.Errorf("found %v", found)
 		}
 		changed := maps.Clone(f.c.Schemas)
-		changed["SecondRequest.json"] = fmt.Sprintf(`{"apiKey": %d, "type": "request", "listeners": ["broker"], "name": "SecondRequest", "validVersions": "0", "flexibleVersions": "none"}`, key)
+		changed["SecondRequest.json"] = fmt.Sprintf(`{"apiKey": %d, "type": "request", "listeners": ["broker"], "name": "SecondRequest", "validVersions": "0", "flexibleVersions": "none"}`,
+			key)
 		if found := findings(changed, model.Options{}); !mentions(found, false, fmt.Sprint(key)) {
 			f.Errorf("a second message with key %d: found %v", key, found)
 		}

@@ -31,7 +31,8 @@ func failuresOf(t *testing.T, c Case) string {
 			}
 		}()
 		f := &facts{TB: r, c: c}
-		if f.check(); f.checks == 0 {
+		f.check()
+		if f.checks == 0 {
 			t.Error("nothing was checked")
 		}
 	}()

@@ -170,7 +170,7 @@ func (r *runner) vector(v *Vector) {
 		r.decode(v, want, body, r.pkg.New(v.Message))
 		r.decode(v, want, body, r.used[v.Message])
 	}
-	if r.checks == before || v.Do == "both" && !(encodes && decodes) {
+	if r.checks == before || (v.Do == "both" && !(encodes && decodes)) {
 		r.problem("missing value or bytes for do: %q", v.Do)
 	}
 }

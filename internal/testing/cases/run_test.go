@@ -105,7 +105,7 @@ func TestMainExitCode(t *testing.T) {
 	}
 }
 
-const archive = `The correct behaviour.
+const archive = `The correct behavior.
 -- Box.json --
 {"type": "data", "name": "Box"}
 -- vectors.jsonl --
@@ -128,7 +128,7 @@ func TestParse(t *testing.T) {
 		t.Errorf("got %+v", c)
 	}
 	for _, change := range []struct{ old, new, want string }{
-		{"The correct behaviour.\n", "", "missing comment"},
+		{"The correct behavior.\n", "", "missing comment"},
 		{"-- facts.json --", "-- fact.txt --", "fact.txt: want NAME.json"},
 		{`"uuid_text"`, `"uuid_texts"`, `facts.json: json: unknown field "uuid_texts"`},
 		{`"total_bytes"`, `"total"`, `vectors.jsonl: vector 1: json: unknown field "total"`},
@@ -142,6 +142,6 @@ func TestParse(t *testing.T) {
 		}
 	}
 	if list, err := Load(t.TempDir()); err == nil {
-		t.Errorf("an empty folder returns %v, want an error", list)
+		t.Errorf("an empty directory returns %v, want an error", list)
 	}
 }

@@ -16,7 +16,7 @@ import (
 // Package describes a generated Go package.
 type Package struct {
 	Name string
-	// Schemas is the source of the package: a folder, or schema.EmbeddedPrefix
+	// Schemas is the source of the package: a directory, or schema.EmbeddedPrefix
 	// and the name of one of the project's own sets.
 	Schemas string
 	// New returns a new message with the given name, or nil if there is none.
@@ -46,7 +46,8 @@ func Load(source string, opts model.Options) ([]*schema.File, *model.Set, error)
 		return nil, nil, err
 	}
 	set, more := model.Build(files, opts)
-	if findings = append(findings, more...); schema.HasErrors(findings) {
+	findings = append(findings, more...)
+	if schema.HasErrors(findings) {
 		return nil, nil, fmt.Errorf("schemas in %s: %v", source, findings)
 	}
 	return files, set, nil

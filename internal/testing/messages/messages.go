@@ -23,7 +23,7 @@ import (
 )
 
 // Packages describes the committed packages, sorted by name. Each has the name
-// of its folder in schemas.
+// of its directory in schemas.
 var Packages = []generated.Package{
 	{Name: "groupcoordinator", New: groupcoordinator.NewMessage},
 	{

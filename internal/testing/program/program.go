@@ -1,5 +1,5 @@
 // Package program builds programs from newly generated packages. Each program
-// is a Go module in its own folder, which uses kgen from this checkout.
+// is a Go module in its own directory, which uses kgen from this checkout.
 package program
 
 import (
@@ -39,7 +39,7 @@ type pkg struct {
 	Frames   bool
 }
 
-// New creates a module in dir, which must be an empty folder.
+// New creates a module in dir, which must be an empty directory.
 func New(dir string) (*Module, error) {
 	checkout, err := checkout()
 	if err != nil {
@@ -50,14 +50,15 @@ func New(dir string) (*Module, error) {
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return nil, err
 	}
-	mod := fmt.Sprintf("module %s\n\ngo 1.24.0\n\nrequire github.com/kgen-go/kgen v0.0.0\n\nreplace github.com/kgen-go/kgen => %s\n", Path, checkout)
+	mod := fmt.Sprintf("module %s\n\ngo 1.24.0\n\nrequire github.com/kgen-go/kgen v0.0.0\n\nreplace github.com/kgen-go/kgen => %s\n",
+		Path, checkout)
 	return &Module{Dir: dir}, errors.Join(
 		os.WriteFile(filepath.Join(dir, "go.mod"), []byte(mod), 0o644),
 		os.WriteFile(filepath.Join(dir, "go.sum"), sums, 0o644),
 	)
 }
 
-// checkout returns the folder of kgen's module. The working directory must be
+// checkout returns the directory of kgen's module. The working directory must be
 // in that module, or in one that replaces it with a checkout.
 func checkout() (string, error) {
 	out, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", kgen).Output()
@@ -67,7 +68,7 @@ func checkout() (string, error) {
 	return strings.TrimSpace(string(out)), nil
 }
 
-// Add generates a package with the given name from a folder of schemas.
+// Add generates a package with the given name from a directory of schemas.
 func (m *Module) Add(name, schemas string, opts model.Options) error {
 	_, set, err := generated.Load(schemas, opts)
 	if err != nil {

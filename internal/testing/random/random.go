@@ -50,7 +50,7 @@ func (g generator) structure(t *model.Struct) *value.Struct {
 	for i, f := range t.Fields {
 		firstUnknown = max(firstUnknown, f.Tag+1)
 		tagged := f.Tagged.Contains(g.version)
-		if !f.Versions.Contains(g.version) || tagged && g.IntN(3) == 0 {
+		if !f.Versions.Contains(g.version) || (tagged && g.IntN(3) == 0) {
 			continue
 		}
 		if f.Nullable.Contains(g.version) && g.IntN(4) == 0 {
@@ -143,7 +143,7 @@ func (g generator) isEmpty(s *model.Struct) bool {
 }
 
 // integer prefers small numbers and the ends of the range, because these find
-// more mistakes.
+// more bugs.
 func (g generator) integer(low, high int64) int64 {
 	switch g.IntN(6) {
 	case 0:

@@ -43,17 +43,17 @@ func TestMessage(t *testing.T) {
 				t.Fatalf("the same seed produces two values (-first +second):\n%s", d)
 			}
 			since1, tagged, parts := v.Fields[1], v.Fields[2].(value.UUID), v.Fields[3].([]any)
-			if version < 1 && since1 != "none" || version < 2 && (since1 == nil || tagged != value.UUID{} || v.Unknown != nil) || version < 1 && len(parts) > 0 {
+			if (version < 1 && since1 != "none") || (version < 2 && (since1 == nil || tagged != value.UUID{} || v.Unknown != nil)) || (version < 1 && len(parts) > 0) {
 				t.Fatalf("version %d: got %v, which has fields of other versions", version, v)
 			}
 			seen["null"] = seen["null"] || since1 == nil
 			seen["tagged"] = seen["tagged"] || tagged != value.UUID{}
-			seen["left out"] = seen["left out"] || version == 2 && tagged == value.UUID{}
+			seen["omitted"] = seen["omitted"] || (version == 2 && tagged == value.UUID{})
 			seen["unknown tags"] = seen["unknown tags"] || v.Unknown != nil
 			seen["parts"] = seen["parts"] || len(parts) > 0
 		}
 	}
-	for _, what := range []string{"null", "tagged", "left out", "unknown tags", "parts"} {
+	for _, what := range []string{"null", "tagged", "omitted", "unknown tags", "parts"} {
 		if !seen[what] {
 			t.Errorf("no value has: %s", what)
 		}

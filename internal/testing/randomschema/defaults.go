@@ -24,7 +24,7 @@ var integers = map[string]limits{
 // or a struct around it, encoding fails even with the default, unless the field
 // is ignorable. So only ignorable fields at the top level have this default.
 func (g *generator) chooseDefault(f *field, top bool) {
-	if f.nullable != nil && f.nullable.holds(f.written()) && g.one(3) {
+	if f.nullable != nil && f.nullable.containsAll(f.written()) && g.one(3) {
 		f.deflt = `"null"`
 		return
 	}

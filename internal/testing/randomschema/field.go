@@ -52,7 +52,7 @@ var scalars = []string{"bool", "int8", "int16", "uint16", "int32", "uint32", "in
 
 func (g *generator) field(s scope) *field {
 	f := &field{}
-	v := g.around(s.current)
+	v := g.randomOverlapping(s.current)
 	if g.one(100) { // never encoded
 		v = versions{g.m.valid.high + 1, open}
 	}
@@ -77,13 +77,13 @@ func (g *generator) choose(f *field, s scope) {
 	f.array = g.one(4)
 	// Structs are more frequent than any single scalar type. The field must be able to
 	// appear in a version of its struct.
-	current := f.versions.and(s.current)
+	current := f.versions.intersect(s.current)
 	switch n := g.IntN(10); {
 	case n < 2 && len(s.common) > 0:
 		c := pick(g, s.common...)
 		// The struct must exist in all versions of the field.
-		if both := f.versions.and(c.versions); !both.and(s.current).empty() {
-			if !c.versions.holds(current) || g.one(2) {
+		if both := f.versions.intersect(c.versions); !both.intersect(s.current).empty() {
+			if !c.versions.containsAll(current) || g.one(2) {
 				f.versions = &both
 			}
 			f.typ, f.common = c.name, c
@@ -103,7 +103,7 @@ func (g *generator) choose(f *field, s scope) {
 		}
 		f.inline = &structure{name: f.typ, versions: *f.versions}
 		f.inline.fields = g.fields(scope{
-			current: f.versions.and(s.current), count: count, common: s.common, canDeclare: true, element: f.array, depth: s.depth + 1,
+			current: f.versions.intersect(s.current), count: count, common: s.common, canDeclare: true, element: f.array, depth: s.depth + 1,
 		})
 		return
 	case n == 4 && g.one(3):
@@ -124,10 +124,10 @@ func (g *generator) tag(f *field, s scope) {
 	if g.one(3) {
 		v.low = max(v.low, g.m.flexible.low)
 	}
-	if v.and(s.current).empty() {
+	if v.intersect(s.current).empty() {
 		v.low = s.current.low
 	}
-	if f.common != nil && !f.common.versions.holds(v.and(s.current)) {
+	if f.common != nil && !f.common.versions.containsAll(v.intersect(s.current)) {
 		return
 	}
 	t := versions{max(v.low, g.m.flexible.low), open}
@@ -143,17 +143,17 @@ func nullableType(f *field) bool {
 
 // nullable makes the field nullable in all or some versions.
 func (g *generator) nullable(f *field) {
-	n := pick(g, *f.versions, versions{0, open}, g.around(*f.versions), g.around(*f.versions))
+	n := pick(g, *f.versions, versions{0, open}, g.randomOverlapping(*f.versions), g.randomOverlapping(*f.versions))
 	// A tagged field must be nullable in all tagged versions or in none.
 	if f.tagged != nil {
-		if both := n.and(*f.tagged); !both.empty() && both != *f.tagged {
+		if both := n.intersect(*f.tagged); !both.empty() && both != *f.tagged {
 			return
 		}
 	}
 	f.nullable = &n
 }
 
-// ownFlexible sets flexible versions for the field itself, like the client id of
+// ownFlexible sets flexible versions for the field itself, like the client ID of
 // request headers.
 func (g *generator) ownFlexible(f *field) {
 	v := none

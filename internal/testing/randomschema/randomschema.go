@@ -195,9 +195,9 @@ func (g *generator) commonStructs() {
 		return
 	}
 	for range 1 + g.IntN(3) {
-		s := &structure{name: g.structName(), versions: g.around(g.m.valid)}
+		s := &structure{name: g.structName(), versions: g.randomOverlapping(g.m.valid)}
 		s.fields = g.fields(scope{
-			current: s.versions.and(g.m.valid), count: 1 + g.IntN(3), common: g.m.common, element: g.one(2),
+			current: s.versions.intersect(g.m.valid), count: 1 + g.IntN(3), common: g.m.common, element: g.one(2),
 		})
 		g.m.common = append([]*structure{s}, g.m.common...)
 	}

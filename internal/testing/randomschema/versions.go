@@ -28,16 +28,18 @@ func (v versions) String() string {
 	return fmt.Sprintf("%d-%d", v.low, v.high)
 }
 
-func (v versions) and(w versions) versions {
+func (v versions) intersect(w versions) versions {
 	return versions{max(v.low, w.low), min(v.high, w.high)}
 }
 
-// holds reports whether v contains all of w.
-func (v versions) holds(w versions) bool { return w.empty() || v.low <= w.low && w.high <= v.high }
+// containsAll reports whether v contains all of w.
+func (v versions) containsAll(w versions) bool {
+	return w.empty() || (v.low <= w.low && w.high <= v.high)
+}
 
-// around returns a random range that has at least one version in common with v.
+// randomOverlapping returns a random range that overlaps v.
 // Most contain all of v, as in Kafka's schemas.
-func (g *generator) around(v versions) versions {
+func (g *generator) randomOverlapping(v versions) versions {
 	within := func() int { return v.low + g.IntN(min(v.high, v.low+8)-v.low+1) }
 	switch g.IntN(9) {
 	case 0:

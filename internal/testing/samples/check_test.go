@@ -100,7 +100,8 @@ func TestNotices(t *testing.T) {
 			t.Errorf("%s: want the problem %q, got:\n%.2000s", test.fault, test.problem, problems)
 		}
 		if want := perVersion * 5; c.values != want || c.cuts < 10*want {
-			t.Errorf("%s: %d values and %d truncated bodies, want %d values and %d or more bodies", test.fault, c.values, c.cuts, want, 10*want)
+			t.Errorf("%s: %d values and %d truncated bodies, want %d values and %d or more bodies",
+				test.fault, c.values, c.cuts, want, 10*want)
 		}
 	}
 }

@@ -89,19 +89,21 @@ func each(checkers []*checker, seed string, check func(c *checker, r *rand.Rand)
 
 // report prints the problems and, on the last line, the number of checks.
 func report(checkers []*checker) int {
-	faulty, values, cuts := 0, 0, 0
+	failed, values, cuts := 0, 0, 0
 	for _, c := range checkers {
 		values += c.values
 		cuts += c.cuts
 		if len(c.problems) == 0 {
 			continue
 		}
-		if faulty++; faulty <= maxShown {
+		failed++
+		if failed <= maxShown {
 			fmt.Fprintf(os.Stderr, "%s: %d problems, the first one:\n%s\n", c.m.Name, len(c.problems), c.problems[0])
 		}
 	}
-	fmt.Fprintf(os.Stderr, "%d messages, %d values, %d truncated bodies; %d messages have problems\n", len(checkers), values, cuts, faulty)
-	if faulty > 0 {
+	fmt.Fprintf(os.Stderr, "%d messages, %d values, %d truncated bodies; %d messages have problems\n",
+		len(checkers), values, cuts, failed)
+	if failed > 0 {
 		return 1
 	}
 	return 0

@@ -63,7 +63,7 @@ func TestB(t *testing.T) { t.Log("unseen") }`,
 		t.Run(test.name, func(t *testing.T) {
 			shown, failed := run(t, test.source)
 			// Of a failure, only the part in the row is compared.
-			if failed != test.failed || !strings.Contains(shown, test.want) || !failed && shown != test.want {
+			if failed != test.failed || !strings.Contains(shown, test.want) || (!failed && shown != test.want) {
 				t.Errorf("failed: %v (-want +got):\n%s", failed, cmp.Diff(test.want, shown))
 			}
 		})

@@ -1,9 +1,9 @@
-// Package values converts values of package layout/value, which are based on
+// Package values converts values of package model/value, which are based on
 // schemas, to generated messages and compares the two. It accesses the fields
 // of messages by reflection.
 //
 // It does not use the encoding and decoding functions of package kwire, so that
-// it cannot hide their faults.
+// it cannot hide their bugs.
 package values
 
 import (
@@ -61,10 +61,12 @@ var (
 // invalid if Go does not have it.
 func goField(s reflect.Value, name string) (goName string, field reflect.Value) {
 	goName = strings.ToUpper(name[:1]) + name[1:]
-	if field = s.FieldByName(goName + "_"); field.IsValid() {
+	field = s.FieldByName(goName + "_")
+	if field.IsValid() {
 		return goName + "_", field
 	}
-	if field = s.FieldByName(goName); field.IsValid() && field.Type() == tagsType {
+	field = s.FieldByName(goName)
+	if field.IsValid() && field.Type() == tagsType {
 		return goName, reflect.Value{} // the schema field has no valid version, so Go does not have it
 	}
 	return goName, field
@@ -85,7 +87,7 @@ func defaults(t reflect.Type) reflect.Value {
 // The default NaN needs a check of its own, because it does not equal itself.
 func mayBeMissing(f *model.Field, v any) bool {
 	n, isFloat := v.(float64)
-	return value.IsDefault(f, v) || f.Versions.Empty() && isFloat && math.IsNaN(n)
+	return value.IsDefault(f, v) || (f.Versions.Empty() && isFloat && math.IsNaN(n))
 }
 
 // mayBeNil reports whether the field can be nil instead of v. This is the case

@@ -82,7 +82,7 @@ func (c *Checker) fields(v *Vector) {
 }
 
 func (c *Checker) info(info kwire.Info, v *Vector) {
-	if info.Name != v.Message || v.Type != "" && info.Kind.String() != v.Type {
+	if info.Name != v.Message || (v.Type != "" && info.Kind.String() != v.Type) {
 		c.problem("Info has %s %s, want %s %s", info.Kind, info.Name, v.Type, v.Message)
 	}
 	if !info.Supports(v.Version) {

@@ -89,7 +89,8 @@ func TestCheckFinds(t *testing.T) {
 			problems = frame
 		}
 		if !strings.Contains(strings.Join(problems, "\n"), change.problem) {
-			t.Errorf("%q instead of %q: got problems %q and %q, want %q", change.new, change.old, body, frame, change.problem)
+			t.Errorf("%q instead of %q: got problems %q and %q, want %q",
+				change.new, change.old, body, frame, change.problem)
 		}
 	}
 }

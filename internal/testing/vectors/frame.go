@@ -54,8 +54,8 @@ func (c *Checker) frame(m kwire.Message, v *Vector, want *value.Struct) {
 	c.header(header, m.Info(), v.Version)
 }
 
-// header checks the header of a frame. Its correlation id must be 0 and its
-// client id empty.
+// header checks the header of a frame. Its correlation ID must be 0 and its
+// client ID empty.
 func (c *Checker) header(header kwire.Message, body kwire.Info, version int16) {
 	s := value.New(c.models[header.Info().Name].Body)
 	for i, f := range s.Type.Fields {

@@ -98,7 +98,7 @@ func (h *hostile) corrupt(v *Vector, found []place) {
 func (h *hostile) decodeCorrupted(v *Vector, p place, c corruption) {
 	written, err := hex.DecodeString(c.bytes)
 	if err != nil {
-		panic(err) // a mistake in the table above
+		panic(err) // a bug in the table above
 	}
 	input := bytes.Join([][]byte{v.Hex[:p.offset], written, v.Hex[p.offset+p.width:]}, nil)
 	err = h.decode(v, input, 0)

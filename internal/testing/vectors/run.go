@@ -17,13 +17,13 @@ const Path = "github.com/kgen-go/kgen/internal/testing/vectors"
 // maxShown limits the number of problems that are printed.
 const maxShown = 50
 
-// Main checks vectors against the packages. The argument is a folder of vector
-// files, one for each package, named after its folder of schemas. Main prints
+// Main checks vectors against the packages. The argument is a directory of vector
+// files, one for each package, named after its directory of schemas. Main prints
 // the results like [Run]. It returns the exit code: 0 if there are no problems,
 // 1 if there are, and 2 if it could not run the checks.
 func Main(packages []generated.Package, args []string) int {
 	if len(args) != 1 {
-		fmt.Fprintln(os.Stderr, "want one argument, the folder of vector files")
+		fmt.Fprintln(os.Stderr, "want one argument, the directory of vector files")
 		return 2
 	}
 	problems, err := Run(os.Stdout, packages, func(p generated.Package) ([]Vector, error) {
@@ -59,7 +59,8 @@ func Check(packages []generated.Package, list []Vector) (problems []string, err 
 		}
 	}
 	if checked != len(list) {
-		problems = append(problems, fmt.Sprintf("%d of %d vectors are for messages that no package has", len(list)-checked, len(list)))
+		problems = append(problems, fmt.Sprintf("%d of %d vectors are for messages that no package has",
+			len(list)-checked, len(list)))
 	}
 	return problems, nil
 }
@@ -86,7 +87,8 @@ func Run(out io.Writer, packages []generated.Package, of func(generated.Package)
 	if more := total.problems - maxShown; more > 0 {
 		fmt.Fprintf(out, "and %d more problems\n", more)
 	}
-	fmt.Fprintf(out, "%-24s%20s%20s%12s%10s\n%s%s", "", "vectors identical", "frames identical", "hostile", "problems", &rows, total.row("total"))
+	fmt.Fprintf(out, "%-24s%20s%20s%12s%10s\n%s%s",
+		"", "vectors identical", "frames identical", "hostile", "problems", &rows, total.row("total"))
 	return total.problems, nil
 }
 
@@ -122,7 +124,8 @@ func check(out io.Writer, p generated.Package, list []Vector, attack func(*Vecto
 	}
 	show := func(what fmt.Stringer, problems []string) {
 		for _, problem := range problems {
-			if shown++; shown <= maxShown {
+			shown++
+			if shown <= maxShown {
 				fmt.Fprintf(out, "%s: %s: %s\n", p.Name, what, problem)
 			}
 		}

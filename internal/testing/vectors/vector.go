@@ -1,6 +1,6 @@
 // Package vectors compares generated packages with vectors: bodies and frames
 // written by Kafka's own classes, with their values. It has vectors for every
-// message in every version. README.md describes how they are made, and the
+// message in every version. README.md describes how they are generated, and the
 // format of the files.
 package vectors
 
@@ -34,7 +34,7 @@ type Vector struct {
 	// the header before the body of a request or response.
 	APIKey        *int16
 	HeaderVersion *int16
-	// Frame is the whole frame, with correlation id 0 and an empty client id.
+	// Frame is the whole frame, with correlation ID 0 and an empty client ID.
 	// It is optional.
 	Frame Bytes
 	Size  *int // the size of the body according to Kafka; optional

@@ -26,7 +26,7 @@ func all(t *testing.T) []vectors.Vector {
 }
 
 // The committed packages must agree with the stored vectors. If KGEN_SCHEMAS
-// and KGEN_VECTORS name folders of schemas and vectors, packages generated from
+// and KGEN_VECTORS name directories of schemas and vectors, packages generated from
 // these schemas must agree with these vectors.
 func TestVectors(t *testing.T) {
 	list := all(t)
@@ -58,26 +58,26 @@ func newest(v *vectors.Vector) bool {
 	return firstOfKind(v) && v.Kind != "default" && v.Version == messages.Schema(v.Message).Valid.High
 }
 
-// checkMore generates a package from each folder of schemas and checks it with
+// checkMore generates a package from each directory of schemas and checks it with
 // the vector file of the same name.
 func checkMore(t *testing.T, schemas, files string) {
-	folders, err := names(schemas, "")
+	sets, err := names(schemas, "")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if lines, err := names(files, ".jsonl.gz"); len(folders) == 0 || !slices.Equal(folders, lines) {
-		t.Fatalf("folders of schemas %v and files of vectors %v do not match: %v", folders, lines, err)
+	if lines, err := names(files, ".jsonl.gz"); len(sets) == 0 || !slices.Equal(sets, lines) {
+		t.Fatalf("schema directories %v and vector files %v do not match: %v", sets, lines, err)
 	}
 	module, err := program.New(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, folder := range folders {
-		path, err := filepath.Abs(filepath.Join(schemas, folder))
+	for _, set := range sets {
+		path, err := filepath.Abs(filepath.Join(schemas, set))
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := module.Add(strings.ReplaceAll(folder, "-", ""), path, model.Options{}); err != nil {
+		if err := module.Add(strings.ReplaceAll(set, "-", ""), path, model.Options{}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -92,7 +92,7 @@ func checkMore(t *testing.T, schemas, files string) {
 	}
 }
 
-// names returns the sorted names in dir: of the folders if ending is empty,
+// names returns the sorted names in dir: of the directories if ending is empty,
 // else of the files with this ending, without it.
 func names(dir, ending string) ([]string, error) {
 	entries, err := os.ReadDir(dir)

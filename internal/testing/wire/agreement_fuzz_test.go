@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"testing"
 
-	judge "github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/testing/values"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/schemas"
@@ -16,21 +16,23 @@ import (
 func FuzzAgreement(f *testing.F) {
 	messages := committed(f)
 	addSeeds(f, messages)
-	catalog, err := judge.Load(schemas.FS())
+	catalog, err := layout.Load(schemas.FS())
 	if err != nil {
 		f.Fatal(err)
 	}
 	f.Fuzz(func(t *testing.T, number, above uint16, b []byte) {
-		chosen, version := chosen(messages, number, above)
-		m := chosen.create()
+		msg, version := pickMessage(messages, number, above)
+		m := msg.create()
 		err := m.Decode(b, version)
-		schema := catalog.Message(chosen.model.Name)
-		d, layoutErr := catalog.Decode(b, schema, version, judge.BodyOnly, judge.Options{Values: true, NoTree: true})
+		schema := catalog.Message(msg.model.Name)
+		d, layoutErr := catalog.Decode(b, schema, version, layout.BodyOnly, layout.Options{Values: true, NoTree: true})
 		if layoutErr != nil {
 			t.Fatal(layoutErr)
 		}
-		if taken := d.Fault == nil && d.Leftover == 0; taken != (err == nil) {
-			t.Fatalf("%s v%d: %x: generated code returns error %v, but package layout %v with %d bytes left over", schema.Name, version, b, err, d.Fault, d.Leftover)
+		accepted := d.Fault == nil && d.Leftover == 0
+		if accepted != (err == nil) {
+			t.Fatalf("%s v%d: %x: generated code returns error %v, but package layout %v with %d bytes left over",
+				schema.Name, version, b, err, d.Fault, d.Leftover)
 		}
 		if err != nil {
 			return
@@ -38,12 +40,14 @@ func FuzzAgreement(f *testing.F) {
 		for _, difference := range values.Compare(m, d.Body) {
 			t.Errorf("%s v%d: %x: %s", schema.Name, version, b, difference)
 		}
-		lenient := chosen.create()
+		lenient := msg.create()
 		if err := lenient.DecodeWith(b, version, kwire.Lenient); err != nil {
-			t.Fatalf("%s v%d: %x: strict decoding accepts it, but lenient decoding returns %v", schema.Name, version, b, err)
+			t.Fatalf("%s v%d: %x: strict decoding accepts it, but lenient decoding returns %v",
+				schema.Name, version, b, err)
 		}
 		if strict, same := encoded(t, m, version), encoded(t, lenient, version); !bytes.Equal(strict, same) {
-			t.Errorf("%s v%d: %x encodes to %x after strict decoding, but to %x after lenient decoding", schema.Name, version, b, strict, same)
+			t.Errorf("%s v%d: %x encodes to %x after strict decoding, but to %x after lenient decoding",
+				schema.Name, version, b, strict, same)
 		}
 	})
 }

@@ -16,7 +16,7 @@ import (
 // multiplied by the size of an element. This mainly tests systems with 32-bit
 // ints (GOARCH=386).
 func TestLargeCounts(t *testing.T) {
-	const txn = "00 0000000000000000 0000" // no transactional id, producer 0, epoch 0
+	const txn = "00 0000000000000000 0000" // no transactional ID, producer 0, epoch 0
 	places := []struct {
 		what, message string
 		version       int16

@@ -73,9 +73,9 @@ func addSeeds(f *testing.F, messages []committedMessage) {
 	}
 }
 
-// chosen returns the message and the version that the arguments of a fuzz
+// pickMessage returns the message and the version that the arguments of a fuzz
 // target select.
-func chosen(messages []committedMessage, number, above uint16) (m committedMessage, version int16) {
+func pickMessage(messages []committedMessage, number, above uint16) (m committedMessage, version int16) {
 	m = messages[int(number)%len(messages)]
 	valid := m.model.Valid
 	return m, valid.Low + int16(int(above)%int(valid.High-valid.Low+1))
@@ -88,8 +88,8 @@ func FuzzDecode(f *testing.F) {
 	addSeeds(f, messages)
 	var meter alloc.Meter
 	f.Fuzz(func(t *testing.T, number, above uint16, b []byte) {
-		chosen, version := chosen(messages, number, above)
-		create := chosen.create
+		msg, version := pickMessage(messages, number, above)
+		create := msg.create
 		for _, flags := range []kwire.DecodeFlags{0, kwire.Lenient, kwire.AliasStrings} {
 			var m kwire.Message
 			var err error
@@ -98,7 +98,8 @@ func FuzzDecode(f *testing.F) {
 				err = m.DecodeWith(b, version, flags)
 			})
 			if exceeds {
-				t.Errorf("%s v%d (flags %d): decoding %d bytes allocates %d: %x", chosen.model.Name, version, flags, len(b), n, b)
+				t.Errorf("%s v%d (flags %d): decoding %d bytes allocates %d: %x",
+					msg.model.Name, version, flags, len(b), n, b)
 			}
 			if err == nil {
 				checkAgain(t, create, m, b, version, flags)
@@ -127,7 +128,8 @@ func checkAgain(t *testing.T, create func() kwire.Message, m kwire.Message, b []
 	}
 	back := create()
 	if err := back.Decode(again, version); err != nil {
-		t.Fatalf("%s v%d (flags %d): %x decodes and encodes to %x, which does not decode: %v", where, version, flags, b, again, err)
+		t.Fatalf("%s v%d (flags %d): %x decodes and encodes to %x, which does not decode: %v",
+			where, version, flags, b, again, err)
 	}
 	// Compare the encoded bytes, because NaN is not equal to itself.
 	if third, err := back.Encode(nil, version); err != nil || !bytes.Equal(again, third) {

@@ -1,8 +1,8 @@
 package wire
 
-// layout describes the frame of a message in which every number is zero, every
+// frameLayout describes the frame of a message in which every number is zero, every
 // string is empty, and every array has one element.
-type layout struct {
+type frameLayout struct {
 	name          string
 	version       int16
 	headerVersion int16
@@ -23,9 +23,9 @@ type leaf struct {
 }
 
 // layouts has the documented layouts of two APIs, a flexible and a classic one.
-var layouts = []layout{
+var layouts = []frameLayout{
 	{
-		// Header v2: the length of the client id still has two bytes, and tagged fields follow.
+		// Header v2: the length of the client ID still has two bytes, and tagged fields follow.
 		// Lengths in the body are compact: 2 for one element, 1 for "".
 		name: "DeleteRecordsRequest", version: 2, size: 37, headerVersion: 2,
 		smallest: `{"topics": [{"name": "", "partitions": [{"partitionIndex": 0, "offset": 0}]}], "timeoutMs": 0}`,
@@ -48,7 +48,7 @@ var layouts = []layout{
 		},
 	},
 	{
-		// Header v1: a correlation id and tagged fields.
+		// Header v1: a correlation ID and tagged fields.
 		name: "DeleteRecordsResponse", version: 2, size: 33, headerVersion: 1,
 		smallest: `{"throttleTimeMs": 0, "topics": [{"name": "", "partitions": [{"partitionIndex": 0, "lowWatermark": 0, "errorCode": 0}]}]}`,
 		leaves: []leaf{
@@ -85,7 +85,7 @@ var layouts = []layout{
 		},
 	},
 	{
-		// Header v0: only a correlation id.
+		// Header v0: only a correlation ID.
 		name: "OffsetDeleteResponse", version: 0, size: 30, headerVersion: 0,
 		smallest: `{"errorCode": 0, "throttleTimeMs": 0, "topics": [{"name": "", "partitions": [{"partitionIndex": 0, "errorCode": 0}]}]}`,
 		leaves: []leaf{

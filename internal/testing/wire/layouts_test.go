@@ -19,9 +19,9 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// frame encodes a message as a whole frame, with correlation id 0 and an empty
-// client id.
-func (l layout) frame(t *testing.T, m kwire.Message) []byte {
+// frame encodes a message as a whole frame, with correlation ID 0 and an empty
+// client ID.
+func (l frameLayout) frame(t *testing.T, m kwire.Message) []byte {
 	t.Helper()
 	var frame []byte
 	var err error
@@ -47,7 +47,7 @@ func content(t *testing.T, frame []byte) []byte {
 }
 
 // The smallest instance of each message must encode to the documented bytes,
-// and decode from them. If KGEN_SEEDS names the folder with the documents, the
+// and decode from them. If KGEN_SEEDS names the directory with the documents, the
 // table must match them.
 func TestLayouts(t *testing.T) {
 	if seeds := os.Getenv("KGEN_SEEDS"); seeds != "" {
@@ -61,7 +61,7 @@ func TestLayouts(t *testing.T) {
 			for _, leaf := range l.leaves {
 				b, err := hex.DecodeString(leaf.bytes)
 				if err != nil || len(b) != leaf.length || len(want) != leaf.offset {
-					t.Fatalf("%s: mistake in the table: %d bytes at offset %d, %v", leaf.path, len(b), len(want), err)
+					t.Fatalf("%s: invalid table entry: %d bytes at offset %d, %v", leaf.path, len(b), len(want), err)
 				}
 				want = append(want, b...)
 				if len(frame) < len(want) || !bytes.Equal(frame[leaf.offset:len(want)], b) {
@@ -96,11 +96,11 @@ func TestLayouts(t *testing.T) {
 }
 
 // DecodeRequest and AppendRequestHeader must keep the whole header, such as a null
-// client id and unknown tagged fields.
+// client ID and unknown tagged fields.
 func TestRequestIsWrittenAgain(t *testing.T) {
 	for _, frame := range []string{
-		"0000000a" + "0012 0000 00000007 ffff",                    // null client id
-		"0000000a" + "0012 0000 00000007 0000",                    // empty client id
+		"0000000a" + "0012 0000 00000007 ffff",                    // null client ID
+		"0000000a" + "0012 0000 00000007 0000",                    // empty client ID
 		"00000011" + "0012 0003 00000007 ffff 01 05 01 aa 010100", // a tagged field in the header, and an empty body
 	} {
 		want, err := hex.DecodeString(strings.ReplaceAll(frame, " ", ""))

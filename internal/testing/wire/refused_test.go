@@ -84,7 +84,7 @@ func TestLongestString(t *testing.T) {
 }
 
 // Nil must encode as empty in fields that cannot be null in any version, so
-// that callers can leave out unused fields.
+// that callers can omit unused fields.
 func TestNilIsEmpty(t *testing.T) {
 	topics := &kafka.DeleteTopicsRequest{}
 	checkEncode(t, topics, 1, hextest.Bytes(t, "00000000 00000000"))

@@ -103,7 +103,8 @@ func TestBytesReferToInput(t *testing.T) {
 			t.Fatal(err)
 		}
 		records := back.TopicData[0].PartitionData[0].Records
-		if _ = append(records, 0xff); !bytes.Equal(b, before) {
+		_ = append(records, 0xff)
+		if !bytes.Equal(b, before) {
 			t.Errorf("v%d: appending to a field changed the input", version)
 		}
 		records[0] = 0x11

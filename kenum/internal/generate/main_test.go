@@ -54,7 +54,8 @@ func TestFieldsAreInTheSchemas(t *testing.T) {
 				if s == nil {
 					break
 				}
-				if f = s.Field(step); f == nil {
+				f = s.Field(step)
+				if f == nil {
 					break
 				}
 				s = f.Struct

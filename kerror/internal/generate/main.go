@@ -72,9 +72,12 @@ func render(source []byte) ([]byte, error) {
 	fmt.Fprintf(&b, "const first, last = %s, %s\n\n", goName(entries[0].Name), goName(entries[len(entries)-1].Name))
 	b.WriteString("// names contains all names without separators, and nameEnds the end of each.\n" +
 		"// This takes less space than a slice, which matters because many programs\n// contain it.\n")
-	fmt.Fprintf(&b, "const names = %q\n\nvar nameEnds = [...]uint16{%s}\n\n", names.String(), strings.TrimSuffix(ends.String(), ", "))
-	fmt.Fprintf(&b, "// meanings is separate from names because few programs need it.\nvar meanings = [...]string{\n%s}\n\n", meanings.String())
-	fmt.Fprintf(&b, "func (c Code) retriable() bool {\nswitch c {\ncase %s:\nreturn true\n}\nreturn false\n}\n", strings.TrimPrefix(retriable.String(), ", "))
+	fmt.Fprintf(&b, "const names = %q\n\nvar nameEnds = [...]uint16{%s}\n\n",
+		names.String(), strings.TrimSuffix(ends.String(), ", "))
+	fmt.Fprintf(&b, "// meanings is separate from names because few programs need it.\nvar meanings = [...]string{\n%s}\n\n",
+		meanings.String())
+	fmt.Fprintf(&b, "func (c Code) retriable() bool {\nswitch c {\ncase %s:\nreturn true\n}\nreturn false\n}\n",
+		strings.TrimPrefix(retriable.String(), ", "))
 	return format.Source(b.Bytes())
 }
 

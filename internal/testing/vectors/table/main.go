@@ -3,7 +3,7 @@
 //
 //	go run ./internal/testing/vectors/table bin
 //
-// It must run in the root of the repository. The argument is the folder for the
+// It must run in the root of the repository. The argument is the directory for the
 // file, whose name has the Kafka release.
 package main
 
@@ -25,7 +25,7 @@ import (
 
 func main() {
 	if len(os.Args) != 2 {
-		fmt.Fprintln(os.Stderr, "usage: table FOLDER")
+		fmt.Fprintln(os.Stderr, "usage: table DIR")
 		os.Exit(2)
 	}
 	path, err := writeFile(os.Args[1], "kwire/records/testdata")
@@ -36,8 +36,8 @@ func main() {
 	fmt.Println(path)
 }
 
-// writeFile writes the table to a new file in the folder dir and returns its path.
-// batches is the folder with the vectors of record batches.
+// writeFile writes the table to a new file in the directory dir and returns its path.
+// batches is the directory with the vectors of record batches.
 func writeFile(dir, batches string) (path string, err error) {
 	found, err := filepath.Glob(filepath.Join(batches, "kafka-*.jsonl.gz"))
 	if err != nil || len(found) != 1 {

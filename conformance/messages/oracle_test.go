@@ -1,6 +1,6 @@
 // Package messages_test compares generated code with Kafka's own message
 // classes. For every version of every message, each side must read what the
-// other one writes. The two must also agree on damaged bytes, except for the
+// other one writes. The two must also agree on corrupt bytes, except for the
 // intended differences in testdata/differences.json.
 package messages_test
 
@@ -34,7 +34,7 @@ type verdict struct {
 	Value json.RawMessage
 	// JSON is the value as Kafka's own converter writes it, without unknown
 	// tagged fields and the content of records. It is null if there is no
-	// converter, and missing unless the judge was started with "judge-json".
+	// converter, and missing unless the oracle was started with "judge-json".
 	JSON json.RawMessage
 	// Left is the number of bytes after the message.
 	Left int
@@ -44,16 +44,16 @@ type verdict struct {
 	RefusesAgain string
 }
 
-// A judge is a running MessageTool, which reads messages with Kafka's classes.
-type judge struct {
+// An oracle is a running MessageTool, which reads messages with Kafka's classes.
+type oracle struct {
 	t       *testing.T
 	in      io.Writer
 	answers *json.Decoder
 }
 
-// newJudge starts a judge. With the verb "judge-json", verdicts have the member
+// newOracle starts an oracle. With the verb "judge-json", verdicts have the member
 // JSON. Without it, "judge" is faster.
-func newJudge(t *testing.T, verb string) *judge {
+func newOracle(t *testing.T, verb string) *oracle {
 	t.Helper()
 	// Not t.Context(): it is canceled before the cleanup that stops the program.
 	cmd, err := java.Command(context.Background(), "256m", "MessageTool", verb)
@@ -61,16 +61,16 @@ func newJudge(t *testing.T, verb string) *judge {
 		t.Fatal(err)
 	}
 	kafka := readings.Start(t, cmd)
-	return &judge{t, kafka.In, kafka.Out}
+	return &oracle{t, kafka.In, kafka.Out}
 }
 
 // ask returns a verdict for each question.
-func (j *judge) ask(questions []question) []verdict {
-	j.t.Helper()
+func (o *oracle) ask(questions []question) []verdict {
+	o.t.Helper()
 	// Write in the background: the program blocks if its output is not read at
 	// the same time. If writing fails, a verdict is missing below.
 	go func() {
-		w := bufio.NewWriter(j.in)
+		w := bufio.NewWriter(o.in)
 		for _, q := range questions {
 			fmt.Fprintf(w, "%s\t%d\t%s\n", q.message, q.version, hex.EncodeToString(q.body))
 		}
@@ -78,8 +78,8 @@ func (j *judge) ask(questions []question) []verdict {
 	}()
 	verdicts := make([]verdict, len(questions))
 	for i := range verdicts {
-		if err := j.answers.Decode(&verdicts[i]); err != nil {
-			j.t.Fatalf("reading the verdict for %v: %v", questions[i], err)
+		if err := o.answers.Decode(&verdicts[i]); err != nil {
+			o.t.Fatalf("reading the verdict for %v: %v", questions[i], err)
 		}
 	}
 	return verdicts

@@ -1,7 +1,7 @@
 package cases
 
-// faults are cases for which earlier versions generated wrong code.
-var faults = []Case{
+// regressions are cases for which earlier versions generated wrong code.
+var regressions = []Case{
 	// Whether a struct has a marker depends on the version, not on the layout.
 	construct("own-null-in-one-version", "PartlyNull", `
 		"validVersions": "0-2", "flexibleVersions": "none",

@@ -16,8 +16,8 @@ var lengths = [][]byte{
 	{0x80, 0x80, 0x80, 0x80, 0x80, 0x00}, {0xff, 0xff, 0xff, 0xff, 0x07}, {0xff, 0xff, 0x01}, {0x80, 0x80, 0x02},
 }
 
-// damage changes body in one to three places.
-func damage(r *rand.Rand, body []byte) []byte {
+// corrupt applies one to three random mutations to body.
+func corrupt(r *rand.Rand, body []byte) []byte {
 	for range 1 + r.IntN(3) {
 		at := r.IntN(len(body) + 1)
 		switch r.IntN(8) {
@@ -32,7 +32,7 @@ func damage(r *rand.Rand, body []byte) []byte {
 			body = slices.Insert(body, at, lengths[r.IntN(len(lengths))]...)
 		case 6: // delete bytes
 			body = slices.Delete(body, at, min(at+1+r.IntN(4), len(body)))
-		case 7: // cut off the end, or append bytes
+		case 7: // truncate, or append bytes
 			if r.IntN(2) == 0 {
 				body = body[:at]
 			} else {
