@@ -103,8 +103,12 @@ func (f *Field) bind(t reflect.Type) error {
 	if !found {
 		return fmt.Errorf("no such field in Go type %s", t)
 	}
+	offset, err := offsetOf(t, field.Index)
+	if err != nil {
+		return err
+	}
 	f.owner = t
-	f.GoName, f.index, f.offset, f.goType = field.Name, field.Index[0], field.Offset, field.Type
+	f.GoName, f.index, f.offset, f.goType = field.Name, field.Index[0], offset, field.Type
 	elem := field.Type
 	if f.Array {
 		if elem.Kind() != reflect.Slice {
@@ -125,6 +129,20 @@ func (f *Field) bind(t reflect.Type) error {
 		elem = elem.Elem()
 	}
 	return f.Struct.bind(elem)
+}
+
+// offsetOf returns the offset in t of the field with the given index sequence.
+// The Offset of a promoted field is only relative to the embedded struct.
+func offsetOf(t reflect.Type, index []int) (uintptr, error) {
+	var offset uintptr
+	for _, i := range index {
+		if t.Kind() != reflect.Struct {
+			return 0, fmt.Errorf("field is promoted through the pointer %s", t)
+		}
+		offset += t.Field(i).Offset
+		t = t.Field(i).Type
+	}
+	return offset, nil
 }
 
 // goTypes maps each kind to the Go type of its values. Strings that can be null

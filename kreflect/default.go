@@ -37,11 +37,10 @@ func (f *Field) isDefault(v reflect.Value) bool {
 
 // reset sets v, the value of f, to its default.
 func (f *Field) reset(v reflect.Value) {
-	if f.defaultValue.IsValid() {
-		v.Set(f.defaultValue)
-		return
-	}
 	v.SetZero()
+	if f.defaultValue.IsValid() {
+		cloneInto(v, f.defaultValue) // a default can contain pointers
+	}
 }
 
 // setEmpty sets v, the value of f, to an empty value that is not null.

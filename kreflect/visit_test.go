@@ -269,3 +269,15 @@ func loop(m *kafka.MetadataResponse, f func(string) string) {
 		}
 	}
 }
+
+func TestVisitEmbeddedMessage(t *testing.T) {
+	type traced struct {
+		TraceID string
+		kafka.HeartbeatRequest
+	}
+	m := &traced{TraceID: "trace", HeartbeatRequest: kafka.HeartbeatRequest{GroupId: "billing"}}
+	kreflect.Replace(m, 4, kreflect.GroupID, func(id string) string { return "test-" + id })
+	if m.TraceID != "trace" || m.GroupId != "test-billing" {
+		t.Errorf("TraceID, GroupId = %q, %q; want trace, test-billing", m.TraceID, m.GroupId)
+	}
+}
