@@ -101,8 +101,9 @@
 //	-keep-stale
 //	    keep the generated files of messages that no longer exist
 //	-licence FILE
-//	    begin each generated file with the plain text in FILE as a comment,
-//	    above the line that marks generated code
+//	    alias for -license FILE
+//	-license FILE
+//	    start each generated file with the plain text in FILE, as a comment
 //	-listener LISTENER
 //	    leave out the APIs that brokers do not answer on this LISTENER:
 //	    broker, which clients use, or controller, for KRaft controllers
@@ -188,8 +189,9 @@
 //	    add the versions that Kafka 4 dropped from APIs that still exist,
 //	    such as Produce 0-2 and Fetch 0-3
 //	-licence FILE
-//	    begin each generated file with the plain text in FILE as a comment,
-//	    above the line that marks generated code
+//	    alias for -license FILE
+//	-license FILE
+//	    start each generated file with the plain text in FILE, as a comment
 //	-listener LISTENER
 //	    leave out the APIs that brokers do not answer on this LISTENER:
 //	    broker, which clients use, or controller, for KRaft controllers

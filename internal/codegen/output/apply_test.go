@@ -94,7 +94,7 @@ func TestApplyRefuses(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "late"), nil, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if err := plan.Write(t.Context()); err == nil || !strings.Contains(err.Error(), syscall.ENOTDIR.Error()) {
+	if err := plan.write(t.Context()); err == nil || !strings.Contains(err.Error(), syscall.ENOTDIR.Error()) {
 		t.Errorf("got error %v, want %q", err, syscall.ENOTDIR)
 	}
 }

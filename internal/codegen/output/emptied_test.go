@@ -34,8 +34,7 @@ func TestEmptyStale(t *testing.T) {
 		t.Errorf("files: %q", files)
 	}
 
-	// A run without other changes must leave the emptied file alone, with any line
-	// endings. The next change must remove it.
+	// A placeholder, with any line endings, does not make the directory stale.
 	dir = writeTree(t, map[string]string{"f000.go": files["f000.go"], "stale.go": strings.ReplaceAll(files["stale.go"], "\n", "\r\n")})
 	if plan := compare(t, dir, contents(1, "new")...); !plan.UpToDate() || len(plan.Before()) != 1 {
 		t.Errorf("actions %v, %d files before", actions(plan), len(plan.Before()))
@@ -49,5 +48,17 @@ func TestEmptyStale(t *testing.T) {
 	}
 	if len(plan.Before()) != 1 {
 		t.Errorf("%d files before, want 1", len(plan.Before()))
+	}
+}
+
+func TestNextRunRemovesPlaceholders(t *testing.T) {
+	older := emptiedPrefix + " Otherwise, kgen deletes\n// it together with its next change to this folder.\npackage ignore\n"
+	files := contents(1, "same")
+	dir := writeTree(t, map[string]string{files[0].Name: string(files[0].Content), "a.go": string(emptied), "b.go": older})
+	if _, err := Apply(t.Context(), dir, files, (*Plan).EmptyStale); err != nil {
+		t.Fatal(err)
+	}
+	if got := readTree(t, dir); len(got) != 1 {
+		t.Errorf("files = %q, want only %s", got, files[0].Name)
 	}
 }

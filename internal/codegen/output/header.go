@@ -2,6 +2,7 @@ package output
 
 import (
 	"bytes"
+	"go/build/constraint"
 	"maps"
 	"path/filepath"
 	"regexp"
@@ -52,6 +53,9 @@ func Below(notice, name string, content []byte) []byte {
 	c := comments[filepath.Ext(name)]
 	var out bytes.Buffer
 	for line := range strings.Lines(strings.TrimSpace(notice) + "\n") {
+		if constraint.IsPlusBuild(c.begin + line) {
+			line = strings.Replace(line, "+build", "+ build", 1)
+		}
 		out.WriteString(strings.TrimSpace(c.begin+strings.TrimRight(line, " \t\r\n")+c.end) + "\n")
 	}
 	out.WriteByte('\n')
@@ -67,7 +71,7 @@ func IsOwn(name string, content []byte) bool {
 		return false
 	}
 	begin, end := []byte(strings.TrimSpace(c.begin)), []byte(c.end)
-	for line := range bytes.Lines(content) {
+	for line := range bytes.Lines(bytes.TrimPrefix(content, byteOrderMark)) {
 		line = bytes.TrimRight(line, "\r\n")
 		if len(line) == 0 || bytes.HasPrefix(line, []byte("<<<<<<< ")) { // a merge conflict in a file that both sides have added
 			continue

@@ -37,7 +37,7 @@ func TestWritePart(t *testing.T) {
 	signal.Ignore(syscall.SIGXFSZ)
 	defer signal.Reset(syscall.SIGXFSZ)
 	var err error
-	limited(t, syscall.RLIMIT_FSIZE, maxSize, func() { err = plan.Write(t.Context()) })
+	limited(t, syscall.RLIMIT_FSIZE, maxSize, func() { err = plan.write(t.Context()) })
 	if !errors.Is(err, syscall.EFBIG) || !strings.HasSuffix(err.Error(), "; nothing was changed") {
 		t.Errorf("got error %v, want %v and that nothing was changed", err, syscall.EFBIG)
 	}
@@ -58,7 +58,7 @@ func TestLeftoverStays(t *testing.T) {
 	}
 	free := uint64(next.Fd())
 	next.Close()
-	limited(t, syscall.RLIMIT_NOFILE, free+1, func() { err = plan.Write(t.Context()) })
+	limited(t, syscall.RLIMIT_NOFILE, free+1, func() { err = plan.write(t.Context()) })
 	if !errors.Is(err, syscall.EMFILE) {
 		t.Errorf("got error %v, want %v", err, syscall.EMFILE)
 	}

@@ -54,6 +54,11 @@ type Plan struct {
 	Dir     string
 	Changes []Change // sorted by name
 
+	// Emptied lists the placeholders from EmptyStale in a directory that is otherwise
+	// up to date. Write removes them, but they do not count as changes, so that a
+	// check passes right after go generate.
+	Emptied []string
+
 	kept []Change // stale files that are not removed
 }
 
@@ -92,13 +97,17 @@ func Compare(dir string, files []File) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	// Emptied files are only removed together with other changes. Otherwise, go
-	// generate would always cause another change the next time.
-	if slices.ContainsFunc(slices.Concat(changes, stale), func(c Change) bool { return c.Action != Keep && !IsEmptied(c.old) }) {
-		changes = append(changes, stale...)
+	plan := &Plan{Dir: dir, Changes: changes}
+	isRealChange := func(c Change) bool { return !IsEmptied(c.old) }
+	if plan.UpToDate() && !slices.ContainsFunc(stale, isRealChange) {
+		for _, c := range stale {
+			plan.Emptied = append(plan.Emptied, c.Name)
+		}
+	} else {
+		plan.Changes = append(plan.Changes, stale...)
 	}
-	slices.SortFunc(changes, func(a, b Change) int { return strings.Compare(a.Name, b.Name) })
-	return &Plan{Dir: dir, Changes: changes}, nil
+	slices.SortFunc(plan.Changes, func(a, b Change) int { return strings.Compare(a.Name, b.Name) })
+	return plan, nil
 }
 
 // checkFiles checks the files, independently of what is in the folder.
@@ -142,7 +151,7 @@ func compareFile(path string, f File) (Change, error) {
 		return Change{}, fmt.Errorf("%s was not made by kgen (its first line is not kgen's header): not overwritten", path)
 	}
 	action := Update
-	if bytes.Equal(bytes.ReplaceAll(old, []byte("\r\n"), []byte("\n")), f.Content) {
+	if bytes.Equal(normalize(old), f.Content) {
 		action = Keep
 	}
 	return Change{Name: f.Name, Action: action, old: old, new: f.Content, mode: info.Mode().Perm(), oldInfo: info, linked: isLink(link.Mode())}, nil
@@ -167,7 +176,7 @@ func findStale(dir string, files []File, linked bool) ([]Change, error) {
 	}
 	var stale []Change
 	for _, e := range entries {
-		if _, known := Header(e.Name()); !known || !e.Type().IsRegular() && !(linked && isLink(e.Type())) {
+		if !mayBeOwn(dir, e) || (isLink(e.Type()) && !linked) {
 			continue
 		}
 		path := filepath.Join(dir, e.Name())
@@ -214,6 +223,7 @@ func sameFile(a, b string) bool {
 
 // KeepStale changes the plan so that stale files are not removed.
 func (p *Plan) KeepStale() {
+	p.Emptied = nil
 	p.Changes = slices.DeleteFunc(p.Changes, func(c Change) bool {
 		if c.Action == Remove {
 			p.kept = append(p.kept, c)

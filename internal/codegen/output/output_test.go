@@ -277,7 +277,7 @@ func TestLinks(t *testing.T) {
 		t.Errorf("actions (-want +got):\n%s", d)
 	}
 	before := readTree(t, dir)
-	err := compare(t, dir, File{"link.go", []byte(generated("// new"))}, File{"new.go", []byte(generated(""))}).Write(t.Context())
+	err := compare(t, dir, File{"link.go", []byte(generated("// new"))}, File{"new.go", []byte(generated(""))}).write(t.Context())
 	if err == nil || !strings.Contains(err.Error(), "link.go is a symbolic link") {
 		t.Errorf("Write for a link: got error %v", err)
 	}
@@ -325,7 +325,7 @@ func TestCompareRejectsFiles(t *testing.T) {
 func TestStaleDiffersInCase(t *testing.T) {
 	dir := writeTree(t, map[string]string{"Fetch.go": generated("// old")})
 	plan := compare(t, dir, File{"fetch.go", []byte(generated("// new"))})
-	if err := plan.Write(t.Context()); err != nil {
+	if err := plan.write(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	got := readTree(t, dir)

@@ -15,19 +15,18 @@ import (
 // these folders, because their names start with a dot.
 var stagingName = regexp.MustCompile(`^\.kgen-[0-9]+\.tmp$`)
 
-// Apply updates the folder dir, so that it contains the given files, and
-// returns the changes. It creates the folder if it does not exist. Calls for the
-// same folder wait for each other, even in different processes.
+// Apply makes files the generated files of dir, which it creates if necessary, and returns
+// the changes. Concurrent calls for one directory are serialized, even across processes.
+// If adjust is not nil, it edits the plan first; see [Plan.KeepStale].
 //
-// Unless it is nil, adjust changes the plan before it is executed. It can be
-// (*Plan).KeepStale, for example.
-//
-// Apply returns the errors of [Compare] and [Plan.Write].
+// Apply is the only function that writes generated code. In a process that a check has
+// started, it writes to the check's sandbox instead.
 func Apply(ctx context.Context, dir string, files []File, adjust func(*Plan)) (*Plan, error) {
 	if err := checkFiles(files); err != nil {
 		return nil, err // without creating the folder
 	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	dir, err := makeDir(dir)
+	if err != nil {
 		return nil, err
 	}
 	unlock, err := lock(dir)
@@ -42,26 +41,28 @@ func Apply(ctx context.Context, dir string, files []File, adjust func(*Plan)) (*
 	if adjust != nil {
 		adjust(plan)
 	}
-	return plan, plan.Write(ctx)
+	return plan, plan.write(ctx)
 }
 
-// Write executes the plan. It creates the folder if it does not exist, creates
-// and updates files, and finally removes stale ones. Files that are up to date
-// keep their modification time, and updated files keep their permissions.
+// write executes the plan. Unchanged files keep their modification time, and updated files
+// keep their permissions.
 //
-// Each file is replaced atomically, so there are no partial files if the
-// process is killed or the machine stops. Before the first file is replaced,
-// all new content is flushed to a staging folder. If the disk is full or fails,
-// or if ctx ends before that, nothing is changed.
+// All new content is flushed to a staging directory first, so a full disk or a canceled
+// ctx changes nothing. Each file is then replaced atomically.
 //
-// Write removes the staging folders that killed runs have left, so two calls
-// must not write to the same folder at the same time. [Apply] ensures that.
-func (p *Plan) Write(ctx context.Context) error {
+// The caller must hold the directory's lock, because write also removes the staging
+// directories of killed runs.
+func (p *Plan) write(ctx context.Context) error {
 	if err := os.MkdirAll(p.Dir, 0o755); err != nil {
 		return err
 	}
 	if err := removeLeftovers(p.Dir); err != nil {
 		return err
+	}
+	for _, name := range p.Emptied {
+		if err := os.Remove(filepath.Join(p.Dir, name)); err != nil {
+			return err
+		}
 	}
 	if p.UpToDate() {
 		return nil

@@ -39,7 +39,7 @@ func TestWrite(t *testing.T) {
 		File{"crlf.go", []byte(generated("// same\n"))},
 		File{"new.go", []byte(generated("// new"))},
 	)
-	if err := plan.Write(t.Context()); err != nil {
+	if err := plan.write(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	want := map[string]string{
@@ -80,7 +80,7 @@ func stat(t *testing.T, dir, name string) os.FileInfo {
 func TestWriteCreatesFolders(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "a", "b")
 	files := []File{{"a.go", []byte(generated(""))}}
-	if err := compare(t, dir, files...).Write(t.Context()); err != nil {
+	if err := compare(t, dir, files...).write(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	if d := cmp.Diff(map[string]string{"a.go": generated("")}, readTree(t, dir)); d != "" {
@@ -104,7 +104,7 @@ func TestWriteFailure(t *testing.T) {
 	if err := os.MkdirAll(filepath.Join(dir, "b.go", "sub"), 0o755); err != nil {
 		t.Fatal(err)
 	}
-	err := plan.Write(t.Context())
+	err := plan.write(t.Context())
 	var cause syscall.Errno
 	if !errors.As(err, &cause) || !strings.Contains(err.Error(), "b.go") || strings.Contains(err.Error(), ".kgen-") {
 		t.Errorf("got error %v, want one that contains b.go but no temporary file", err)
@@ -126,13 +126,13 @@ func TestWriteFailsAtTheEnd(t *testing.T) {
 	if err := os.MkdirAll(filepath.Join(dir, "stale.go", "sub"), 0o755); err != nil {
 		t.Fatal(err)
 	}
-	if err := plan.Write(t.Context()); err == nil || !strings.Contains(err.Error(), filepath.Join(dir, "stale.go")) {
+	if err := plan.write(t.Context()); err == nil || !strings.Contains(err.Error(), filepath.Join(dir, "stale.go")) {
 		t.Errorf("got error %v, want one with the path of stale.go", err)
 	}
 	plan = compare(t, dir, File{"nowhere/a.go", []byte(generated(""))})
 	_, cause := os.Open(filepath.Join(dir, "nowhere", "a.go"))
 	want := "cannot write " + filepath.Join(dir, "nowhere", "a.go") + ": " + errors.Unwrap(cause).Error() + "; nothing was changed"
-	if err := plan.Write(t.Context()); err == nil || err.Error() != want {
+	if err := plan.write(t.Context()); err == nil || err.Error() != want {
 		t.Errorf("got error %v, want %s", err, want)
 	}
 }
@@ -157,7 +157,7 @@ func TestWriteFlushes(t *testing.T) {
 		return nil
 	}
 	want := "cannot write " + filepath.Join(dir, "c.go") + ": the disk fails; nothing was changed"
-	if err := plan.Write(t.Context()); !errors.Is(err, failure) || err.Error() != want {
+	if err := plan.write(t.Context()); !errors.Is(err, failure) || err.Error() != want {
 		t.Errorf("got error %v, want %s", err, want)
 	}
 	if want := []string{"a.go", "b.go", "c.go"}; !slices.Equal(flushed, want) {
@@ -175,7 +175,7 @@ func TestWriteKeepsPermissions(t *testing.T) {
 	plan := compare(t, dir, File{"a.go", []byte(generated("// new"))})
 	t.Cleanup(func() { flush = (*os.File).Sync })
 	flush = func(f *os.File) error { return errors.Join(f.Close(), os.Remove(f.Name())) }
-	if err := plan.Write(t.Context()); !errors.Is(err, fs.ErrNotExist) || !strings.HasSuffix(err.Error(), "; nothing was changed") {
+	if err := plan.write(t.Context()); !errors.Is(err, fs.ErrNotExist) || !strings.HasSuffix(err.Error(), "; nothing was changed") {
 		t.Errorf("got error %v, want %v and that nothing was changed", err, fs.ErrNotExist)
 	}
 }

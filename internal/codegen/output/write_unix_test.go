@@ -22,7 +22,7 @@ func TestModes(t *testing.T) {
 		before := syscall.Umask(umask)
 		_, err := Apply(t.Context(), dir, []File{{"changed.go", []byte(generated(""))}, {"new.go", []byte(generated(""))}}, nil)
 		_, errApply := Apply(t.Context(), filepath.Join(dir, "applied"), nil, nil)
-		errWrite := compare(t, filepath.Join(dir, "written"), contents(1, "new")...).Write(t.Context())
+		errWrite := compare(t, filepath.Join(dir, "written"), contents(1, "new")...).write(t.Context())
 		syscall.Umask(before)
 		if err != nil || errApply != nil || errWrite != nil {
 			t.Fatal(err, errApply, errWrite)
@@ -52,7 +52,7 @@ func TestNoMoreFiles(t *testing.T) {
 	_, errApply := Apply(t.Context(), dir, contents(1, "new"), nil)
 	_, errCompare := Compare(dir, nil)
 	_, errFile := compareFile(filepath.Join(dir, "f000.go"), contents(1, "new")[0])
-	errWrite, errClear := plan.Write(t.Context()), upToDate.Write(t.Context())
+	errWrite, errClear := plan.write(t.Context()), upToDate.write(t.Context())
 	if err := syscall.Setrlimit(syscall.RLIMIT_NOFILE, &limit); err != nil {
 		t.Fatal(err)
 	}
@@ -87,7 +87,7 @@ func TestLongFolder(t *testing.T) {
 	}
 	plan.Dir = dir
 	want := "cannot write to folder " + dir + ": file name too long"
-	if err := plan.Write(t.Context()); err == nil || err.Error() != want {
+	if err := plan.write(t.Context()); err == nil || err.Error() != want {
 		t.Errorf("Write: error %v\nwant %s", err, want)
 	}
 }

@@ -2,95 +2,98 @@ package directive
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
 	"fmt"
+	"go/build"
 	"go/parser"
 	"go/token"
 	"os"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strconv"
 	"strings"
 )
 
-// A Directive is a go:generate line.
+// A Directive is a //go:generate comment.
 type Directive struct {
-	File    string   // path from the working directory
+	File    string   // relative to the working directory
 	Line    int      // in File
 	Text    string   // the line, without trailing white space
-	Package string   // in the package clause of File
-	Words   []string // the command, with aliases and variables replaced
+	Package string   // from the package clause of File
+	Words   []string // the command, with aliases and variables expanded
+	Err     error    // why go generate rejects the directive; Words is then approximate
 }
 
-// Place returns the file and line of d.
-func (d *Directive) Place() string { return fmt.Sprintf("%s:%d", filepath.ToSlash(d.File), d.Line) }
+// Pos returns the file and line of d.
+func (d *Directive) Pos() string { return fmt.Sprintf("%s:%d", filepath.ToSlash(d.File), d.Line) }
 
-// maxLine is the length from which go generate refuses a directive.
-const maxLine = 4096
+// Dir returns the directory in which go generate runs d.
+func (d *Directive) Dir() string { return filepath.Dir(d.File) }
 
-// readFile returns the directives in a Go file. They end at the first one that
-// go generate rejects, which is returned as the error. A file without a valid
-// package clause has no directives.
-func readFile(file string) ([]Directive, error) {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return nil, err
-	}
-	return parse(file, text)
-}
+const (
+	prefix  = "//go:generate"
+	maxLine = 4096 // go generate rejects longer directives
+)
 
-func parse(file string, text []byte) ([]Directive, error) {
-	if !bytes.Contains(text, []byte("//go:generate")) {
-		return nil, nil
+// parse returns the directives in a Go file. Like go generate, it ignores a file
+// without a valid package clause.
+func parse(ctxt *build.Context, file string, text []byte) []Directive {
+	if !bytes.Contains(text, []byte(prefix)) {
+		return nil
 	}
 	parsed, err := parser.ParseFile(token.NewFileSet(), file, text, parser.PackageClauseOnly)
 	if err != nil {
-		return nil, nil
+		return nil
 	}
 	var directives []Directive
 	aliases := map[string][]string{}
 	number := 0
-	for line := range bytes.Lines(text) {
+	for line := range strings.Lines(string(text)) {
 		number++
-		rest, found := strings.CutPrefix(string(line), "//go:generate")
-		if !found || rest == "" || rest[0] != ' ' && rest[0] != '\t' {
+		if !strings.HasPrefix(line, prefix+" ") && !strings.HasPrefix(line, prefix+"\t") {
 			continue
 		}
-		d := Directive{File: file, Line: number, Text: strings.TrimRight(string(line), " \t\r\n"), Package: parsed.Name.Name}
-		words, err := SplitWords(rest)
-		if len(words) > 0 && aliases[words[0]] != nil {
-			words = slices.Concat(aliases[words[0]], words[1:])
+		d := Directive{File: file, Line: number, Text: strings.TrimSpace(line), Package: parsed.Name.Name}
+		d.Words, d.Err = splitCommand(line, aliases)
+		for i, word := range d.Words {
+			d.Words[i] = os.Expand(word, func(name string) string { return d.variable(ctxt, name) })
 		}
-		switch {
-		case len(line) > maxLine:
-			err = errors.New("the directive is too long")
-		case line[len(line)-1] != '\n':
-			err = errors.New("the file does not end with a newline")
-		case err == nil && len(words) == 0:
-			err = errors.New("the directive has no command")
-		case err == nil && words[0] == "-command" && len(words) == 1:
-			err = errors.New("-command has no name")
-		}
-		if err != nil {
-			return directives, fmt.Errorf("%s: %w", d.Place(), err)
-		}
-		if words[0] == "-command" {
-			aliases[words[1]] = words[2:]
+		if d.Err == nil && d.Words[0] == "-command" && len(d.Words) > 1 {
+			aliases[d.Words[1]] = d.Words[2:]
 			continue
-		}
-		for _, word := range words {
-			d.Words = append(d.Words, os.Expand(word, d.variable))
 		}
 		directives = append(directives, d)
 	}
-	return directives, nil
+	return directives
 }
 
-// variable returns the value that an environment variable has when go generate
-// runs d.
-func (d *Directive) variable(name string) string {
+// splitCommand returns the words of a directive, with its alias expanded. It returns
+// words even with an error, so that callers can tell whose directive is malformed.
+func splitCommand(line string, aliases map[string][]string) ([]string, error) {
+	words, err := SplitWords(line[len(prefix):])
+	if err != nil {
+		words = strings.Fields(line[len(prefix):])
+	}
+	if len(words) > 0 && aliases[words[0]] != nil {
+		words = slices.Concat(aliases[words[0]], words[1:])
+	}
+	switch {
+	case len(line) > maxLine:
+		err = errors.New("directive too long")
+	case !strings.HasSuffix(line, "\n"):
+		err = errors.New("missing newline at end of file")
+	case len(words) == 0:
+		err = errors.New("directive has no command")
+	case words[0] == "-command" && len(words) == 1:
+		err = errors.New("-command has no name")
+	case words[0] == "-command" && aliases[words[1]] != nil:
+		err = fmt.Errorf("command %q is already defined", words[1])
+	}
+	return words, err
+}
+
+// variable returns the value of an environment variable while go generate runs d.
+func (d *Directive) variable(ctxt *build.Context, name string) string {
 	switch name {
 	case "GOFILE":
 		return filepath.Base(d.File)
@@ -101,15 +104,13 @@ func (d *Directive) variable(name string) string {
 	case "DOLLAR":
 		return "$"
 	case "PWD":
-		dir, err := filepath.Abs(filepath.Dir(d.File))
-		if err != nil {
-			return filepath.Dir(d.File)
-		}
-		return dir
+		return absolute(d.Dir())
 	case "GOOS":
-		return cmp.Or(os.Getenv(name), runtime.GOOS)
+		return ctxt.GOOS
 	case "GOARCH":
-		return cmp.Or(os.Getenv(name), runtime.GOARCH)
+		return ctxt.GOARCH
+	case "GOROOT":
+		return ctxt.GOROOT
 	}
 	return os.Getenv(name)
 }

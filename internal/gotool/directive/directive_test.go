@@ -1,6 +1,7 @@
 package directive
 
 import (
+	"go/build"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -20,10 +21,7 @@ const source = "// Package a has directives.\npackage a\n\n" +
 	"//go:generated neither\n"
 
 func TestParse(t *testing.T) {
-	got, err := parse("dir/a.go", []byte(source))
-	if err != nil {
-		t.Fatal(err)
-	}
+	got := parse(&build.Default, "dir/a.go", []byte(source))
 	want := []Directive{
 		{File: "dir/a.go", Line: 5, Text: "//go:generate gen -v", Package: "a", Words: []string{"kgen", "-only", "Fetch, Produce", "-v"}},
 		{
@@ -37,84 +35,74 @@ func TestParse(t *testing.T) {
 	}
 }
 
-// TestParseInvalid: what go generate rejects must be an error with its place,
-// after the directives that go generate has run by then.
+// Directives that go generate rejects carry an error.
 func TestParseInvalid(t *testing.T) {
 	for _, line := range []string{
 		"//go:generate \"a\n", "//go:generate \n", "//go:generate -command\n", "//go:generate a",
 		"//go:generate " + strings.Repeat("x", maxLine) + "\n",
 	} {
-		got, err := parse("a.go", []byte("package a\n//go:generate one\n"+line))
-		if err == nil || !strings.HasPrefix(err.Error(), "a.go:3: ") {
-			t.Errorf("%.30q: error %v, want one at a.go:3", line, err)
-		}
-		if len(got) != 1 {
-			t.Errorf("%.30q: %d directives, want the first one", line, len(got))
+		got := parse(&build.Default, "a.go", []byte("package a\n//go:generate one\n"+line))
+		if len(got) != 2 || got[0].Err != nil || got[1].Err == nil {
+			t.Errorf("%.30q: got %v, want a valid and an invalid directive", line, got)
 		}
 	}
 }
 
-// TestList holds the listing against files that the go command reads, skips,
-// ignores and rejects.
+// writeTree writes files to a new directory and changes to it.
+func writeTree(t *testing.T, files map[string]string) {
+	t.Helper()
+	t.Chdir(t.TempDir())
+	for name, content := range files {
+		if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(name, []byte(content), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// List agrees with go generate -n.
 func TestList(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
-	dir := t.TempDir()
-	for name, content := range map[string]string{
+	writeTree(t, map[string]string{
 		"go.mod":          "module example.com/a\n\ngo 1.24.0\n\nignore ./old\n",
 		"a/a.go":          source,
 		"a/a_test.go":     "package a_test\n\n//go:generate test\n",
 		"a/z_windows.go":  "package a\n\n//go:generate windows\n",
 		"a/z_linux.go":    "package a\n\n//go:generate linux\n",
-		"bad/b.go":        "package bad\n\n//go:generate \"b\n",
-		"bad/c.go":        "package bad\n\n//go:generate c\n",
+		"tags/a.go":       "//go:build generate && extra\n\npackage tags\n\n//go:generate tags $GOOS $GOROOT\n",
+		"tags/_b.go":      "package tags\n\n//go:generate hidden\n",
 		"old/a.go":        "package old\n\n//go:generate old\n",
 		"sub/go.mod":      "module example.com/sub\n",
 		"sub/a.go":        "package sub\n\n//go:generate sub\n",
 		"testdata/a.go":   "package testdata\n\n//go:generate testdata\n",
 		"conflict/a.go":   "<<<<<<< HEAD\n//go:generate conflict\npackage conflict\n",
 		"conflict/doc.go": "package conflict\n\n//go:generate sound\n",
-	} {
-		path := filepath.Join(dir, name)
-		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(path, []byte(content), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	t.Chdir(dir)
+	})
 	t.Setenv("GOOS", "linux")
-	l := List([]string{"./..."})
-	if l.Err != nil {
-		t.Error(l.Err)
-	}
-	commands := func(directives []Directive) []string {
-		var lines []string
+	t.Setenv("GOFLAGS", "-tags=other,extra")
+	commands := func(directives []Directive) string {
+		var lines strings.Builder
 		for _, d := range directives {
-			lines = append(lines, d.Place()+" "+strings.Join(d.Words, "|"))
+			lines.WriteString(strings.Join(d.Words, " ") + "\n")
 		}
-		return lines
+		return lines.String()
 	}
-	want := []string{
-		"a/a.go:5 kgen|-only|Fetch, Produce|-v",
-		"a/a.go:6 kgen|-package|a|-schemas|my schemas|${X}|a.go:6",
-		"a/z_linux.go:3 linux",
-		"a/a_test.go:3 test",
-		"conflict/doc.go:3 sound",
-	}
-	if d := cmp.Diff(want, commands(l.Directives)); d != "" {
-		t.Errorf("directives (-want +got):\n%s", d)
-	}
-	if d := cmp.Diff([]string{"a/z_windows.go:3 windows"}, commands(l.Skipped)); d != "" {
-		t.Errorf("skipped directives (-want +got):\n%s", d)
-	}
-	if d := cmp.Diff([]string{".", "a", "bad", "conflict"}, l.Folders); d != "" {
-		t.Errorf("folders (-want +got):\n%s", d)
-	}
-	if len(l.Warnings) != 1 || !strings.Contains(l.Warnings[0], "bad/b.go:3: ") {
-		t.Errorf("warnings %q, want one about bad/b.go:3", l.Warnings)
+	for _, pattern := range []string{"./...", "./t...", "example.com/a/...", "example.com/a/tags", "a/z_windows.go", "./testdata"} {
+		want, err := exec.Command("go", "generate", "-n", pattern).CombinedOutput()
+		if err != nil {
+			t.Fatalf("go generate -n %s: %v\n%s", pattern, err, want)
+		}
+		l := List([]string{pattern, pattern})
+		if l.Err != nil || len(l.Warnings) > 0 {
+			t.Errorf("%s: error %v, warnings %q", pattern, l.Err, l.Warnings)
+		}
+		if d := cmp.Diff(string(want), commands(l.Directives)); d != "" {
+			t.Errorf("%s: directives (-want +got):\n%s", pattern, d)
+		}
 	}
 
 	// Without the go command the result is the same, but for go.mod's ignore.
@@ -128,15 +116,18 @@ func TestList(t *testing.T) {
 	}
 }
 
-// FuzzParse: no text may cause a panic, and each directive must have a command.
+// A valid directive always has a command.
 func FuzzParse(f *testing.F) {
 	f.Add([]byte(source))
 	f.Add([]byte("package a\n//go:generate -command a\n//go:generate a\n"))
+	f.Add([]byte("package a\n//go:generate env -u A B=c go -C d run -tags e ./kgen -v\n"))
 	f.Fuzz(func(t *testing.T, text []byte) {
-		directives, _ := parse("a.go", text)
-		for _, d := range directives {
-			if len(d.Words) == 0 {
-				t.Errorf("%s has no command", d.Place())
+		for _, d := range parse(&build.Default, "a.go", text) {
+			if d.Err == nil && len(d.Words) == 0 {
+				t.Errorf("%s has no command", d.Pos())
+			}
+			if inv := d.Invocation(); inv != nil && len(inv.Args) >= len(d.Words) {
+				t.Errorf("%q has arguments %q", d.Words, inv.Args)
 			}
 		}
 	})

@@ -1,8 +1,7 @@
-// Package directive finds go:generate directives and understands them as the
-// command "go generate" does.
+// Package directive finds go:generate directives and works out which of them run kgen.
 //
-// [List] asks the go command which files count and what variables hold. It
-// reads the files itself only for what that command does not print: where
-// quoted arguments begin and end, and the directives that a build constraint
-// hides. A [Replica] runs directives in a copy of their repository.
+// [List] returns the directives that go generate would run for a list of package
+// patterns. [Directive.Invocation] recognizes those that run kgen and nothing else,
+// which a check can interpret. [Directive.Inspect] looks for kgen in the scripts behind
+// the others, and a [Replica] runs them in a copy of their repository.
 package directive

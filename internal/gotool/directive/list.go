@@ -1,268 +1,115 @@
 package directive
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"go/build"
+	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
+
+	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 )
 
-// A Listing has the directives that "go generate" runs for some packages.
+// A Listing holds the directives of a set of packages.
 type Listing struct {
-	Folders    []string    // that the patterns match, as paths from the working directory
+	Matches    []Match
+	Dirs       []string    // of all matches, without duplicates
 	Directives []Directive // in the order in which go generate runs them
-	Skipped    []Directive // which go generate does not run because of a build constraint
+	Skipped    []Directive // excluded by a build constraint
 	Warnings   []string    // one line each
 	Err        error       // what could not be read; the rest is complete
 }
 
-// List returns the directives in the folders that patterns match: a folder, or
-// a folder and all below it for a pattern that ends in "/...". Without a go
-// command it reads build constraints itself and adds a warning.
+// List returns the directives in the packages that patterns match. It accepts the
+// patterns of go generate, and directories in any module or in none.
 func List(patterns []string) *Listing {
 	l := &Listing{}
-	byModule := map[string][]string{}
-	var modules []string
-	for _, pattern := range patterns {
-		root, _ := splitPattern(pattern)
-		absolute, err := filepath.Abs(root)
-		if err != nil {
-			l.fail(err)
+	env, err := readGoEnv(".", nil)
+	if err != nil {
+		env.GOFLAGS = os.Getenv("GOFLAGS")
+		l.Warnings = append(l.Warnings,
+			fmt.Sprintf("reading directives without the go command, whose build settings may differ: %v", err))
+	}
+	ctxt := env.context()
+	l.Matches, l.Err = matchPatterns(env, patterns)
+	for _, m := range l.Matches {
+		l.Dirs = append(l.Dirs, m.Dirs...)
+		if m.file != "" { // build constraints do not apply to a named file
+			l.Directives = append(l.Directives, l.readFile(ctxt, m.file)...)
 			continue
 		}
-		module := moduleRoot(absolute)
-		if _, found := byModule[module]; !found {
-			modules = append(modules, module)
+		for _, dir := range m.Dirs {
+			l.addDir(ctxt, dir)
 		}
-		byModule[module] = append(byModule[module], pattern)
 	}
-	for _, module := range modules {
-		l.addModule(module, byModule[module])
+	realPos := func(d Directive) string {
+		return fmt.Sprintln(sandbox.RealPath(d.Dir()), filepath.Base(d.File), d.Line)
 	}
+	l.Dirs = unique(l.Dirs, filepath.Clean)
+	l.Directives = unique(l.Directives, realPos)
+	l.Skipped = unique(l.Skipped, realPos)
 	return l
 }
 
-func (l *Listing) fail(err error) { l.Err = errors.Join(l.Err, err) }
-
-func (l *Listing) warn(format string, args ...any) {
-	l.Warnings = append(l.Warnings, fmt.Sprintf(format, args...))
-}
-
-// addModule adds what the patterns match in one module. The module is an
-// absolute path, or empty outside of modules.
-func (l *Listing) addModule(module string, patterns []string) {
-	var listed []listedFile
-	problem := errors.New("there is no go.mod file")
-	isIgnored := func(string) bool { return false }
-	if module != "" {
-		listed, problem = askGo(module, patterns)
-		if problem == nil {
-			isIgnored, problem = ignoredBy(module)
+// unique keeps the first element with each key.
+func unique[T any](list []T, key func(T) string) []T {
+	var kept []T
+	seen := map[string]bool{}
+	for _, element := range list {
+		if k := key(element); !seen[k] {
+			seen[k] = true
+			kept = append(kept, element)
 		}
 	}
-	dirs := l.folders(patterns, isIgnored)
-	l.Folders = append(l.Folders, dirs...)
-	if problem != nil {
-		l.warn("directives are read without the go command, whose build settings may differ: %v", problem)
-		l.addWithoutGo(dirs)
+	return kept
+}
+
+// ReadDir returns the directives in the readable files of one package. It takes the
+// build settings from the environment and does not start the go command.
+func ReadDir(dir string) []Directive {
+	var l Listing
+	l.addDir(goEnv{GOFLAGS: os.Getenv("GOFLAGS")}.context(), dir)
+	return l.Directives
+}
+
+func (l *Listing) addDir(ctxt *build.Context, dir string) {
+	byFile := map[string][]Directive{}
+	for _, file := range GoFiles(dir) {
+		if directives := l.readFile(ctxt, file); len(directives) > 0 {
+			byFile[filepath.Base(file)] = directives
+		}
+	}
+	if len(byFile) == 0 {
 		return
 	}
-	seen := map[string]bool{}
-	stopped := map[string]bool{} // folders whose further files go generate does not reach
-	for _, file := range listed {
-		seen[file.path] = true
-		l.Directives = append(l.Directives, file.directives...)
-		if file.problem != "" {
-			stopped[filepath.Dir(file.path)] = true
-			l.warn("go generate stops at %s", file.problem)
-		}
+	pkg, _ := ctxt.ImportDir(dir, 0) // go generate also runs in packages with errors
+	for _, name := range slices.Concat(pkg.GoFiles, pkg.CgoFiles, pkg.TestGoFiles, pkg.XTestGoFiles) {
+		l.Directives = append(l.Directives, byFile[name]...)
 	}
-	for _, dir := range dirs {
-		for _, file := range goFiles(dir) {
-			absolute, err := filepath.Abs(file)
-			if err == nil && !seen[absolute] && !stopped[filepath.Dir(absolute)] {
-				directives, _ := readFile(file) // go generate does not read it either
-				l.Skipped = append(l.Skipped, directives...)
-			}
-		}
+	for _, name := range pkg.IgnoredGoFiles {
+		l.Skipped = append(l.Skipped, byFile[name]...)
 	}
 }
 
-// folders returns the folders that patterns match, each once.
-func (l *Listing) folders(patterns []string, isIgnored func(string) bool) []string {
-	var dirs []string
-	for _, pattern := range patterns {
-		root, below := splitPattern(pattern)
-		if !below {
-			dirs = append(dirs, root)
-			continue
-		}
-		more, err := foldersBelow(root, isIgnored)
-		if err != nil {
-			l.fail(err)
-		}
-		dirs = append(dirs, more...)
+func (l *Listing) readFile(ctxt *build.Context, file string) []Directive {
+	text, err := os.ReadFile(file)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) && !isDir(file) {
+		l.Err = errors.Join(l.Err, err)
 	}
-	slices.Sort(dirs)
-	return slices.Compact(dirs)
+	return parse(ctxt, file, text)
 }
 
-// addWithoutGo adds the directives in dirs, with the build constraints of this
-// machine.
-func (l *Listing) addWithoutGo(dirs []string) {
-	for _, dir := range dirs {
-		found, skipped, err := readFolder(dir)
-		l.Directives = append(l.Directives, found...)
-		l.Skipped = append(l.Skipped, skipped...)
-		if err != nil {
-			l.warn("go generate stops at %v", err)
-		}
-	}
-}
-
-// ReadFolder returns the directives in the Go files of a folder. It reads build
-// constraints itself, which is quicker than asking the go command.
-func ReadFolder(dir string) ([]Directive, error) {
-	found, _, err := readFolder(dir)
-	return found, err
-}
-
-func readFolder(dir string) (found, skipped []Directive, err error) {
-	context := build.Default
-	context.BuildTags = append(context.BuildTags, "generate") // as go generate does
-	for _, file := range goFiles(dir) {
-		directives, failure := readFile(file)
-		if match, _ := context.MatchFile(filepath.Split(file)); !match {
-			skipped = append(skipped, directives...)
-			continue
-		}
-		found = append(found, directives...)
-		err = errors.Join(err, failure)
-	}
-	return found, skipped, err
-}
-
-// goFiles returns the files in dir that the go command regards as Go source.
-func goFiles(dir string) []string {
-	entries, _ := os.ReadDir(dir) // a folder that cannot be read has been reported
+// GoFiles returns the paths of the Go files in dir, except those that the go command
+// ignores by name, such as an editor's lock files. An unreadable directory has none.
+func GoFiles(dir string) []string {
+	entries, _ := os.ReadDir(dir)
 	var files []string
 	for _, e := range entries {
-		if name := e.Name(); filepath.Ext(name) == ".go" && name[0] != '_' && name[0] != '.' && !e.IsDir() {
-			files = append(files, filepath.Join(dir, name))
+		if filepath.Ext(e.Name()) == ".go" && !IsSkipped(e.Name()) && !e.IsDir() {
+			files = append(files, filepath.Join(dir, e.Name()))
 		}
 	}
 	return files
-}
-
-// A listedFile is a file that go generate reads.
-type listedFile struct {
-	path       string // absolute
-	directives []Directive
-	problem    string // the message for a directive that go generate rejects
-}
-
-// askGo runs "go generate -n -v" in a module. It prints the path of each file,
-// followed by a line for each command in it, with the variables replaced.
-func askGo(module string, patterns []string) ([]listedFile, error) {
-	args := []string{"generate", "-n", "-v"}
-	for _, pattern := range patterns {
-		root, below := splitPattern(pattern)
-		absolute, err := filepath.Abs(root)
-		if err != nil {
-			return nil, err
-		}
-		relative, err := filepath.Rel(module, absolute)
-		if err != nil {
-			return nil, err
-		}
-		arg := "./" + filepath.ToSlash(relative)
-		if below {
-			arg += "/..."
-		}
-		args = append(args, arg)
-	}
-	_, out, err := runGo(module, args...)
-	files, messages := parseListing(module, out)
-	if err != nil && len(files) == 0 && len(messages) > 0 {
-		return nil, errors.New(messages[0])
-	}
-	if err != nil && len(files) == 0 {
-		return nil, err
-	}
-	return files, nil
-}
-
-// parseListing parses the output of "go generate -n -v" in a folder. Lines that
-// belong to no file are returned as messages.
-func parseListing(dir string, out []byte) (files []listedFile, messages []string) {
-	var pending []Directive // of the last file, whose commands are still to come
-	for line := range strings.Lines(string(out)) {
-		line = strings.TrimRight(line, "\r\n")
-		if len(files) > 0 {
-			current := &files[len(files)-1]
-			if place, _, found := strings.Cut(line, ".go:"); found && inFolder(dir, place+".go") == current.path {
-				current.problem = line
-				pending = nil
-				continue
-			}
-			if len(pending) > 0 {
-				current.directives = append(current.directives, pending[0].printedAs(line))
-				pending = pending[1:]
-				continue
-			}
-		}
-		path := inFolder(dir, line)
-		if filepath.Ext(path) == ".go" {
-			if shown, err := fromHere(path); err == nil {
-				if directives, err := readFile(shown); err == nil || len(directives) > 0 || !errors.Is(err, os.ErrNotExist) {
-					files = append(files, listedFile{path: path})
-					pending = directives
-					continue
-				}
-			}
-		}
-		messages = append(messages, line)
-	}
-	return files, messages
-}
-
-// printedAs returns d with the words in a line that the go command has printed. The
-// line does not show where quoted words end, so the words of d are only replaced if
-// a variable had another value.
-func (d Directive) printedAs(line string) Directive {
-	if strings.Join(d.Words, " ") != line {
-		d.Words = strings.Fields(line)
-	}
-	return d
-}
-
-func inFolder(dir, path string) string {
-	if filepath.IsAbs(path) {
-		return filepath.Clean(path)
-	}
-	return filepath.Join(dir, path)
-}
-
-// fromHere returns an absolute path as a path from the working directory.
-func fromHere(path string) (string, error) {
-	wd, err := os.Getwd()
-	if err != nil {
-		return "", err
-	}
-	return filepath.Rel(wd, path)
-}
-
-// runGo runs the go command in a folder.
-func runGo(dir string, args ...string) (stdout, stderr []byte, err error) {
-	cmd := exec.Command("go", args...)
-	cmd.Dir = dir
-	var out, messages bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &out, &messages
-	err = cmd.Run()
-	return out.Bytes(), messages.Bytes(), err
 }

@@ -3,121 +3,78 @@ package gencmd
 import (
 	"fmt"
 	"os"
-	"path"
-	"path/filepath"
-	"regexp"
-	"slices"
 	"strings"
 
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/gotool/directive"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
-// checkDirectives rejects, under go generate, a second directive that writes to
-// folder out: each run would remove the files of the other. It reads the package
-// of the directive that runs and the one in out.
+// FindCommand looks up one of kgen's commands. Package main sets it.
+var FindCommand func(name string) (*base.Command, error)
+
+// underGoGenerate reports whether go generate started kgen, perhaps through a script.
+func underGoGenerate() bool { return os.Getenv("GOFILE") != "" }
+
+// checkDirectives returns an error if go generate is running and two directives write
+// to out, because each would remove the other's files. It looks in the working
+// directory and in out.
 func checkDirectives(out string) error {
-	if os.Getenv("GOFILE") == "" {
+	if !underGoGenerate() {
 		return nil
 	}
-	dirs := []string{"."}
-	if !isSameFolder(out, ".") {
-		dirs = append(dirs, out)
+	directives := directive.ReadDir(".")
+	if !sameDir(out, ".") {
+		directives = append(directives, directive.ReadDir(out)...)
 	}
-	var places []string
-	for _, dir := range dirs {
-		directives, _ := directive.ReadFolder(dir) // go generate reports invalid ones
-		for _, d := range directives {
-			if opts, err := generatesBy(&d); err == nil && opts != nil && isSameFolder(opts.out, out) {
-				places = append(places, d.Place())
-			}
+	var positions []string
+	for _, d := range directives {
+		inv := d.Invocation()
+		if inv == nil || d.Err != nil {
+			continue
+		}
+		opts, _ := interpret(&d, inv) // an invalid directive fails when its turn comes
+		if opts != nil && sameDir(opts.out, out) {
+			positions = append(positions, d.Pos())
 		}
 	}
-	return sameOutput(places)
+	if len(positions) > 1 {
+		return sameOutputError(positions...)
+	}
+	return nil
 }
 
-// sameOutput returns the error for directives that generate into one folder.
-func sameOutput(places []string) error {
-	if len(places) < 2 {
-		return nil
-	}
-	return fmt.Errorf("%s generate into the same folder, where each would remove the files of the other: "+
-		"write one directive, whose -schemas and -only name what all of them do", strings.Join(places, " and "))
+func sameOutputError(positions ...string) error {
+	return fmt.Errorf("%s generate into the same directory and would remove each other's files; "+
+		"merge their -schemas and -only into one directive", phrase.And(positions))
 }
 
-// kgenName matches the name of kgen in a command.
-var kgenName = regexp.MustCompile(`(^|[^A-Za-z0-9_-])kgen($|[^A-Za-z0-9_-])`)
-
-// namesKgen reports whether a command names kgen anywhere, as in
-// sh -c "cd .. && go tool kgen".
-func namesKgen(d *directive.Directive) bool {
-	return slices.ContainsFunc(d.Words, kgenName.MatchString)
-}
-
-// plainArguments returns the arguments of kgen in a directive that runs nothing
-// else: "kgen", a path to it, "go tool kgen" or "go run PATH/kgen". These can be
-// checked without running them.
-func plainArguments(d *directive.Directive) (arguments []string, plain bool) {
-	words := d.Words
-	if isKgen(words[0]) {
-		return words[1:], true
-	}
-	// "go -C DIR" would change the folder that paths start from.
-	if programName(words[0]) != "go" || len(words) < 3 || words[1] != "tool" && words[1] != "run" {
-		return nil, false
-	}
-	tool := slices.IndexFunc(words, isKgen)
-	if tool < 0 {
-		return nil, false
-	}
-	return words[tool+1:], true
-}
-
-// isKgen reports whether word is the name of kgen, or the path of the program or
-// its package.
-func isKgen(word string) bool { return programName(word) == "kgen" }
-
-func programName(word string) string {
-	word, _, _ = strings.Cut(filepath.ToSlash(word), "@")
-	return strings.TrimSuffix(path.Base(word), ".exe")
-}
-
-// generatesBy returns the options of a directive that runs kgen in a plain way,
-// with paths from the working directory. They are nil for a directive that does
-// not generate, such as "kgen version".
-func generatesBy(d *directive.Directive) (*generateOptions, error) {
-	args, plain := plainArguments(d)
-	if !plain {
-		return nil, nil
-	}
-	if len(args) > 0 && !strings.HasPrefix(args[0], "-") {
-		if args[0] != "generate" {
-			return nil, nil
-		}
+// interpret returns the options of d's invocation of kgen, with paths relative to the
+// working directory. They are nil if it generates nothing, like "kgen version".
+func interpret(d *directive.Directive, inv *directive.Invocation) (*generateOptions, error) {
+	args := inv.Args
+	switch {
+	case len(args) == 0:
+	case args[0] == "generate":
 		args = args[1:]
+	case args[0] == "-version" || args[0] == "--version":
+		return nil, nil
+	case !strings.HasPrefix(args[0], "-"):
+		command, err := FindCommand(args[0])
+		if err == nil && command.Options == nil {
+			return nil, fmt.Errorf("%q is a help topic, not a command", args[0])
+		}
+		return nil, err
 	}
-	dir := filepath.Dir(d.File)
-	opts, err := optionsFrom(dir, args)
+	opts, err := optionsFrom(inv.Dir, args)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", d.Place(), err)
+		return nil, err
 	}
 	if opts.help || opts.check || opts.diff || opts.update {
 		return nil, nil
 	}
-	if isSameFolder(opts.out, dir) {
-		opts.fallback = packageOf(d)
+	if sameDir(opts.out, inv.Dir) {
+		opts.fallback = packageOfFile(d.File, d.Package)
 	}
 	return opts, nil
-}
-
-// packageOf returns the package that a directive belongs to. A directive in an
-// external test belongs to the package under test.
-func packageOf(d *directive.Directive) string {
-	name := d.Package
-	if strings.HasSuffix(d.File, "_test.go") {
-		name = strings.TrimSuffix(name, "_test")
-	}
-	if notPackageName(name) != "" {
-		return ""
-	}
-	return name
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 )
 
 var GenerateCommand = base.Command{
@@ -65,7 +66,7 @@ type generateOptions struct {
 	verbose     bool
 	need        need
 	templates   string
-	licence     string
+	license     string
 	tests       bool
 	omitAbsent  bool
 	history     bool
@@ -74,13 +75,10 @@ type generateOptions struct {
 	help  bool          // set by parseGenerate if the arguments ask for help
 	flags *flag.FlagSet // the flags that filled the options
 
-	// When work on packages reaches one of them, it has forPackage, and fallback is
-	// its name unless hand-written files there have another one.
-	forPackage bool
-	fallback   string
-	// otherSchemas is set if -schemas replaces those that the package was generated
-	// from.
-	otherSchemas bool
+	forPackage   bool   // the package was selected by a pattern
+	recorded     bool   // the flags come from the package's registry
+	otherSchemas bool   // -schemas replaces the package's own schemas
+	fallback     string // package name to use if no hand-written file declares one
 }
 
 func (opts *generateOptions) AddFlags(flags *flag.FlagSet) {
@@ -98,7 +96,8 @@ func (opts *generateOptions) AddFlags(flags *flag.FlagSet) {
 		"The other methods exist but return kwire.ErrOtherSide", string(gogen.ClientSide), string(gogen.ServerSide))
 	flags.StringVar(&opts.templates, "templates", "", "also generate files from the templates in `DIR`: message/*.tmpl makes one file for each message, "+
 		"set/*.tmpl one for all, and override/*.tmpl replaces definitions of kgen's own templates. See docs/templates.md")
-	flags.StringVar(&opts.licence, "licence", "", "begin each generated file with the plain text in `FILE` as a comment, above the line that marks generated code")
+	flags.StringVar(&opts.license, "license", "", "start each generated file with the plain text in `FILE`, as a comment")
+	flags.StringVar(&opts.license, "licence", "", "alias for -license `FILE`")
 	flags.BoolVar(&opts.tests, "tests", false, "also generate kgen_test.go: the bytes of every message and version, made from the schemas without "+
 		"the generated code, round trips, and a fuzz target")
 	flags.BoolVar(&opts.check, "check", false, "write nothing; list missing, changed and stale files, and exit with 1 if there are any")
@@ -152,7 +151,8 @@ func (opts *generateOptions) Complete(packages []string) error {
 	case opts.diff && opts.report != "":
 		return errors.New("-diff and -report both print to standard output; for the report alone, use -check -report")
 	}
-	if opts.packages = packages; len(packages) > 0 {
+	opts.packages = packages
+	if len(packages) > 0 {
 		if err := opts.checkForPackages(); err != nil {
 			return err
 		}
@@ -183,6 +183,9 @@ func (opts *generateOptions) Run(std base.Stdio) error {
 	if err := checkDirectives(opts.out); err != nil {
 		return err
 	}
+	if box := sandbox.Current(); box != "" {
+		opts.readFromOriginal(box)
+	}
 	return generate(opts, std)
 }
 
@@ -192,7 +195,7 @@ func generate(opts *generateOptions, std base.Stdio) error {
 	if err != nil {
 		return err
 	}
-	return deliver(opts, files, std)
+	return deliver(opts, keepStamp(opts, files), std)
 }
 
 // deliver writes the files of a package, or reports how its folder differs.
@@ -221,13 +224,13 @@ func deliver(opts *generateOptions, files []output.File, std base.Stdio) error {
 // write brings the output folder up to date. If a signal ends kgen, the folder is
 // unchanged or complete.
 func write(opts *generateOptions, files []output.File, std base.Stdio) error {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+	ctx, stop := interruptContext()
 	defer stop()
 	var adjust func(*output.Plan)
 	switch {
 	case opts.keepStale:
 		adjust = (*output.Plan).KeepStale
-	case os.Getenv("GOFILE") != "": // go generate runs kgen
+	case underGoGenerate():
 		adjust = (*output.Plan).EmptyStale
 	}
 	plan, err := output.Apply(ctx, opts.out, files, adjust)
@@ -239,4 +242,9 @@ func write(opts *generateOptions, files []output.File, std base.Stdio) error {
 		return reportUpgrade(plan, opts.report, true, std)
 	}
 	return nil
+}
+
+// interruptContext returns a context that a signal cancels, so that kgen can clean up.
+func interruptContext() (context.Context, context.CancelFunc) {
+	return signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 }

@@ -2,142 +2,215 @@ package gencmd
 
 import (
 	"bytes"
+	"context"
 	"errors"
-	"io/fs"
+	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/codegen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/gotool/directive"
+	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 )
 
-// notGenerated is the last line of each registry in a copy of a repository, until
-// kgen writes the registry again. So it shows which packages a directive has
-// generated.
+// notGenerated is appended to each registry in a copy of the repository. Any version of
+// kgen removes it by regenerating, which reveals the packages that a directive generates.
 const notGenerated = "\n// not generated again\n"
 
-// addIndirect runs the directives that may run kgen in another way than by a
-// plain command, such as through a shell, in a copy of the repository. It adds a
-// job for each package that they generate there. A directive that does not name
-// kgen may still run it, in a script, if kgen has made its package and no plain
-// directive does.
-func (all jobs) addIndirect(directives []directive.Directive, made map[string]madePackage) error {
-	byRepository := map[string][]directive.Directive{}
-	for _, d := range directives {
-		dir := filepath.Dir(d.File)
-		if _, plain := plainArguments(&d); plain {
-			continue
+// addIndirect runs the directives that may start kgen through another program, in a copy
+// of their repository, and adds a job for each package that they generate. It returns an
+// error only if it is interrupted.
+func (s *survey) addIndirect() error {
+	if sandbox.Current() != "" {
+		return nil // a script that runs kgen -check would recurse forever
+	}
+	byRepository := map[string][]*step{}
+	for _, st := range s.steps {
+		if st.action == leaveAlone && (st.Evidence != directive.OtherTool || s.hasUnexplainedOutput(st.Dir())) {
+			st.action = runInCopy
 		}
-		_, wasMade := made[dir]
-		if namesKgen(&d) || !all.has(dir) && (wasMade || hasOwnFiles(dir)) {
-			root := directive.RepositoryRoot(absolute(dir))
-			byRepository[root] = append(byRepository[root], d)
-		}
-	}
-	var failures []error
-	for root, directives := range byRepository {
-		failures = append(failures, all.runIndirect(root, directives))
-	}
-	return errors.Join(failures...)
-}
-
-// runIndirect runs directives in a copy of the repository in the folder root.
-func (all jobs) runIndirect(root string, directives []directive.Directive) error {
-	replica, err := directive.NewReplica(root)
-	if err != nil {
-		return err
-	}
-	defer replica.Close()
-	registries, err := replica.Files(codegen.RegistryFile)
-	if err != nil {
-		return err
-	}
-	for _, file := range registries {
-		if err := markNotGenerated(file); err != nil {
-			return err
+		if st.action == runInCopy {
+			root := directive.RepositoryRoot(sandbox.RealPath(st.Dir()))
+			byRepository[root] = append(byRepository[root], st)
 		}
 	}
-	run := map[string]bool{}
-	for _, d := range directives {
-		dir := filepath.Dir(d.File)
-		if key := dir + "\n" + d.Text; run[key] { // go generate has run both
-			continue
-		} else {
-			run[key] = true
+	ctx, stop := interruptContext()
+	defer stop()
+	for _, root := range slices.Sorted(maps.Keys(byRepository)) {
+		err := s.runIndirect(ctx, root, byRepository[root])
+		if ctx.Err() != nil {
+			return context.Cause(ctx)
 		}
-		if err := replica.Run(&d); err != nil {
-			all.add(&packageJob{dir: dir, from: []string{dir}, err: err})
-		}
-	}
-	if registries, err = replica.Files(codegen.RegistryFile); err != nil {
-		return err
-	}
-	for _, file := range registries {
-		text, err := os.ReadFile(file)
 		if err != nil {
-			return err
+			for _, st := range byRepository[root] {
+				s.reportFailure(st, err, "")
+			}
 		}
-		if !output.IsOwn(codegen.RegistryFile, text) || bytes.HasSuffix(text, []byte(notGenerated)) {
-			continue
-		}
-		dir, err := replica.Original(filepath.Dir(file))
-		if err != nil {
-			return err
-		}
-		files, err := ownFiles(filepath.Dir(file))
-		if err != nil {
-			return err
-		}
-		all.add(&packageJob{dir: dir, from: []string{dir}, opts: &generateOptions{}, files: files})
 	}
 	return nil
 }
 
-func markNotGenerated(file string) error {
-	text, err := os.ReadFile(file)
-	if err != nil || !output.IsOwn(codegen.RegistryFile, text) {
-		return err
+// hasUnexplainedOutput reports whether dir has generated files and no direct invocation
+// that writes them. Any of its directives could then be a wrapper around kgen.
+func (s *survey) hasUnexplainedOutput(dir string) bool {
+	if s.isSettled(dir) {
+		return false
 	}
-	info, err := os.Stat(file)
+	files, _ := output.ReadOwn(dir)
+	return len(files) > 0
+}
+
+// runIndirect runs steps in a copy of the repository at root.
+func (s *survey) runIndirect(ctx context.Context, root string, steps []*step) error {
+	replica, err := directive.NewReplica(ctx, root)
 	if err != nil {
 		return err
 	}
-	if err := os.WriteFile(file, append(text, notGenerated...), 0o644); err != nil {
+	defer replica.Close()
+	if err := markRegistries(replica); err != nil {
 		return err
 	}
-	return os.Chtimes(file, info.ModTime(), info.ModTime())
+	generatedBy := map[string]*step{} // by directory in the copy
+	failed := map[*step]bool{}
+	for i, st := range steps {
+		isTwin := func(other *step) bool { return other.File == st.File && other.Text == st.Text }
+		if slices.ContainsFunc(steps[:i], isTwin) {
+			continue // go generate -run has run both
+		}
+		out, err := replica.Run(ctx, &st.Directive)
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		if err != nil {
+			err = fmt.Errorf("the directive fails in a copy of the repository: %w", err)
+			failed[st] = s.reportFailure(st, err, string(out))
+		}
+		st.idle = err == nil
+		dirs, err := regeneratedDirs(replica)
+		if err != nil {
+			return err
+		}
+		for _, dir := range dirs {
+			if generatedBy[dir] == nil {
+				generatedBy[dir] = st
+				st.idle = false
+			}
+		}
+	}
+	for _, copied := range slices.Sorted(maps.Keys(generatedBy)) {
+		dir := replica.Original(copied)
+		if failed[generatedBy[copied]] { // its output may be half done
+			s.broken[sandbox.RealPath(dir)] = true
+			continue
+		}
+		files, err := output.ReadOwn(copied)
+		if err != nil {
+			return err
+		}
+		s.addOutput(generatedBy[copied], dir, files)
+	}
+	return nil
 }
 
-// hasOwnFiles reports whether kgen has generated files in a folder, whose registry can be
-// missing.
-func hasOwnFiles(dir string) bool {
-	files, err := ownFiles(dir)
-	return err == nil && len(files) > 0
+// addOutput adds the job for files that st has generated for dir.
+func (s *survey) addOutput(st *step, dir string, files []output.File) {
+	if len(files) == 0 {
+		return
+	}
+	if other := s.job(dir); other != nil {
+		warnf(s.std, "%s: not verified: it generates %s, which is compared with %s instead", st.Pos(), dir, other.step.Pos())
+		return
+	}
+	opts, err := recordedOptions(dir, registryOf(files))
+	if err != nil { // another version of kgen may have other flags; the files are enough
+		opts = &generateOptions{}
+	}
+	s.add(&packageJob{dir: dir, opts: opts, step: st, files: files})
 }
 
-// ownFiles returns the files in a folder that kgen has generated.
-func ownFiles(dir string) ([]output.File, error) {
-	entries, err := os.ReadDir(dir)
+// kgenFailure matches an error from kgen, or from a program that could not start it.
+var kgenFailure = regexp.MustCompile(`(?m)^kgen: |\bkgen'?: ((command )?not found|No such file)|no such tool "kgen"`)
+
+// reportFailure reports a directive that could not be run or that failed with the given
+// output. That is fatal for a kgen directive, and a warning for another tool's.
+func (s *survey) reportFailure(st *step, err error, out string) (fatal bool) {
+	text := strings.TrimSpace(err.Error() + "\n" + out)
+	if st.Evidence == directive.RunsKgen || kgenFailure.MatchString(strings.ReplaceAll(out, warningPrefix, "")) {
+		s.fail(st, errors.New(strings.ReplaceAll(text, "\nkgen: ", "\n")))
+		return true
+	}
+	warnf(s.std, "%s: not verified: %s", st.Pos(), strings.ReplaceAll(text, "\n", "\n\t"))
+	return false
+}
+
+// markRegistries appends notGenerated to the registries. It preserves their modification
+// times for make.
+func markRegistries(replica *directive.Replica) error {
+	files, err := replica.Files(codegen.RegistryFile)
+	if err != nil {
+		return err
+	}
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			return err
+		}
+		if !output.IsOwn(codegen.RegistryFile, text) {
+			continue
+		}
+		info, err := os.Stat(file)
+		if err != nil {
+			return err
+		}
+		if err := os.WriteFile(file, append(text, notGenerated...), 0o644); err != nil {
+			return err
+		}
+		if err := os.Chtimes(file, info.ModTime(), info.ModTime()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// regeneratedDirs returns the directories in the copy that kgen has written so far.
+func regeneratedDirs(replica *directive.Replica) ([]string, error) {
+	files, err := replica.Files(codegen.RegistryFile, sandbox.WrittenFile)
 	if err != nil {
 		return nil, err
 	}
-	var files []output.File
-	for _, e := range entries {
-		if e.IsDir() || strings.HasPrefix(e.Name(), ".") {
-			continue
-		}
-		content, err := os.ReadFile(filepath.Join(dir, e.Name()))
-		if errors.Is(err, fs.ErrNotExist) {
-			continue // a broken link
-		}
+	var dirs []string
+	for _, file := range files {
+		text, err := os.ReadFile(file)
 		if err != nil {
 			return nil, err
 		}
-		if content = bytes.ReplaceAll(content, []byte("\r\n"), []byte("\n")); output.IsOwn(e.Name(), content) && !output.IsEmptied(content) {
-			files = append(files, output.File{Name: e.Name(), Content: content})
+		unmarked := output.IsOwn(codegen.RegistryFile, text) && !bytes.Contains(text, []byte(notGenerated))
+		if unmarked || filepath.Base(file) == sandbox.WrittenFile {
+			dirs = append(dirs, filepath.Dir(file))
 		}
 	}
-	return files, nil
+	return dirs, nil
+}
+
+// readFromOriginal applies to a kgen that a check has started. It points the paths that
+// the copy of the repository lacks at the original. Package output redirects the writes.
+func (opts *generateOptions) readFromOriginal(box sandbox.Dir) {
+	wd := sandbox.RealPath(".")
+	for _, path := range append(opts.inputs(), &opts.out) {
+		copied := sandbox.RealPath(*path)
+		original := box.Original(copied)
+		if original == copied || copied == wd || hasContent(*path) || !hasContent(original) {
+			continue
+		}
+		// Relative and absolute paths are recorded differently, so keep the kind.
+		if relative, err := filepath.Rel(wd, original); err == nil && !filepath.IsAbs(*path) {
+			original = relative
+		}
+		*path = original
+	}
 }

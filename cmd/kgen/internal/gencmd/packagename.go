@@ -1,9 +1,10 @@
 package gencmd
 
 import (
-	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
+	"go/build"
 	"go/build/constraint"
 	"go/parser"
 	"go/token"
@@ -15,129 +16,110 @@ import (
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/gotool/directive"
+	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 )
 
-// packageName returns the name of the package in the folder out. It comes from the
-// first of these that has one:
+// packageName returns the name of the package in out. In order of precedence, it comes from
 //
-//   - the hand-written files in the folder, which a given name must match,
+//   - the hand-written files in out, which a given name must match,
 //   - the given name, from -package,
-//   - go generate, if it runs kgen for this folder,
+//   - go generate, if it runs kgen in out,
 //   - the fallback,
-//   - the name of the folder.
+//   - hand-written files that need a build tag or another platform,
+//   - the name of the directory.
 func packageName(given, out, fallback string) (string, error) {
-	if given != "" {
-		if reason := notPackageName(given); reason != "" {
-			return "", base.Usagef("invalid package name %q: it %s", given, reason)
-		}
+	if reason := notPackageName(given); given != "" && reason != "" {
+		return "", base.Usagef("invalid package name %q: it %s", given, reason)
 	}
-	written, file, err := writtenPackage(out)
+	declared, constrained, err := declaredPackage(out)
 	if err != nil {
 		return "", err
 	}
-	if written != "" {
-		if given != "" && given != written {
-			return "", base.Usagef("-package is %s, but %s belongs to package %s", given, file, written)
-		}
-		return written, nil
+	if given != "" && declared.name != "" && given != declared.name {
+		return "", base.Usagef("-package is %s, but %s belongs to package %s", given, declared.file, declared.name)
 	}
-	if given != "" {
-		return given, nil
+	fromGoGenerate := ""
+	if sameDir(out, ".") {
+		fromGoGenerate = packageOfFile(os.Getenv("GOFILE"), os.Getenv("GOPACKAGE"))
 	}
-	if name := generatePackage(); name != "" && isSameFolder(out, ".") {
+	if name := cmp.Or(declared.name, given, fromGoGenerate, fallback, constrained); name != "" {
 		return name, nil
 	}
-	if fallback != "" {
-		return fallback, nil
-	}
-	folder, err := filepath.Abs(out)
-	if err != nil {
-		return "", err
-	}
-	if real, err := filepath.EvalSymlinks(folder); err == nil {
-		folder = real
-	}
-	dirName := filepath.Base(folder)
+	dirName := filepath.Base(sandbox.RealPath(out))
 	name := identifier(dirName)
 	reason := notPackageName(name)
 	if name == "main" {
 		reason = "needs a func main"
 	}
 	if reason != "" {
-		return "", base.Usagef("cannot derive a package name from folder %q: %q %s; pass -package NAME", dirName, name, reason)
+		return "", base.Usagef("cannot derive a package name from directory %q: %q %s; pass -package NAME", dirName, name, reason)
 	}
 	return name, nil
 }
 
-// writtenPackage returns the package name in the hand-written Go files of dir, and the
-// path of one of them. Both are empty if there are none. Files for other systems
-// count, so that the name is the same on every machine. Files that no build includes
-// do not count.
-func writtenPackage(dir string) (name, path string, err error) {
-	entries, err := os.ReadDir(dir)
-	if errors.Is(err, fs.ErrNotExist) {
-		return "", "", nil
-	}
-	if err != nil {
-		return "", "", err
-	}
-	for _, e := range entries {
-		if filepath.Ext(e.Name()) != ".go" || e.IsDir() {
-			continue
-		}
-		file := filepath.Join(dir, e.Name())
+// A packageClause is a package name and a file that declares it.
+type packageClause struct{ name, file string }
+
+// declaredPackage returns the package of the hand-written files in dir that a default
+// build includes, and the package name of the first file that only other builds include.
+func declaredPackage(dir string) (declared packageClause, constrained string, err error) {
+	// A fixed platform makes the result the same on every machine.
+	ctxt := build.Context{GOOS: "linux", GOARCH: "amd64", Compiler: "gc", ReleaseTags: build.Default.ReleaseTags}
+	for _, file := range directive.GoFiles(dir) {
 		text, err := os.ReadFile(file)
-		if err != nil {
-			return "", "", err
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return declared, "", err
 		}
-		if output.IsOwn(e.Name(), text) || isIgnored(text) {
+		if output.IsOwn(file, text) || isNeverBuilt(text) {
 			continue
 		}
 		parsed, err := parser.ParseFile(token.NewFileSet(), file, text, parser.PackageClauseOnly)
-		if err != nil || parsed.Name.Name == ignoredPackage {
+		if err != nil {
 			continue
 		}
-		clause := parsed.Name.Name
-		if strings.HasSuffix(e.Name(), "_test.go") {
-			clause = strings.TrimSuffix(clause, "_test")
-		}
-		if name != "" && clause != name {
-			return "", "", fmt.Errorf("two packages in one folder: %s belongs to package %s, and %s to package %s", path, name, file, clause)
-		}
-		if name == "" {
-			name, path = clause, file
+		name := packageOfFile(file, parsed.Name.Name)
+		included, _ := ctxt.MatchFile(dir, filepath.Base(file))
+		switch {
+		case name == "":
+		case !included:
+			constrained = cmp.Or(constrained, name)
+		case declared.name == "":
+			declared = packageClause{name, file}
+		case name != declared.name:
+			return declared, "", fmt.Errorf("two packages in one directory: %s belongs to package %s, and %s to package %s",
+				declared.file, declared.name, file, name)
 		}
 	}
-	return name, path, nil
+	return declared, constrained, nil
 }
 
-// isIgnored reports whether Go source has a build constraint that only the tag
-// ignore satisfies. Such files are programs of their own.
-func isIgnored(source []byte) bool {
-	for line := range bytes.Lines(source) {
-		if bytes.HasPrefix(line, []byte("package ")) {
+// isNeverBuilt reports whether source requires one of the build tags that, by convention,
+// keep a file out of its directory's package.
+func isNeverBuilt(source []byte) bool {
+	for line := range strings.Lines(strings.TrimPrefix(string(source), "\ufeff")) {
+		if strings.HasPrefix(line, "package ") {
 			break
 		}
-		if !constraint.IsGoBuild(string(line)) {
-			continue
+		if expr, err := constraint.Parse(strings.TrimSpace(line)); err == nil {
+			withOtherTags := expr.Eval(func(tag string) bool { return tag != "ignore" && tag != "tools" })
+			withoutTags := expr.Eval(func(string) bool { return false })
+			return !withOtherTags && !withoutTags
 		}
-		expr, err := constraint.Parse(string(bytes.TrimSpace(line)))
-		return err == nil && !expr.Eval(func(tag string) bool { return tag != "ignore" }) && !expr.Eval(func(string) bool { return false })
 	}
 	return false
 }
 
-// generatePackage returns the package whose go:generate line runs kgen, or an empty
-// string outside of go generate. For an external test it is the package under test.
-func generatePackage() string {
-	name := os.Getenv("GOPACKAGE")
-	if strings.HasSuffix(os.Getenv("GOFILE"), "_test.go") {
-		name = strings.TrimSuffix(name, "_test")
+// packageOfFile returns the package for generated code next to a file with the given
+// package clause, or "" if that is invalid. For an external test, it is the package under test.
+func packageOfFile(file, clause string) string {
+	if strings.HasSuffix(file, "_test.go") {
+		clause = strings.TrimSuffix(clause, "_test")
 	}
-	if notPackageName(name) != "" {
+	if notPackageName(clause) != "" {
 		return ""
 	}
-	return name
+	return clause
 }
 
 // ignoredPackage is the name of a package whose files the go command skips.
@@ -156,12 +138,12 @@ func notPackageName(name string) string {
 
 // identifier removes the characters that a Go identifier cannot have: "go-kafka.v2"
 // becomes "gokafkav2", and "4.4-kafka" becomes "kafka".
-func identifier(folder string) string {
+func identifier(dirName string) string {
 	name := strings.Map(func(r rune) rune {
 		if r == '_' || unicode.IsLetter(r) || unicode.IsDigit(r) {
 			return r
 		}
 		return -1
-	}, folder)
+	}, dirName)
 	return strings.TrimLeftFunc(name, unicode.IsDigit)
 }

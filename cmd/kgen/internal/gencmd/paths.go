@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/gotool/directive"
+	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 	"github.com/kgen-go/kgen/internal/schema"
 )
 
@@ -32,53 +33,93 @@ func shortPath(path string) (short string, within bool) {
 	return filepath.ToSlash(relative), within
 }
 
-// pathFrom returns a path relative to the folder dir, with forward slashes. The given
-// path is absolute or relative to the working directory. An absolute path that leads
-// out of the repository stays absolute, because the relative path would differ
-// between checkouts.
-func pathFrom(dir, path string) (string, error) {
+// pathFrom returns path as it is recorded for the package in dir: relative to dir, with
+// forward slashes. An absolute path that leaves the repository stays absolute, because
+// the relative path would differ between checkouts.
+func pathFrom(dir, path string) string {
 	if strings.HasPrefix(path, schema.EmbeddedPrefix) {
-		return path, nil
+		return path
 	}
-	if filepath.IsAbs(path) {
-		root := directive.RepositoryRoot(target(absolute(dir)))
-		if way, err := filepath.Rel(root, target(path)); err != nil || !filepath.IsLocal(way) {
-			return filepath.ToSlash(filepath.Clean(path)), nil
+	// The result must be the same in a check's copy of the repository.
+	box := sandbox.Current()
+	realDir := box.Original(sandbox.RealPath(dir))
+	root := directive.RepositoryRoot(realDir)
+	to := box.Original(absolute(path))
+	if filepath.IsAbs(path) && !sandbox.Contains(root, sandbox.RealPath(to)) {
+		return filepath.ToSlash(to)
+	}
+	relative, err := filepath.Rel(viaRoot(root, box.Original(absolute(dir))), viaRoot(root, to))
+	if err != nil { // another Windows volume
+		return filepath.ToSlash(to)
+	}
+	// If dir is reached through a symbolic link, ".." starts at the link's target.
+	if !sameFile(filepath.Join(realDir, relative), box.Original(sandbox.RealPath(path))) {
+		parent := box.Original(sandbox.RealPath(filepath.Dir(path)))
+		if physical, err := filepath.Rel(realDir, filepath.Join(parent, filepath.Base(path))); err == nil {
+			relative = physical
 		}
 	}
-	from, err := filepath.Abs(dir)
-	if err != nil {
-		return "", err
-	}
-	to, err := filepath.Abs(path)
-	if err != nil {
-		return "", err
-	}
-	relative, err := filepath.Rel(from, to)
-	if err != nil {
-		return filepath.ToSlash(to), nil
-	}
-	// If dir is a symbolic link, the path starts at its target.
-	if from = target(from); !sameFile(filepath.Join(from, relative), path) {
-		if way, err := filepath.Rel(from, filepath.Join(target(filepath.Dir(to)), filepath.Base(to))); err == nil {
-			relative = way
+	return filepath.ToSlash(relative)
+}
+
+// viaRoot rewrites an absolute path that reaches root through a symbolic link so that it
+// starts with root. Links below root stay.
+func viaRoot(root, path string) string {
+	for dir := path; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if sameFile(dir, root) {
+			return filepath.Join(root, path[len(dir):])
 		}
 	}
-	return filepath.ToSlash(relative), nil
+	return path
 }
 
 // pathIn is the inverse of pathFrom: it turns a path relative to dir into one relative
 // to the working directory.
 func pathIn(dir, path string) string {
-	local := filepath.FromSlash(path)
-	if filepath.IsAbs(local) || strings.HasPrefix(path, schema.EmbeddedPrefix) {
+	if filepath.IsAbs(path) {
 		return path
 	}
-	joined := filepath.Join(dir, local)
-	if real := filepath.Join(target(dir), local); !sameFile(joined, real) {
-		return real
+	joined := filepath.Join(dir, path)
+	physical := filepath.Join(sandbox.RealPath(dir), path)
+	if sameDir(joined, physical) {
+		return joined
 	}
-	return joined
+	if relative, err := filepath.Rel(sandbox.RealPath("."), physical); err == nil {
+		return relative
+	}
+	return physical
+}
+
+// resolve joins dir and path, unless path is absolute.
+func resolve(dir, path string) string {
+	if filepath.IsAbs(path) {
+		return filepath.Clean(path)
+	}
+	return filepath.Join(dir, path)
+}
+
+// fileOf returns the archive of a source such as "kafka.jar!common/message", and any other
+// source unchanged.
+func fileOf(source string) string {
+	if _, err := os.Stat(source); err == nil || !strings.Contains(source, "!") {
+		return source
+	}
+	return source[:strings.LastIndex(source, "!")]
+}
+
+// hasContent reports whether source is a file, a directory with entries, or a glob with matches.
+func hasContent(source string) bool {
+	path := fileOf(source)
+	info, err := os.Stat(path)
+	if err != nil {
+		matches, _ := filepath.Glob(path)
+		return len(matches) > 0
+	}
+	if !info.IsDir() {
+		return true
+	}
+	entries, _ := os.ReadDir(path)
+	return len(entries) > 0
 }
 
 // absolute returns the absolute path. If there is no working directory, it returns path
@@ -90,17 +131,6 @@ func absolute(path string) string {
 	return path
 }
 
-// target resolves the symbolic links in path. The end of path may be missing on disk.
-func target(path string) string {
-	if real, err := filepath.EvalSymlinks(path); err == nil {
-		return real
-	}
-	if dir := filepath.Dir(path); dir != path {
-		return filepath.Join(target(dir), filepath.Base(path))
-	}
-	return path
-}
-
 // sameFile reports whether both paths lead to the same file or folder.
 func sameFile(a, b string) bool {
 	x, errX := os.Stat(a)
@@ -108,12 +138,5 @@ func sameFile(a, b string) bool {
 	return errX == nil && errY == nil && os.SameFile(x, y)
 }
 
-// isSameFolder reports whether a and b are the same folder, which may be missing.
-func isSameFolder(a, b string) bool {
-	if absA, err := filepath.Abs(a); err == nil {
-		if absB, err := filepath.Abs(b); err == nil && absA == absB {
-			return true
-		}
-	}
-	return sameFile(a, b)
-}
+// sameDir reports whether a and b are the same directory, which need not exist.
+func sameDir(a, b string) bool { return sameFile(a, b) || sandbox.RealPath(a) == sandbox.RealPath(b) }

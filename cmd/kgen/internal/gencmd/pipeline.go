@@ -74,19 +74,12 @@ func (opts *generateOptions) config(goPackage string) (cfg codegen.Config, err e
 		}
 		cfg.Templates = *templates
 	}
-	if opts.licence != "" {
-		if cfg.License, err = readLicense(opts.licence); err != nil {
+	if opts.license != "" {
+		if cfg.License, err = readLicense(opts.license); err != nil {
 			return cfg, err
 		}
 	}
-	if cfg.Arguments, err = opts.arguments(); err != nil {
-		return cfg, err
-	}
-	// A user who generates by hand chooses the paths to record. All other runs
-	// compare with the existing package, or repeat a directive.
-	if !opts.otherSchemas && (opts.check || opts.diff || opts.update || os.Getenv("GOFILE") != "") {
-		cfg.Arguments = keepPaths(opts.out, cfg.Arguments)
-	}
+	cfg.Arguments = opts.arguments()
 	return cfg, nil
 }
 

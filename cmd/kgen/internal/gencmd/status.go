@@ -27,12 +27,24 @@ var (
 	}
 )
 
+const warningPrefix = "kgen: warning: "
+
+func warnf(std base.Stdio, format string, args ...any) {
+	fmt.Fprintln(std.Err, warningPrefix+fmt.Sprintf(format, args...))
+}
+
 // reportWritten prints the removed and emptied files, or all files if verbose is set.
 func reportWritten(plan *output.Plan, verbose bool, std base.Stdio) {
 	for _, c := range plan.Changes {
 		if verbose || c.Action == output.Remove || c.Action == output.Empty {
 			printChange(std.Err, plan, c, doneWords)
 		}
+	}
+	for _, name := range plan.Emptied {
+		printChange(std.Err, plan, output.Change{Name: name, Action: output.Remove}, doneWords)
+	}
+	if plan.Count(output.Empty) > 0 {
+		warnf(std, "run go generate again to remove the emptied files")
 	}
 	if verbose {
 		printTotal(std.Err, plan, doneWords)
@@ -55,6 +67,10 @@ func reportCheck(plan *output.Plan, opts *generateOptions, std base.Stdio) error
 	}
 	if opts.verbose {
 		printTotal(std.Err, plan, checkWords)
+	}
+	for _, name := range plan.Emptied {
+		dir, _ := shortPath(plan.Dir)
+		warnf(std, "%s is an empty placeholder; regenerate to remove it", path.Join(dir, name))
 	}
 	if plan.UpToDate() {
 		return nil
@@ -111,7 +127,8 @@ func hasPackagesBelow(dir string) bool {
 		if path != dir && directive.IsSkipped(e.Name()) {
 			return fs.SkipDir
 		}
-		if _, found = readPackage(path); found {
+		_, found = readPackage(path)
+		if found {
 			return fs.SkipAll
 		}
 		return nil

@@ -1,0 +1,84 @@
+package gencmd
+
+// Another tool's directive can change what go generate produces, by fetching the
+// schemas or by editing kgen's output. This file finds such directives.
+
+import (
+	"path/filepath"
+	"slices"
+
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/gotool/directive"
+	"github.com/kgen-go/kgen/internal/gotool/sandbox"
+)
+
+// warnUnverified names the directives that did not run and may affect the job's result.
+// Those that mention its output usually just read it, so they matter only if it differs.
+func (s *survey) warnUnverified(job *packageJob, differs bool) {
+	if job.step == nil || job.err != nil {
+		return
+	}
+	const format = "%s: not run, but it may change the %s of %s; to include it, call it and kgen from one script"
+	for _, st := range s.steps {
+		switch {
+		case st.action != leaveAlone:
+		case st.mayPrepare(job):
+			warnf(s.std, format, st.Pos(), "inputs", job.dir)
+		case differs && st.mayEdit(job):
+			warnf(s.std, format, st.Pos(), "generated files", job.dir)
+		}
+	}
+}
+
+// runWithSiblings moves the job's directive to the copy of the repository if other
+// directives in its package may affect it, and reports whether it did. Users of env and
+// go -C rely on those directives being run.
+func (s *survey) runWithSiblings(job *packageJob) bool {
+	for _, st := range s.steps {
+		isSibling := st.Evidence == directive.OtherTool && sameDir(st.Dir(), job.dir)
+		if isSibling && (st.mayPrepare(job) || st.mayEdit(job)) {
+			st.action = runInCopy
+			job.step.action = runInCopy
+		}
+	}
+	return job.step.action == runInCopy
+}
+
+// mayPrepare reports whether st mentions an input of the job, or is in the same package
+// while an input is missing.
+func (st *step) mayPrepare(job *packageJob) bool {
+	wd := sandbox.RealPath(".")
+	dir := resolve(wd, st.Dir())
+	for _, input := range job.opts.inputs() {
+		if st.Dir() == job.step.Dir() && job.files == nil && !hasContent(*input) {
+			return true
+		}
+		input := resolve(wd, fileOf(*input))
+		mentions := func(path string) bool {
+			path = resolve(wd, path)
+			if sandbox.Contains(input, dir) { // every word would count
+				return filepath.Dir(path) == input && filepath.Ext(path) == ".json"
+			}
+			return sandbox.Contains(input, path) || (sandbox.Contains(path, input) && !sandbox.Contains(path, dir))
+		}
+		if slices.ContainsFunc(st.Paths, mentions) {
+			return true
+		}
+	}
+	return false
+}
+
+// mayEdit reports whether st mentions the job's directory or a generated file in it.
+func (st *step) mayEdit(job *packageJob) bool {
+	if st.Dir() != job.step.Dir() && !sameDir(st.Dir(), job.dir) {
+		return false
+	}
+	files, _ := output.ReadOwn(job.dir)
+	return slices.ContainsFunc(st.Paths, func(path string) bool {
+		matches := func(f output.File) bool {
+			ok, _ := filepath.Match(filepath.Base(path), f.Name)
+			return ok
+		}
+		return sameFile(path, job.dir) || (sameFile(filepath.Dir(path), job.dir) && slices.ContainsFunc(files, matches))
+	})
+}

@@ -1,0 +1,96 @@
+package gencmd
+
+import (
+	"bytes"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/codegen"
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/gotool/directive"
+	"github.com/kgen-go/kgen/internal/gotool/sandbox"
+)
+
+// keepStamp restores the recorded flags in files if the new flags are only another way
+// to the same inputs. Paths outside the repository differ between machines, and must not
+// make a package stale. If the code changes, the new paths are always recorded.
+func keepStamp(opts *generateOptions, files []output.File) []output.File {
+	byHand := !opts.check && !opts.diff && !opts.update && !underGoGenerate()
+	if byHand || opts.otherSchemas {
+		return files
+	}
+	registry, _ := os.ReadFile(filepath.Join(opts.out, codegen.RegistryFile))
+	recorded, found, err := codegen.StampedArguments(registry)
+	current, _, _ := codegen.StampedArguments(registryOf(files))
+	if err != nil || !found || slices.Equal(recorded, current) {
+		return files
+	}
+	// "kgen -check -schemas X -out DIR" asks only whether X yields the code in DIR.
+	anyPaths := opts.recorded || (!opts.forPackage && (opts.check || opts.diff))
+	if !slices.Equal(significantFlags(opts.out, recorded, anyPaths), significantFlags(opts.out, current, anyPaths)) {
+		return files
+	}
+	kept := slices.Clone(files)
+	for i, f := range kept {
+		if f.Name == codegen.RegistryFile {
+			kept[i].Content = stampLine.ReplaceAllLiteral(f.Content, stampLine.Find(registry))
+		}
+	}
+	if isOnDisk(opts.out, kept) && (anyPaths || !isMisleading(opts.out, registry)) {
+		return kept
+	}
+	return files
+}
+
+var stampLine = regexp.MustCompile(`(?m)^` + codegen.ArgumentsPrefix + `[^\r\n]*`)
+
+// significantFlags returns the recorded arguments of the package in dir without the
+// paths that leave the repository or, if anyPaths is set, without all path flags.
+func significantFlags(dir string, arguments []string, anyPaths bool) []string {
+	dir = sandbox.Current().Original(sandbox.RealPath(dir))
+	root := directive.RepositoryRoot(dir)
+	var kept []string
+	for i := 0; i < len(arguments); i++ {
+		name, isFlag := strings.CutPrefix(arguments[i], "-")
+		if !isFlag || !slices.Contains(pathFlags, name) || i+1 == len(arguments) {
+			kept = append(kept, arguments[i])
+			continue
+		}
+		i++
+		if anyPaths {
+			continue
+		}
+		var paths base.List
+		paths.Set(arguments[i])
+		paths = slices.DeleteFunc(paths, func(path string) bool { return !sandbox.Contains(root, resolve(dir, path)) })
+		kept = append(kept, strings.Replace(name, "licence", "license", 1), paths.String())
+	}
+	return kept
+}
+
+// isOnDisk reports whether the generated files in dir are exactly files.
+func isOnDisk(dir string, files []output.File) bool {
+	existing, err := output.ReadOwn(dir)
+	byName := func(a, b output.File) int { return strings.Compare(a.Name, b.Name) }
+	same := func(old, f output.File) bool {
+		return old.Name == f.Name && bytes.Equal(bytes.TrimSuffix(old.Content, []byte(notGenerated)), f.Content)
+	}
+	return err == nil && slices.EqualFunc(existing, slices.SortedFunc(slices.Values(files), byName), same)
+}
+
+// isMisleading reports whether the flags in registry work on this machine and yield
+// different code than dir has. Earlier versions of kgen left such flags behind.
+func isMisleading(dir string, registry []byte) bool {
+	opts, err := recordedOptions(dir, registry)
+	if err != nil {
+		return true
+	}
+	opts.readFromOriginal(sandbox.Current())
+	files, err := generateFiles(opts, base.Stdio{Out: io.Discard, Err: io.Discard})
+	return err == nil && !isOnDisk(dir, files)
+}

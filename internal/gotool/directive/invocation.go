@@ -1,0 +1,126 @@
+package directive
+
+import (
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// An Invocation is the command of a directive, with env, go tool and go run peeled off.
+type Invocation struct {
+	Dir     string   // working directory of the program
+	Args    []string // its arguments
+	Wrapped bool     // started through env or go -C
+
+	program string   // an executable, a tool or a package
+	goVerb  string   // "tool" or "run", if the go command starts the program
+	modfile string   // value of -modfile
+	env     []string // assignments made by env
+	opaque  bool     // a flag has an effect that only running the command reveals
+}
+
+// Invocation returns the command of d if it runs a program called kgen and nothing
+// else. Otherwise it returns nil.
+func (d *Directive) Invocation() *Invocation {
+	if inv := d.unwrap(); programName(inv.program) == "kgen" {
+		return inv
+	}
+	return nil
+}
+
+func (d *Directive) unwrap() *Invocation {
+	inv := &Invocation{Dir: d.Dir(), Args: d.Words}
+	inv.program = inv.shift()
+	for programName(inv.program) == "env" {
+		inv.unwrapEnv()
+	}
+	if programName(inv.program) == "go" {
+		inv.unwrapGo()
+	}
+	return inv
+}
+
+// shift removes and returns the first argument, or "" if there is none.
+func (inv *Invocation) shift() string {
+	if len(inv.Args) == 0 {
+		return ""
+	}
+	first := inv.Args[0]
+	inv.Args = inv.Args[1:]
+	return first
+}
+
+// shiftFlags removes the leading flags and calls visit for each, without its dashes.
+func (inv *Invocation) shiftFlags(takeValue []string, visit func(name, value string)) {
+	for len(inv.Args) > 0 && strings.HasPrefix(inv.Args[0], "-") {
+		word := inv.shift()
+		if word == "--" {
+			return
+		}
+		name, value, hasValue := strings.Cut(strings.TrimLeft(word, "-"), "=")
+		if !hasValue && slices.Contains(takeValue, name) {
+			value = inv.shift()
+		}
+		visit(name, value)
+	}
+}
+
+func (inv *Invocation) unwrapEnv() {
+	inv.Wrapped = true
+	inv.shiftFlags([]string{"C", "chdir", "u", "unset"}, func(name, value string) {
+		switch name {
+		case "C", "chdir":
+			inv.Dir = relative(inDir(inv.Dir, value))
+		case "u", "unset":
+			inv.env = append(inv.env, value+"=")
+		default:
+			inv.opaque = true
+		}
+	})
+	for len(inv.Args) > 0 && strings.Contains(inv.Args[0], "=") {
+		inv.env = append(inv.env, inv.shift())
+	}
+	inv.program = inv.shift()
+}
+
+// goValueFlags lists the flags of go run and go tool that take a value.
+var goValueFlags = []string{
+	"C", "asmflags", "buildmode", "compiler", "covermode", "coverpkg", "exec", "gccgoflags", "gcflags",
+	"installsuffix", "ldflags", "mod", "modfile", "overlay", "p", "pgo", "pkgdir", "tags", "toolexec",
+}
+
+func (inv *Invocation) unwrapGo() {
+	visit := func(name, value string) {
+		switch name {
+		case "C":
+			inv.Dir = relative(inDir(inv.Dir, value))
+			inv.Wrapped = true
+		case "modfile":
+			inv.modfile = value
+		case "exec", "n", "overlay":
+			inv.opaque = true
+		}
+	}
+	inv.shiftFlags(goValueFlags, visit)
+	if verb := inv.shift(); verb == "tool" || verb == "run" {
+		inv.shiftFlags(goValueFlags, visit)
+		inv.goVerb = verb
+		inv.program = inv.shift()
+	}
+}
+
+// sets reports whether env sets or unsets one of the variables.
+func (inv *Invocation) sets(names ...string) bool {
+	return slices.ContainsFunc(inv.env, func(assignment string) bool {
+		name, _, _ := strings.Cut(assignment, "=")
+		return slices.Contains(names, name)
+	})
+}
+
+// programName returns the last element of the path of an executable or a package,
+// without ".exe" and "@version".
+func programName(word string) string {
+	name, _, _ := strings.Cut(path.Base(filepath.ToSlash(word)), "@")
+	return strings.TrimSuffix(name, ".exe")
+}

@@ -1,0 +1,225 @@
+package directive
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"go/build"
+	"io"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/kgen-go/kgen/internal/gotool/sandbox"
+)
+
+// Size limits of a replica, in bytes. Files that git ignores are copied because
+// scripts need downloaded jars and built tools, but they never make the copy fail.
+const (
+	maxReplica     = 4 << 30   // applies to ignored and other files separately
+	maxIgnoredFile = 256 << 20 // larger than a Kafka distribution
+)
+
+// notCopied lists the directories that a replica omits.
+var notCopied = []string{".git", "node_modules"}
+
+// copyTree copies the repository.
+func (r *Replica) copyTree(ctx context.Context) error {
+	if err := os.MkdirAll(r.box.Mirror(r.root), 0o755); err != nil {
+		return err
+	}
+	ignored := r.copyGit(ctx)
+	var size, ignoredSize int64
+	return filepath.WalkDir(r.root, func(path string, e fs.DirEntry, err error) error {
+		omit := path == string(r.box) || (path != r.root && slices.Contains(notCopied, filepath.Base(path)))
+		isIgnored := ignored[path] || ignored[filepath.Dir(path)]
+		switch {
+		case ctx.Err() != nil:
+			return context.Cause(ctx)
+		case err != nil:
+			return unlessUnavailable(err)
+		case omit && e.IsDir():
+			return fs.SkipDir
+		case omit:
+			return nil
+		case e.IsDir():
+			ignored[path] = isIgnored
+			return os.MkdirAll(r.box.Mirror(path), 0o755)
+		case e.Type() == fs.ModeSymlink:
+			return unlessUnavailable(r.copyLink(path))
+		}
+		info, err := e.Info()
+		switch {
+		case err != nil || !info.Mode().IsRegular():
+			return unlessUnavailable(err)
+		case !isIgnored:
+			size += info.Size()
+		case info.Size() > min(maxIgnoredFile, maxReplica-ignoredSize):
+			return nil
+		default:
+			ignoredSize += info.Size()
+		}
+		if size > maxReplica {
+			return fmt.Errorf("it is larger than %d GiB, not counting files that git ignores", maxReplica>>30)
+		}
+		if e.Name() == "go.work" {
+			r.linkModules("work", path)
+		}
+		if filepath.Ext(path) == ".mod" && !isIgnored {
+			r.linkModules("mod", path)
+		}
+		return unlessUnavailable(r.copyFile(path))
+	})
+}
+
+// unlessUnavailable drops the error for a file that belongs to another user, such as a
+// database volume, or that has just been removed, such as an editor's swap file.
+func unlessUnavailable(err error) error {
+	if errors.Is(err, fs.ErrPermission) || errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return err
+}
+
+// copyGit gives the copy the commits and the index of the original, and returns the
+// paths that git ignores. Few scripts need git, so it ignores errors.
+func (r *Replica) copyGit(ctx context.Context) (ignored map[string]bool) {
+	ignored = map[string]bool{}
+	if !exists(filepath.Join(r.root, ".git")) {
+		return ignored
+	}
+	git := func(dir string, stdin []byte, args ...string) []byte {
+		cmd := exec.CommandContext(ctx, "git", args...)
+		cmd.Dir = dir
+		cmd.Env = withoutGit(os.Environ())
+		cmd.Stdin = bytes.NewReader(stdin)
+		out, _ := cmd.Output()
+		return out
+	}
+	clone := r.box.Mirror(r.root)
+	git(r.root, nil, "clone", "--quiet", "--shared", "--no-checkout", r.root, clone)
+	index := git(r.root, nil, "ls-files", "-z", "--stage")
+	git(clone, index, "--git-dir=.git", "update-index", "-z", "--index-info")
+	names := git(r.root, nil, "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory")
+	for name := range strings.FieldsFuncSeq(string(names), func(c rune) bool { return c == 0 }) {
+		ignored[filepath.Join(r.root, name)] = true
+	}
+	return ignored
+}
+
+// withoutGit removes the variables that git sets for hooks, which point to the original.
+func withoutGit(env []string) []string {
+	return slices.DeleteFunc(env, func(variable string) bool {
+		name, _, _ := strings.Cut(variable, "=")
+		return slices.Contains([]string{"GIT_DIR", "GIT_COMMON_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE"}, name)
+	})
+}
+
+// copyFile copies a regular file. It preserves the modification time for make.
+func (r *Replica) copyFile(path string) error {
+	from, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer from.Close()
+	info, err := from.Stat()
+	if err != nil {
+		return err
+	}
+	// O_EXCL refuses to write through a link to the original.
+	to, err := os.OpenFile(r.box.Mirror(path), os.O_WRONLY|os.O_CREATE|os.O_EXCL, info.Mode().Perm()|0o200)
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(to, from)
+	return errors.Join(err, to.Close(), os.Chtimes(to.Name(), info.ModTime(), info.ModTime()))
+}
+
+// copyLink creates a symbolic link at the mirror of path. It leads where path does,
+// or to the copy of that file if there is one.
+func (r *Replica) copyLink(path string) error {
+	target := sandbox.RealPath(path)
+	if dangling, err := os.Readlink(path); err == nil && !exists(path) {
+		target = sandbox.RealPath(inDir(filepath.Dir(path), dangling))
+	}
+	if sandbox.Contains(r.root, target) || sandbox.Contains(target, r.root) {
+		target = r.box.Mirror(target)
+	}
+	return os.Symlink(target, r.box.Mirror(path))
+}
+
+// link makes a file or directory outside the repository visible from the copy. If it
+// fails, the directive that needs the path reports that.
+func (r *Replica) link(path string) {
+	mirror := r.box.Mirror(path)
+	isCopied := sandbox.Contains(r.root, path) || sandbox.Contains(path, r.root)
+	isLinked := sandbox.RealPath(mirror) != mirror
+	if isCopied || isLinked || !exists(path) {
+		return
+	}
+	if isDir(mirror) { // created as the parent of an earlier link
+		entries, _ := os.ReadDir(path)
+		for _, e := range entries {
+			r.link(filepath.Join(path, e.Name()))
+		}
+		return
+	}
+	os.MkdirAll(filepath.Dir(mirror), 0o755)
+	r.copyLink(path)
+}
+
+// linkModules links the modules that a go.mod or go.work file names by relative path,
+// and returns the file's paths. verb is "mod" or "work".
+func (r *Replica) linkModules(verb, file string) modFile {
+	var parsed modFile
+	text, _ := os.ReadFile(file)
+	if verb == "mod" && !bytes.Contains(text, []byte("..")) {
+		return parsed
+	}
+	goJSON(&parsed, r.root, nil, verb, "edit", "-json", file) // a malformed file needs no links
+	for _, use := range parsed.Use {
+		if !filepath.IsAbs(use.DiskPath) {
+			r.link(filepath.Join(filepath.Dir(file), use.DiskPath))
+		}
+	}
+	for _, replace := range parsed.Replace {
+		if build.IsLocalImport(filepath.ToSlash(replace.New.Path)) {
+			r.link(filepath.Join(filepath.Dir(file), replace.New.Path))
+		}
+	}
+	return parsed
+}
+
+// copyWorkspace makes the active go.work file, which may be above the repository,
+// apply to the copy.
+func (r *Replica) copyWorkspace(file string) error {
+	if !filepath.IsAbs(file) { // unset or "off"
+		return nil
+	}
+	file = sandbox.RealPath(file)
+	dir, mirror := filepath.Dir(file), r.box.Mirror(file)
+	if !exists(mirror) {
+		err := errors.Join(os.MkdirAll(filepath.Dir(mirror), 0o755), r.copyFile(file), unlessUnavailable(r.copyFile(file+".sum")))
+		if err != nil {
+			return err
+		}
+		r.link(filepath.Join(dir, "vendor"))
+	}
+	isCopy := sandbox.RealPath(mirror) == mirror
+	for _, use := range r.linkModules("work", file).Use {
+		module := sandbox.RealPath(inDir(dir, use.DiskPath))
+		if !sandbox.Contains(r.root, module) {
+			r.linkModules("mod", filepath.Join(module, "go.mod"))
+		} else if filepath.IsAbs(use.DiskPath) && isCopy {
+			_, err := runGo(r.root, nil, "work", "edit", "-dropuse", use.DiskPath, "-use", r.box.Mirror(module), mirror)
+			if err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

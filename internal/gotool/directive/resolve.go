@@ -1,0 +1,101 @@
+package directive
+
+import (
+	"cmp"
+	"fmt"
+	"go/build"
+	"path/filepath"
+	"runtime"
+	"runtime/debug"
+	"strings"
+
+	"github.com/kgen-go/kgen/internal/gotool/sandbox"
+)
+
+const (
+	kgenModule  = "github.com/kgen-go/kgen"
+	kgenPackage = kgenModule + "/cmd/kgen"
+)
+
+// A Resolver decides whether invocations start the running kgen. It caches the go
+// command's answers. The zero value is ready to use.
+type Resolver struct {
+	modules map[string]*module
+}
+
+// A module is part of the output of go list -m.
+type module struct {
+	Version, Dir string
+	Main         bool
+	Replace      *module
+}
+
+// IsRunningKgen reports whether the running kgen can stand in for inv. "kgen" and
+// "go tool kgen" always qualify. A command that selects its own version of kgen
+// qualifies if that is the running one.
+func (r *Resolver) IsRunningKgen(inv *Invocation) bool {
+	pkg, version, hasVersion := strings.Cut(inv.program, "@")
+	switch {
+	case inv.opaque || inv.sets("PATH", "GOFILE", "GOPACKAGE") || !isDir(inv.Dir):
+		return false
+	case inv.goVerb == "":
+		return true
+	case build.IsLocalImport(inv.program) || filepath.IsAbs(inv.program):
+		m := r.kgenIn(inDir(inv.Dir, inv.program), inv)
+		return m != nil && m.Main && m.isRunning()
+	case pkg != "kgen" && pkg != kgenPackage:
+		return false
+	case hasVersion:
+		return version == runningVersion()
+	case inv.Wrapped || inv.modfile != "":
+		m := r.kgenIn(inv.Dir, inv)
+		return m != nil && m.isRunning()
+	}
+	return true
+}
+
+// kgenIn returns the kgen module that the go command of inv selects in dir, or nil.
+func (r *Resolver) kgenIn(dir string, inv *Invocation) *module {
+	args := []string{"-m", "-json"}
+	if inv.modfile != "" {
+		args = append(args, "-modfile="+absolute(inDir(inv.Dir, inv.modfile)))
+	}
+	key := fmt.Sprintln(findUp(dir, "go.mod"), args, inv.env)
+	if m, found := r.modules[key]; found {
+		return m
+	}
+	// Errors leave m nil. The caller then runs the directive, which reports them.
+	var m *module
+	if env, err := readGoEnv(dir, inv.env); err == nil {
+		goJSON(&m, dir, inv.env, env.list(append(args, kgenModule)...)...)
+	}
+	if r.modules == nil {
+		r.modules = map[string]*module{}
+	}
+	r.modules[key] = m
+	return m
+}
+
+// isRunning reports whether the running kgen was built from m.
+func (m *module) isRunning() bool {
+	m = cmp.Or(m.Replace, m)
+	if m.Version != "" {
+		return m.Version == runningVersion()
+	}
+	// m is a checkout. Trimmed and vendored builds do not record theirs, and are
+	// assumed to match.
+	_, source, _, _ := runtime.Caller(0)
+	if !filepath.IsAbs(source) || strings.Contains(source, "/vendor/"+kgenModule+"/") {
+		return true
+	}
+	return sandbox.Contains(sandbox.RealPath(m.Dir), sandbox.RealPath(source))
+}
+
+// runningVersion returns the module version of the running kgen.
+func runningVersion() string {
+	info, ok := debug.ReadBuildInfo()
+	if !ok {
+		return ""
+	}
+	return cmp.Or(info.Main.Replace, &info.Main).Version
+}

@@ -1,0 +1,112 @@
+// Package sandbox keeps a check from writing to the user's files.
+//
+// A check runs scripts in a temporary copy of the repository. A script can still
+// reach the original through an absolute path or a symbolic link, so every kgen that
+// it starts finds the sandbox in its environment and redirects its output there.
+package sandbox
+
+import (
+	"encoding/hex"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+)
+
+// Variable is the environment variable that holds the sandbox. The check and the
+// kgen that it starts may be different versions, so the layout must not change.
+const Variable = "KGEN_CHECK"
+
+// WrittenFile is an empty file that marks each directory to which kgen has written.
+const WrittenFile = ".kgen-written"
+
+// A sandbox has two trees, in which each file has the absolute path of its original.
+// On Windows, the name of a tree is followed by the volume name in hexadecimal.
+const (
+	copyTree     = "copy"     // the repository, and links to what it needs from outside
+	overflowTree = "overflow" // output whose path in copyTree leads through such a link
+)
+
+// A Dir is the root of a sandbox: an absolute path without symbolic links.
+type Dir string
+
+// Current returns the sandbox of the check that started this process, or "".
+func Current() Dir { return Dir(os.Getenv(Variable)) }
+
+// Mirror returns the path of the copy of the file with the given absolute path.
+func (d Dir) Mirror(path string) string { return d.join(copyTree, path) }
+
+func (d Dir) join(tree, path string) string {
+	volume := filepath.VolumeName(path)
+	return filepath.Join(string(d), tree+hex.EncodeToString([]byte(volume)), path[len(volume):])
+}
+
+// Original is the inverse of [Dir.Mirror] and [Dir.Redirect]. It returns all other
+// paths unchanged.
+func (d Dir) Original(path string) string {
+	const separator = string(filepath.Separator)
+	for _, tree := range []string{copyTree, overflowTree} {
+		rest, found := strings.CutPrefix(path, filepath.Join(string(d), tree))
+		if d == "" || !found {
+			continue
+		}
+		encoded, rest, _ := strings.Cut(rest, separator)
+		if volume, err := hex.DecodeString(encoded); err == nil {
+			return string(volume) + separator + rest
+		}
+	}
+	return path
+}
+
+// Redirect returns the path to write to in place of path. That is path itself if it
+// is in the sandbox, or if d is empty.
+func (d Dir) Redirect(path string) (string, error) {
+	if d == "" {
+		return path, nil
+	}
+	// A script can outlive an interrupted check.
+	if _, err := os.Stat(string(d)); err != nil {
+		return "", fmt.Errorf("not writing %s: %s is set, but no check is running: %w", path, Variable, err)
+	}
+	real := RealPath(path)
+	for _, candidate := range []string{path, d.Mirror(real), d.join(overflowTree, real)} {
+		if Contains(string(d), RealPath(candidate)) {
+			return candidate, nil
+		}
+	}
+	return "", fmt.Errorf("not writing %s during a check", path)
+}
+
+// RealPath returns the absolute path without symbolic links. Trailing elements of
+// path need not exist.
+func RealPath(path string) string {
+	real, err := filepath.EvalSymlinks(path)
+	if err != nil {
+		// Unlike filepath.Dir, Split does not collapse "link/..".
+		dir, name := filepath.Split(strings.TrimRight(path, "/"+string(filepath.Separator)))
+		if name == "" || path == "." {
+			return path
+		}
+		if dir == "" {
+			dir = "."
+		}
+		return filepath.Join(RealPath(dir), name)
+	}
+	if filepath.IsAbs(real) {
+		return real
+	}
+	wd, err := os.Getwd()
+	if err != nil {
+		return real
+	}
+	if os.IsPathSeparator(real[0]) { // rooted, but without a Windows volume
+		return filepath.VolumeName(wd) + real
+	}
+	return filepath.Join(RealPath(wd), real)
+}
+
+// Contains reports whether path is dir or lexically below it.
+func Contains(dir, path string) bool {
+	relative, err := filepath.Rel(dir, path)
+	return err == nil && filepath.IsLocal(relative)
+}
