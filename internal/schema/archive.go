@@ -6,103 +6,100 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"path"
-	"path/filepath"
 	"slices"
 	"strings"
-
-	"github.com/kgen-go/kgen/internal/text/charset"
 )
 
-// maxSearchSize limits how many bytes are unpacked to search an archive for
-// schemas. It protects against small archives that unpack to gigabytes.
-const maxSearchSize = 32 << 20
+func isArchive(name string) bool { return hasExtension(name, ".jar", ".zip") || isTarball(name) }
 
-// maxSearchDepth limits the depth of the folders to search. The cost of a
-// folder grows with the length of its path.
-const maxSearchDepth = 100
-
-// maxFoldersShown limits the folders that an error message lists.
-const maxFoldersShown = 10
-
-func isArchive(name string) bool {
-	switch strings.ToLower(filepath.Ext(name)) {
-	case ".jar", ".zip":
-		return true
-	}
-	return false
+func hasExtension(name string, extensions ...string) bool {
+	name = strings.ToLower(name)
+	return slices.ContainsFunc(extensions, func(ext string) bool { return strings.HasSuffix(name, ext) })
 }
 
-// archive loads the folder or file called inner from a zip or jar file. If
-// inner is empty, it loads the only folder that contains schemas.
+// splitArchive splits a source such as "a.jar!dir". For other sources, inner is empty.
+func splitArchive(source string) (outer, inner string) {
+	for i, r := range source {
+		if r == '!' && isArchive(source[:i]) {
+			return source[:i], strings.Trim(source[i+1:], "/")
+		}
+	}
+	return source, ""
+}
+
+// archive loads the path inner from an archive on disk. If inner is empty, it searches the archive.
 func (l *loader) archive(name, inner string) error {
-	z, err := zip.OpenReader(name)
+	at := originOf(name, "!")
+	at.packed = true
+	if isTarball(name) {
+		files, err := openTarball(name, inner)
+		if err != nil {
+			return fmt.Errorf("cannot read archive %s: %w", name, underlying(err))
+		}
+		return l.archiveEntry(files, inner, at)
+	}
+	files, err := zip.OpenReader(name)
 	if err != nil {
 		return fmt.Errorf("cannot read archive %s: %w", name, underlying(err))
 	}
-	defer z.Close()
-	at := originOf(name, "!")
-	at.packed = true
-	if inner == "" {
-		if inner, err = schemaFolder(z, name); err != nil {
-			return fmt.Errorf("%s: %w", name, err)
-		}
-	}
-	if !fs.ValidPath(inner) {
-		return fmt.Errorf("%s: invalid path %q in an archive", name, inner)
-	}
-	info, err := fs.Stat(z, inner)
-	if err != nil {
-		return fmt.Errorf("%s: the archive has no folder or file %q", name, inner)
-	}
-	if info.IsDir() {
-		return l.folder(z, inner, at)
-	}
-	return l.file(z, inner, at)
+	defer files.Close()
+	return l.archiveEntry(files, inner, at)
 }
 
-// schemaFolder returns the only folder in the archive that contains schemas. It
-// returns an error if there are several.
-func schemaFolder(z fs.FS, archive string) (string, error) {
-	var folders []string // sorted, because WalkDir is
-	unpacked := 0
-	err := fs.WalkDir(z, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil {
-			return err
-		}
-		if entry.IsDir() && strings.Count(name, "/") == maxSearchDepth {
-			return fs.SkipDir
-		}
-		dir := path.Dir(name)
-		if entry.IsDir() || !isSchema(name) || slices.Contains(folders, dir) {
-			return nil
-		}
-		text, err := readFile(z, name)
-		if err != nil {
-			return fmt.Errorf("%s: %w", name, err)
-		}
-		if unpacked += len(text); unpacked > maxSearchSize {
-			return fmt.Errorf("too much JSON to search for schemas; name the folder, for example %s!common/message", archive)
-		}
-		// Every schema has this key. The text is not parsed, so schemas with
-		// syntax errors are found too.
-		plain, err := charset.UTF8(text)
-		if err == nil && bytes.Contains(plain, []byte(`"validVersions"`)) {
-			folders = append(folders, dir)
-		}
-		if len(folders) == maxFoldersShown {
-			return fs.SkipAll // enough for the error message
-		}
-		return nil
-	})
+// archiveEntry loads a directory, schema or jar from an open archive.
+func (l *loader) archiveEntry(fsys fs.FS, inner string, at origin) error {
+	if inner == "" {
+		return l.tree(fsys, ".", at)
+	}
+	name, inJar := splitArchive(inner)
+	if !fs.ValidPath(name) {
+		return fmt.Errorf("%s: invalid path %q in an archive", at.path("."), name)
+	}
+	info, err := fs.Stat(fsys, name)
+	switch {
+	case err != nil:
+		return missingEntry(fsys, name, at)
+	case info.IsDir() && hasOwnSchemas(fsys, name):
+		return l.directory(fsys, name, at)
+	case info.IsDir():
+		return l.tree(fsys, name, at)
+	case isArchive(name):
+		return l.jar(fsys, name, inJar, at)
+	}
+	return l.file(fsys, name, at)
+}
+
+// missingEntry returns the error for a path that an archive lacks, with alternatives if there are any.
+func missingEntry(fsys fs.FS, name string, at origin) error {
+	problem := fmt.Sprintf("%s: the archive has no schemas at %q", at.path("."), name)
+	// Downloads have a top-level directory that is easy to forget.
+	choices, _ := fs.Glob(fsys, "*/"+name)
+	if len(choices) > 0 {
+		return choiceError(problem, at.shown, choices)
+	}
+	s, err := search(fsys, ".", at)
+	if err != nil || len(s.clients)+len(s.dirs) == 0 {
+		return errors.New(problem)
+	}
+	return choiceError(problem, at.shown, slices.Concat(s.clients, s.dirs))
+}
+
+// jar loads the path inner from a jar inside a directory tree or another archive.
+func (l *loader) jar(fsys fs.FS, name, inner string, at origin) error {
+	if at.nested {
+		return fmt.Errorf("%s: archives are nested too deeply; extract it first", at.path(name))
+	}
+	content, err := readUpTo(fsys, name, maxSearchSize+1)
 	if err != nil {
-		return "", err
+		return fmt.Errorf("%s: %w", at.path(name), err)
 	}
-	switch len(folders) {
-	case 0:
-		return "", errors.New("no schemas in this archive")
-	case 1:
-		return folders[0], nil
+	if len(content) > maxSearchSize {
+		return fmt.Errorf("%s: larger than %d bytes; pass the jar itself", at.path(name), maxSearchSize)
 	}
-	return "", fmt.Errorf("several folders with schemas: %s; name one of them, for example %s!%s", strings.Join(folders, ", "), archive, folders[0])
+	files, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
+	if err != nil {
+		return fmt.Errorf("cannot read archive %s: %w", at.path(name), err)
+	}
+	inside := origin{shown: at.shown + name + "!", id: at.id + name + "!", packed: true, nested: true}
+	return l.archiveEntry(files, inner, inside)
 }

@@ -3,10 +3,10 @@ package schema
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
+
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // Finding is an error or a warning about a schema.
@@ -51,16 +51,13 @@ func (f Finding) String() string {
 		}
 	}
 	fmt.Fprintf(&b, " [%s]", f.Rule)
-	return control.ReplaceAllStringFunc(b.String(), func(c string) string { return strings.Trim(strconv.Quote(c), `"`) })
+	return printable.Line(b.String())
 }
-
-// control matches control characters and other invisible characters.
-var control = regexp.MustCompile(`\p{C}`)
 
 // SortFindings sorts by path, position, message and rule, and removes
 // duplicates.
 func SortFindings(list []Finding) []Finding {
-	slices.SortFunc(list, func(a, b Finding) int {
+	slices.SortStableFunc(list, func(a, b Finding) int {
 		return cmp.Or(
 			strings.Compare(a.Path, b.Path),
 			cmp.Compare(a.Pos.Line, b.Pos.Line),

@@ -19,7 +19,7 @@ func TestFindingString(t *testing.T) {
 		{Finding{Path: "X.json", Pos: Pos{3, 1}, Message: "twice", Rule: "r", Also: &Place{"Y.json", Pos{1, 2}, "first used"}},
 			"X.json:3:1: twice (first used at Y.json:1:2) [r]"},
 		{Finding{Path: "a\n.json", Pos: Pos{3, 1}, Message: "field é\x1b[2J\u202e\xff is odd", Rule: "r"},
-			`a\n.json:3:1: field é\x1b[2J\u202e` + "\xff is odd [r]"},
+			`a\n.json:3:1: field é\x1b[2J\u202e\xff is odd [r]`},
 	}
 	for _, test := range tests {
 		if got := test.finding.String(); got != test.want {

@@ -1,6 +1,7 @@
 package schema
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -8,12 +9,19 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"strings"
+
+	"github.com/kgen-go/kgen/internal/text/charset"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // EmbeddedPrefix is the prefix of sources that are folders of the embedded
 // schemas, such as "embedded:kafka".
 const EmbeddedPrefix = "embedded:"
+
+// headerSet is the embedded set that lets a private protocol use Kafka's framing.
+const headerSet = "headers"
 
 // maxFileSize limits the size of a schema, in bytes. Kafka's largest has about
 // 30 kB.
@@ -31,18 +39,18 @@ const maxUnpacked = 8 << 20
 // Load reads and parses schemas from the sources, in their order. A source is
 // one of:
 //
-//	dir                     all *.json files in a folder, sorted by name,
-//	                        without subfolders and hidden files
-//	X.json                  a file
-//	X.jar, X.zip            the only folder with schemas in an archive
-//	X.jar!dir, X.jar!a.json a folder or file in an archive
-//	embedded:name           a folder of embedded
-//	REV:dir, REV:X.json     a folder or file in a revision of the git
-//	                        repository that contains the working directory
+//	dir                      the *.json files in a directory, without hidden files; if
+//	                         there are none, Kafka's client schemas below it
+//	X.json                   a file
+//	X.jar, X.zip, X.tgz      the only schema directory in an archive, or Kafka's client schemas
+//	X.jar!dir, X.tgz!a.jar   a directory, file or jar in an archive
+//	*.json, kafka-*.jar      a pattern for files, or for one directory or archive
+//	embedded:name            a directory of embedded
+//	embedded:headers         the request and response header of embedded:kafka
+//	REV:dir, REV:X.json      a directory or file in a revision of the current git repository
 //
-// A file that is in several sources is read once. The findings are mistakes in
-// the texts. Files with syntax errors are not returned. Load returns an error
-// if a source cannot be read.
+// A file that is in several sources is read once. A file with syntax errors yields
+// only diagnostics. The error is for sources that cannot be read.
 func Load(sources []string, embedded fs.FS) ([]*File, []Finding, error) {
 	r, err := LoadAll(sources, embedded)
 	return r.Files, r.Findings, err
@@ -51,14 +59,23 @@ func Load(sources []string, embedded fs.FS) ([]*File, []Finding, error) {
 // Loaded is the result of [LoadAll].
 type Loaded struct {
 	Files    []*File
+	Unparsed []Unparsed
 	Findings []Finding
 	// Skipped lists the paths of hidden files in the folders, such as
 	// "._A.json" and ".#A.json". Editors and archivers create them as copies of
 	// other files.
 	Skipped []string
+	// Notes tell the user what was chosen from a checkout, download or pattern.
+	Notes []string
 }
 
-// LoadAll is like [Load] but also returns the skipped files.
+// Unparsed is a file with syntax errors.
+type Unparsed struct {
+	Path, Name string // as in [File]
+	Text       string
+}
+
+// LoadAll is like [Load] but returns more detail.
 func LoadAll(sources []string, embedded fs.FS) (Loaded, error) {
 	l := &loader{embedded: embedded, seen: map[string]bool{}}
 	var problems []error
@@ -86,6 +103,7 @@ type origin struct {
 	shown  string // prefix of File.Path
 	id     string // prefix of the absolute path, to recognise a file that comes twice
 	packed bool   // whether its files are compressed
+	nested bool   // whether it is a jar inside another source
 }
 
 func (l *loader) source(source string) error {
@@ -95,7 +113,13 @@ func (l *loader) source(source string) error {
 	info, err := os.Stat(source)
 	switch {
 	case err == nil && info.IsDir():
-		return l.folder(os.DirFS(source), ".", originOf(source, "/"))
+		fsys, at := os.DirFS(source), originOf(source, "/")
+		if hasOwnSchemas(fsys, ".") {
+			return l.directory(fsys, ".", at)
+		}
+		return l.tree(fsys, ".", at)
+	case err == nil && hasExtension(source, ".gz", ".bz2", ".xz", ".zst", ".7z") && !isArchive(source):
+		return fmt.Errorf("%s: unsupported archive format; extract it first", source)
 	case err == nil && isArchive(source):
 		return l.archive(source, "")
 	case err == nil:
@@ -105,17 +129,26 @@ func (l *loader) source(source string) error {
 		}
 		return l.file(os.DirFS(dir), name, originOf(dir, "/"))
 	}
-	if archive, inner, ok := strings.Cut(source, "!"); ok && isArchive(archive) {
-		return l.archive(archive, strings.Trim(inner, "/"))
-	}
-	if isRevision(source) {
+	outer, inner := splitArchive(source)
+	switch matches := glob(outer); {
+	case len(matches) > 0:
+		return l.matches(source, matches, inner)
+	case remoteSource.MatchString(source):
+		return fmt.Errorf("%s: kgen does not download schemas; fetch the file and pass its path", source)
+	case outer != source:
+		return l.archive(outer, inner)
+	case isRevision(source):
 		return l.revision(source)
-	}
-	if l.hasEmbedded(source) {
-		return fmt.Errorf("%s: no such file or folder; for the embedded schemas use %s%s", source, EmbeddedPrefix, source)
+	case strings.ContainsAny(source, "*?"):
+		return fmt.Errorf("no files match the pattern %s", source)
+	case l.hasEmbedded(source):
+		return fmt.Errorf("%s: no such file or directory; for the embedded schemas use %s%[1]s", source, EmbeddedPrefix)
 	}
 	return fmt.Errorf("cannot read schemas from %s: %w", source, underlying(err))
 }
+
+// remoteSource matches URLs and Maven coordinates, which would otherwise pass for git revisions.
+var remoteSource = regexp.MustCompile(`^\w{2,}://|^\w+(\.\w+)+:[\w.-]+:\d[\w.-]*$`)
 
 // originOf returns the origin for a folder or archive on disk. The shown path
 // has forward slashes, and is relative to the working directory if that is
@@ -137,9 +170,12 @@ func originOf(name, separator string) origin {
 	return o
 }
 
-// folder returns the path of the folder dir for messages.
-func (o origin) folder(dir string) string {
-	return strings.TrimSuffix(o.shown+dir, "/.")
+// path returns the path of a file or directory for messages.
+func (o origin) path(name string) string {
+	if name == "." {
+		return printable.Line(cmp.Or(strings.TrimRight(o.shown, "/!"), o.shown, "."))
+	}
+	return printable.Line(o.shown + name)
 }
 
 func (l *loader) hasEmbedded(set string) bool {
@@ -151,8 +187,15 @@ func (l *loader) hasEmbedded(set string) bool {
 }
 
 func (l *loader) embeddedSet(set string) error {
+	at := origin{shown: EmbeddedPrefix, id: EmbeddedPrefix}
 	if l.hasEmbedded(set) {
-		return l.folder(l.embedded, set, origin{shown: EmbeddedPrefix, id: EmbeddedPrefix})
+		return l.directory(l.embedded, set, at)
+	}
+	if set == headerSet && l.embedded != nil {
+		return errors.Join(
+			l.file(l.embedded, "kafka/RequestHeader.json", at),
+			l.file(l.embedded, "kafka/ResponseHeader.json", at),
+		)
 	}
 	var sets []string
 	if l.embedded != nil {
@@ -165,15 +208,28 @@ func (l *loader) embeddedSet(set string) error {
 				sets = append(sets, e.Name())
 			}
 		}
+		sets = append(sets, headerSet)
 	}
 	return fmt.Errorf("unknown embedded schemas %q; available: %s", set, strings.Join(sets, ", "))
 }
 
-// folder loads all *.json files in dir, sorted by name, without subfolders.
-func (l *loader) folder(fsys fs.FS, dir string, at origin) error {
+// tree searches below root and loads the schemas it finds.
+func (l *loader) tree(fsys fs.FS, root string, at origin) error {
+	found, err := l.locate(fsys, root, at)
+	if err != nil {
+		return err
+	}
+	if isClientJar(found) {
+		return l.jar(fsys, found, "", at)
+	}
+	return l.directory(fsys, found, at)
+}
+
+// directory loads all *.json files in dir, sorted by name, without subfolders.
+func (l *loader) directory(fsys fs.FS, dir string, at origin) error {
 	entries, err := fs.ReadDir(fsys, dir)
 	if err != nil {
-		return fmt.Errorf("cannot read folder %s: %w", at.folder(dir), underlying(err))
+		return fmt.Errorf("cannot read directory %s: %w", at.path(dir), underlying(err))
 	}
 	var names []string
 	for _, e := range entries {
@@ -197,6 +253,8 @@ func (l *loader) folder(fsys fs.FS, dir string, at origin) error {
 // Windows write names in capitals.
 func isSchema(name string) bool { return strings.EqualFold(path.Ext(name), ".json") }
 
+func isHidden(name string) bool { return strings.HasPrefix(filepath.Base(name), ".") }
+
 // schemaNames returns the names of the *.json files among the files in dir. It
 // adds hidden ones to l.Skipped. If there are no others, it returns an error.
 func (l *loader) schemaNames(files []string, dir string, at origin) ([]string, error) {
@@ -204,14 +262,14 @@ func (l *loader) schemaNames(files []string, dir string, at origin) ([]string, e
 	for _, name := range files {
 		switch {
 		case !isSchema(name):
-		case strings.HasPrefix(name, "."):
+		case isHidden(name):
 			l.Skipped = append(l.Skipped, at.shown+path.Join(dir, name))
 		default:
 			names = append(names, name)
 		}
 	}
 	if len(names) == 0 {
-		return nil, fmt.Errorf("no *.json files in folder %s", at.folder(dir))
+		return nil, fmt.Errorf("no *.json files in directory %s", at.path(dir))
 	}
 	return names, nil
 }
@@ -225,10 +283,10 @@ func (l *loader) file(fsys fs.FS, name string, at origin) error {
 	l.seen[id] = true
 	text, err := readFile(fsys, name)
 	if err != nil {
-		return fmt.Errorf("%s%s: %w", at.shown, name, err)
+		return fmt.Errorf("%s: %w", at.path(name), err)
 	}
 	if at.packed {
-		if err := l.countUnpacked(at.shown+name, len(text)); err != nil {
+		if err := l.countUnpacked(at.path(name), len(text)); err != nil {
 			return err
 		}
 	}
@@ -250,6 +308,9 @@ func (l *loader) parse(shown, name string, text []byte) {
 	file, findings := Parse(shown, name, text)
 	if file != nil {
 		l.Files = append(l.Files, file)
+	} else {
+		decoded, _ := charset.UTF8(text) // Parse has reported any error
+		l.Unparsed = append(l.Unparsed, Unparsed{shown, name, string(decoded)})
 	}
 	l.Findings = append(l.Findings, findings...)
 }
@@ -257,6 +318,15 @@ func (l *loader) parse(shown, name string, text []byte) {
 // readFile reads a file of up to maxFileSize bytes. It does not trust the size
 // in the file's metadata, because an archive can contain a wrong one.
 func readFile(fsys fs.FS, name string) ([]byte, error) {
+	text, err := readUpTo(fsys, name, maxFileSize+1)
+	if len(text) > maxFileSize {
+		return nil, errTooLarge
+	}
+	return text, err
+}
+
+// readUpTo reads at most limit bytes of a regular file.
+func readUpTo(fsys fs.FS, name string, limit int64) ([]byte, error) {
 	info, err := fs.Stat(fsys, name)
 	if err != nil {
 		return nil, underlying(err)
@@ -270,14 +340,8 @@ func readFile(fsys fs.FS, name string) ([]byte, error) {
 		return nil, underlying(err)
 	}
 	defer f.Close()
-	text, err := io.ReadAll(io.LimitReader(f, maxFileSize+1))
-	if err != nil {
-		return nil, underlying(err)
-	}
-	if len(text) > maxFileSize {
-		return nil, errTooLarge
-	}
-	return text, nil
+	text, err := io.ReadAll(io.LimitReader(f, limit))
+	return text, underlying(err)
 }
 
 // underlying removes the path from err, because the messages here start with a

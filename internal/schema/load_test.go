@@ -217,7 +217,7 @@ func TestLoadErrors(t *testing.T) {
 	writeZip(t, "large.zip", entry{"a/A.json", large})
 	writeZip(t, "twice.zip", entry{"a/A.json", aSchema}, entry{"a/A.json", aSchema})
 	var folders []entry
-	for _, c := range "abcdefghijkl" {
+	for _, c := range "abcdefghijklmnopqrstuv" {
 		folders = append(folders, entry{string(c) + "/A.json", aSchema})
 	}
 	writeZip(t, "many.zip", folders...)
@@ -228,7 +228,7 @@ func TestLoadErrors(t *testing.T) {
 	damage(t, "damaged.zip", aSchema, strings.ToUpper(aSchema))
 	gone := "empty/gone.json: " + syscall.ENOENT.Error()
 	if runtime.GOOS == "windows" { // creating links needs more rights there
-		gone = "no *.json files in folder empty"
+		gone = "no *.json files in directory empty"
 	} else if err := os.Symlink("nowhere", "empty/gone.json"); err != nil {
 		t.Fatal(err)
 	}
@@ -238,26 +238,27 @@ func TestLoadErrors(t *testing.T) {
 		{"missing.jar", "cannot read schemas from missing.jar: " + syscall.ENOENT.Error()},
 		{"missing!a", "cannot read schemas from missing!a: " + syscall.ENOENT.Error()},
 		{"missing.jar!a", "cannot read archive missing.jar: " + syscall.ENOENT.Error()},
-		{"dir.json", "no *.json files in folder dir.json"},
+		{"dir.json", "no *.json files in directory dir.json"},
 		{"empty", gone},
 		{"damaged.zip!a", "damaged.zip!a/A.json: zip: checksum error"},
 		{"large/L.json", "large/L.json: larger than 4194304 bytes, the limit for a schema"},
 		{"large", "large/L.json: larger than 4194304 bytes, the limit for a schema"},
 		{"broken.zip", "cannot read archive broken.zip: zip: not a valid zip file"},
-		{"none.jar", "none.jar: no schemas in this archive"},
-		{"none.jar!b", `none.jar: the archive has no folder or file "b"`},
+		{"none.jar", "none.jar: no schemas in this archive; Kafka's are in the kafka-clients jar"},
+		{"none.jar!b", `none.jar: the archive has no schemas at "b"`},
 		{"none.jar!../x", `none.jar: invalid path "../x" in an archive`},
-		{"two.jar", "two.jar: several folders with schemas: a, a/b; name one of them, for example two.jar!a"},
-		{"large.zip", "large.zip: a/A.json: larger than 4194304 bytes, the limit for a schema"},
+		{"two.jar", "two.jar does not identify a set of schemas; use one of:\n\ttwo.jar!a\n\ttwo.jar!a/b"},
+		{"large.zip", "large.zip!a/A.json: larger than 4194304 bytes, the limit for a schema"},
 		{"large.zip!a", "large.zip!a/A.json: larger than 4194304 bytes, the limit for a schema"},
 		{"large.zip!a/A.json", "large.zip!a/A.json: larger than 4194304 bytes, the limit for a schema"},
-		{"many.zip", "many.zip: several folders with schemas: a, b, c, d, e, f, g, h, i, j; name one of them, for example many.zip!a"},
+		{"many.zip", "many.zip does not identify a set of schemas; use one of:" +
+			strings.Replace("abcdefghijklmnopqrst", "", "\n\tmany.zip!", 20) + "\n\t..."},
 		{"twice.zip", "twice.zip: a/A.json: duplicate entries in zip file"},
 		{"hostile.zip!../../../etc", `hostile.zip: invalid path "../../../etc" in an archive`},
-		{"kafka", "kafka: no such file or folder; for the embedded schemas use embedded:kafka"},
-		{"embedded:kakfa", `unknown embedded schemas "kakfa"; available: kafka, metadata`},
-		{"embedded:README.md", `unknown embedded schemas "README.md"; available: kafka, metadata`},
-		{"embedded:..", `unknown embedded schemas ".."; available: kafka, metadata`},
+		{"kafka", "kafka: no such file or directory; for the embedded schemas use embedded:kafka"},
+		{"embedded:kakfa", `unknown embedded schemas "kakfa"; available: kafka, metadata, headers`},
+		{"embedded:README.md", `unknown embedded schemas "README.md"; available: kafka, metadata, headers`},
+		{"embedded:..", `unknown embedded schemas ".."; available: kafka, metadata, headers`},
 	}
 	for _, test := range tests {
 		files, findings, err := Load([]string{test.source}, embedded)
@@ -278,7 +279,7 @@ func TestLoadErrors(t *testing.T) {
 		}
 	}
 	for source, want := range map[string]string{
-		"embedded:kafka": "cannot read folder embedded:kafka: broken", "embedded:none": "embedded schemas: broken",
+		"embedded:kafka": "cannot read directory embedded:kafka: broken", "embedded:none": "embedded schemas: broken",
 	} {
 		if _, _, err := Load([]string{source}, unreadable{embedded}); err == nil || err.Error() != want {
 			t.Errorf("%s, unreadable: got error  %v\nwant %s", source, err, want)
@@ -312,12 +313,12 @@ func TestLoadExplodingArchive(t *testing.T) {
 	for _, name := range "abcdefgh" {
 		files[string(name)+".json"] = &fstest.MapFile{Data: text}
 	}
-	if _, err := schemaFolder(files, "bomb.zip"); err == nil || err.Error() != "no schemas in this archive" {
+	if _, err := new(loader).locate(files, ".", origin{shown: "bomb.zip!", packed: true}); err == nil || errors.Is(err, errSearchLimit) {
 		t.Errorf("32 MiB: got error %v, want no schemas", err)
 	}
 	files["i.json"] = &fstest.MapFile{Data: text[:1]}
-	want := "too much JSON to search for schemas; name the folder, for example bomb.zip!common/message"
-	if _, err := schemaFolder(files, "bomb.zip"); err == nil || err.Error() != want {
+	want := "bomb.zip: too large to search for schemas; name their directory, as in bomb.zip!common/message"
+	if _, err := new(loader).locate(files, ".", origin{shown: "bomb.zip!", packed: true}); err == nil || err.Error() != want {
 		t.Errorf("a byte more: got error %v\nwant %s", err, want)
 	}
 }

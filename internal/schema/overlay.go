@@ -2,57 +2,54 @@ package schema
 
 import (
 	"fmt"
-	"path"
+	"maps"
+	"path/filepath"
 	"slices"
+	"strings"
+
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
-// Overlay returns the files of l, but replaces those that have the same base
-// name as a file of over. It is for sets of schemas that differ from another
-// set in a few files. Overlay returns an error if a file of over does not
-// replace any. The result has the skipped files of both.
+// Overlay returns l with each file replaced by the file of the same base name in over.
+// It is an error if a file of over replaces nothing.
 func (l Loaded) Overlay(over Loaded) (Loaded, error) {
-	replaced := map[string]bool{} // base names in over, and whether l has the file
-	for _, name := range over.names() {
-		replaced[name] = false
+	originals := l.pathsByName()
+	replacements := over.pathsByName()
+	replaced := map[string]bool{} // by path
+	for _, name := range slices.Sorted(maps.Keys(replacements)) {
+		if len(originals[name]) == 0 {
+			return Loaded{}, fmt.Errorf("overlay %s does not match any schema file; to add a schema, also list it in -schemas",
+				printable.Line(filepath.Base(replacements[name][0])))
+		}
+		for _, path := range originals[name] {
+			replaced[path] = true
+		}
 	}
-	result := Loaded{
-		Files:    slices.Clone(over.Files),
-		Findings: slices.Clone(over.Findings),
+	files := slices.DeleteFunc(slices.Clone(l.Files), func(f *File) bool { return replaced[f.Path] })
+	unparsed := slices.DeleteFunc(slices.Clone(l.Unparsed), func(f Unparsed) bool { return replaced[f.Path] })
+	diagnostics := slices.DeleteFunc(slices.Clone(l.Findings), func(f Finding) bool { return replaced[f.Path] })
+	return Loaded{
+		Files:    slices.Concat(over.Files, files),
+		Unparsed: slices.Concat(over.Unparsed, unparsed),
+		Findings: SortFindings(slices.Concat(over.Findings, diagnostics)),
 		Skipped:  slices.Concat(l.Skipped, over.Skipped),
-	}
-	for _, file := range l.Files {
-		if _, found := replaced[file.Name]; found {
-			replaced[file.Name] = true
-			continue
-		}
-		result.Files = append(result.Files, file)
-	}
-	for _, f := range l.Findings {
-		name := path.Base(f.Path)
-		if _, found := replaced[name]; found {
-			replaced[name] = true
-			continue
-		}
-		result.Findings = append(result.Findings, f)
-	}
-	for _, name := range over.names() {
-		if !replaced[name] {
-			return Loaded{}, fmt.Errorf("overlay %s does not match any schema file; put new schemas into the schema folder", name)
-		}
-	}
-	result.Findings = SortFindings(result.Findings)
-	return result, nil
+		Notes:    slices.Concat(l.Notes, over.Notes),
+	}, nil
 }
 
-// names returns the base names of all files, including those with syntax
-// errors.
-func (l Loaded) names() []string {
-	var names []string
+// pathsByName groups the paths of all files by base name, ignoring the case of the extension.
+func (l Loaded) pathsByName() map[string][]string {
+	paths := map[string][]string{}
+	add := func(name, path string) {
+		ext := filepath.Ext(name)
+		name = strings.TrimSuffix(name, ext) + strings.ToLower(ext)
+		paths[name] = append(paths[name], path)
+	}
 	for _, file := range l.Files {
-		names = append(names, file.Name)
+		add(file.Name, file.Path)
 	}
-	for _, f := range l.Findings {
-		names = append(names, path.Base(f.Path))
+	for _, file := range l.Unparsed {
+		add(file.Name, file.Path)
 	}
-	return names
+	return paths
 }

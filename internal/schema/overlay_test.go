@@ -60,3 +60,11 @@ func TestLoadSkipsHiddenFiles(t *testing.T) {
 		t.Errorf("skipped %q", loaded.Skipped)
 	}
 }
+
+func TestOverlayIgnoresCaseOfExtension(t *testing.T) {
+	writeFiles(t, map[string]string{"base/A.json": "{}", "mine/A.JSON": "{}"})
+	got, err := loadAll(t, "base").Overlay(loadAll(t, "mine"))
+	if want := []string{"mine/A.JSON"}; err != nil || !slices.Equal(paths(got.Files), want) {
+		t.Errorf("Overlay = %v, %v, want %v", paths(got.Files), err, want)
+	}
+}

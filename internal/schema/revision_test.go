@@ -95,7 +95,7 @@ func TestLoadRevisionErrors(t *testing.T) {
 	for source, want := range map[string]string{
 		"v2:s":            "cannot read schemas from v2:s: git: fatal: ",
 		"v1:t":            "cannot read schemas from v1:t: git: fatal: path 't' does not exist",
-		"v1:none":         "no *.json files in folder v1:none",
+		"v1:none":         "no *.json files in directory v1:none",
 		"--output=x:s":    "cannot read schemas from --output=x:s: want a revision and a path, as in main:schemas",
 		"v1:large/L.json": "v1:large/L.json: larger than 4194304 bytes, the limit for a schema",
 		"v1:":             "cannot read schemas from v1:: no such file or directory",
