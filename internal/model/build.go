@@ -10,10 +10,11 @@ import (
 // Options control the checks of Build.
 type Options struct {
 	Accept Accept
-	// Needed reports whether a message is needed. If it is set, findings about
-	// other messages are dropped, and other messages with errors are left out
-	// of the set.
-	Needed func(*schema.File) bool
+	// Only names the messages and APIs that the caller will use. If it is set, other
+	// messages cannot conflict with them, and their diagnostics are dropped.
+	Only []string
+	// Unparsed lists the files with syntax errors, so that Only can apply to them.
+	Unparsed []schema.Unparsed
 	// Partial skips the rules about missing messages, because some files were
 	// not read.
 	Partial bool
@@ -41,63 +42,38 @@ func BuildSound(files []*schema.File, earlier []schema.Finding, opts Options) (*
 	for i, file := range files {
 		messages[i] = readMessage(file)
 	}
-	c := &checker{options: opts, findings: opts.Accept.setSeverities(earlier)}
-	c.run(messages)
-	findings := allow(files, schema.SortFindings(c.findings))
-	faulty := map[string]bool{} // by path
-	for _, f := range findings {
-		faulty[f.Path] = faulty[f.Path] || !f.Warning
+	markLegacyHeaders(messages)
+	only := newSelection(opts.Only, messages)
+	related := messages
+	if len(opts.Only) > 0 {
+		related = only.related(messages)
 	}
+	c := &checker{options: opts, findings: opts.Accept.setSeverities(earlier)}
+	c.run(messages, related)
+	diagnostics := allow(files, schema.SortFindings(c.findings))
+	invalid := pathsWithErrors(diagnostics)
 	set := &Set{}
 	for _, m := range messages {
-		if !faulty[m.file.Path] {
+		if !invalid[m.file.Path] {
 			set.Messages = append(set.Messages, m.resolve())
 		}
 	}
-	slices.SortFunc(set.Messages, func(a, b *Message) int { return strings.Compare(a.Name, b.Name) })
-	if opts.Needed != nil {
-		findings = opts.dropUnneeded(files, findings)
+	slices.SortStableFunc(set.Messages, func(a, b *Message) int { return strings.Compare(a.Name, b.Name) })
+	if len(opts.Only) > 0 {
+		// Messages that are not selected were not checked for duplicates.
+		duplicate := func(a, b *Message) bool { return a.Name == b.Name && a.Type == b.Type }
+		set.Messages = slices.CompactFunc(set.Messages, duplicate)
+		diagnostics = only.filter(diagnostics, messages, opts.Unparsed)
 	}
-	return set, findings
+	return set, diagnostics
 }
 
-// dropUnneeded removes findings about messages that are not needed.
-func (opts Options) dropUnneeded(files []*schema.File, findings []schema.Finding) []schema.Finding {
-	parsed := map[string]*schema.File{}
-	for _, file := range files {
-		parsed[file.Path] = file
-	}
-	return slices.DeleteFunc(findings, func(f schema.Finding) bool {
-		file := parsed[f.Path]
-		if file == nil { // it has a syntax error, so only its name is known
-			name := f.Path[strings.LastIndexAny(f.Path, "/!")+1:] // in archives, "!" comes before the path
-			file = &schema.File{Path: f.Path, Name: name, Root: &schema.Value{Kind: schema.Object}}
-		}
-		return !opts.Needed(file)
-	})
-}
-
-// NamesOf returns the name of the message in file and the name of its API. It
-// also reports whether the message is a header, which every frame needs. If the
-// file has no name, it returns the file name, and if it has no valid type, it
-// guesses the type from the name.
-func NamesOf(file *schema.File) (message, api string, header bool) {
-	m := &Message{Name: strings.TrimSuffix(file.Name, ".json")}
-	if member := file.Root.Member("name"); member != nil && member.Value.Kind == schema.String {
-		m.Name = member.Value.Text
-	}
-	if member := file.Root.Member("type"); member != nil {
-		m.Type = MessageType(Nearest(member.Value.Text, messageTypes))
-	}
-	if m.Type == "" {
-		switch {
-		case strings.HasSuffix(m.Name, "Request"):
-			m.Type = Request
-		case strings.HasSuffix(m.Name, "Response"):
-			m.Type = Response
-		case strings.HasSuffix(m.Name, "Header"):
-			m.Type = Header
+func pathsWithErrors(diagnostics []schema.Finding) map[string]bool {
+	paths := map[string]bool{}
+	for _, d := range diagnostics {
+		if !d.Warning {
+			paths[d.Path] = true
 		}
 	}
-	return m.Name, m.APIName(), m.Type == Header
+	return paths
 }

@@ -260,8 +260,7 @@ func TestBuildNothing(t *testing.T) {
 	}
 }
 
-// Build must be fast for common structs that use each other, even if there are
-// too many paths through them to follow each one.
+// Build rejects common structs that expand exponentially, without following each path.
 func TestManyPaths(t *testing.T) {
 	var text strings.Builder
 	text.WriteString(`{"type": "data", "name": "M", "validVersions": "0", "flexibleVersions": "none",
@@ -278,8 +277,9 @@ func TestManyPaths(t *testing.T) {
 	if file == nil {
 		t.Fatal(findings)
 	}
-	if set, findings := Build([]*schema.File{file}, Options{}); set == nil || len(findings) > 0 {
-		t.Errorf("findings %v", findings)
+	_, findings = Build([]*schema.File{file}, Options{})
+	if len(findings) != 1 || findings[0].Rule != "struct-expansion" {
+		t.Errorf("diagnostics = %v, want struct-expansion", findings)
 	}
 }
 
@@ -295,65 +295,5 @@ func TestBuildSound(t *testing.T) {
 	}
 	if len(set.Messages) != 1 || set.Messages[0].Name != "File1" {
 		t.Errorf("got messages %v, want only File1", set.Messages)
-	}
-}
-
-// Only findings about needed messages must remain. If a file has a syntax
-// error, its name decides.
-func TestBuildNeeded(t *testing.T) {
-	files := parse(t, `{ "name": "Ask", "x": 1 }`, `{ "name": "Tell", "x": 1 }`)
-	earlier := []schema.Finding{
-		{Path: "dir/Ask.json", Message: "bad"}, {Path: "dir/Tell.json", Message: "bad"},
-		{Path: "Ask.json", Message: "bad"}, {Path: "Tell.json", Message: "bad"},
-		{Path: "set.jar!Ask.json", Message: "bad"}, {Path: "set.jar!Tell.json", Message: "bad"},
-	}
-	needed := func(file *schema.File) bool {
-		message, _, _ := NamesOf(file)
-		return message == "Ask"
-	}
-	_, findings := BuildSound(files, earlier, Options{Needed: needed})
-	paths := map[string]bool{}
-	for _, f := range findings {
-		paths[f.Path] = true
-	}
-	want := map[string]bool{"dir/File0.json": true, "dir/Ask.json": true, "Ask.json": true, "set.jar!Ask.json": true}
-	if diff := cmp.Diff(want, paths); diff != "" {
-		t.Errorf("files with findings differ (-want +got):\n%s", diff)
-	}
-}
-
-func TestNamesOf(t *testing.T) {
-	type names struct {
-		Message, API string
-		Header       bool
-	}
-	tests := []struct {
-		file, schema string
-		want         names
-	}{
-		{"A.json", `{ "type": "request", "name": "PullRequest" }`, names{"PullRequest", "Pull", false}},
-		{"A.json", `{ "type": "response", "name": "PullResponse" }`, names{"PullResponse", "Pull", false}},
-		{"A.json", `{ "type": "data", "name": "PullRequest" }`, names{"PullRequest", "PullRequest", false}},
-		{"A.json", `{ "type": "header", "name": "Frame" }`, names{"Frame", "Frame", true}},
-		// The type or the name can be missing or invalid.
-		{"A.json", `{ "type": "Request", "name": "PullRequest" }`, names{"PullRequest", "Pull", false}},
-		{"A.json", `{ "type": "call", "name": "PullRequest" }`, names{"PullRequest", "Pull", false}},
-		{"A.json", `{ "name": "PullRequest" }`, names{"PullRequest", "Pull", false}},
-		{"PullRequest.json", `{}`, names{"PullRequest", "Pull", false}},
-		{"PullRequest.json", `{ "name": 5 }`, names{"PullRequest", "Pull", false}},
-		{"PullResponse.json", `{}`, names{"PullResponse", "Pull", false}},
-		{"RequestHeader.json", `{}`, names{"RequestHeader", "RequestHeader", true}},
-		{"Pull.json", `{}`, names{"Pull", "Pull", false}},
-	}
-	for _, test := range tests {
-		file, findings := schema.Parse(test.file, test.file, []byte(test.schema))
-		if len(findings) > 0 {
-			t.Fatal(findings)
-		}
-		var got names
-		got.Message, got.API, got.Header = NamesOf(file)
-		if got != test.want {
-			t.Errorf("%s with %s has names %+v, want %+v", test.file, test.schema, got, test.want)
-		}
 	}
 }

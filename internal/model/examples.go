@@ -68,6 +68,7 @@ var examples = map[string]string{
 	"struct-resolves":           `"type": "Box", "versions": "0+"`,
 	"struct-named-as-message":   `"name": "Box", "fields": [ { "type": "Box", "fields": [ ... ] } ]`,
 	"struct-cycle":              `"commonStructs": [ { "name": "Box", "fields": [ { "type": "[]Box" } ] } ]`,
+	"struct-expansion":          `20 common structs, each with two fields whose type is the next one`,
 	"common-struct-unused":      `"commonStructs": [ { "name": "Box" } ], "fields": []`,
 	"api-key-unique":            `"name": "ARequest", "apiKey": 3 and "name": "BRequest", "apiKey": 3`,
 	"api-key-pair":              `"name": "ARequest", "apiKey": 3 without a response with this key`,

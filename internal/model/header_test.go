@@ -37,6 +37,9 @@ func TestHeaderVersion(t *testing.T) {
 		{"ControlledShutdown request has no client id in version 0",
 			`"apiKey": 7, "type": "request", "validVersions": "0-3", "flexibleVersions": "3+"`,
 			[]int16{0, 0, 1, 1, 2, 2}},
+		{"private request with the key of ControlledShutdown",
+			`"apiKey": 7, "type": "request", "validVersions": "0-1", "flexibleVersions": "1+"`,
+			[]int16{1, 1, 2, 2}},
 		{"ControlledShutdown response",
 			`"apiKey": 7, "type": "response", "validVersions": "0-3", "flexibleVersions": "3+"`,
 			[]int16{0, 0, 0, 0, 1, 1}},
@@ -64,6 +67,9 @@ func TestHeaderVersion(t *testing.T) {
 			name := "LampRequest"
 			if strings.Contains(test.schema, `"response"`) {
 				name = "LampResponse"
+			}
+			if strings.HasPrefix(test.name, "ControlledShutdown request") {
+				name = "ControlledShutdownRequest"
 			}
 			m := build(t, fmt.Sprintf(`{ "name": %q, %s }`, name, test.schema)).Messages[0]
 			var got []int16

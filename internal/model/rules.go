@@ -54,8 +54,8 @@ type checker struct {
 	findings []schema.Finding
 }
 
-// run checks all rules.
-func (c *checker) run(messages []*messageSpec) {
+// run checks all rules. Those that compare messages see only the related ones.
+func (c *checker) run(messages, related []*messageSpec) {
 	rules := Rules()
 	for i := range rules {
 		c.rule = &rules[i]
@@ -64,7 +64,7 @@ func (c *checker) run(messages []*messageSpec) {
 			c.runOnMessage(m)
 		}
 		if c.rule.set != nil {
-			c.rule.set(c, messages)
+			c.rule.set(c, related)
 		}
 	}
 }

@@ -38,6 +38,10 @@ func commonStructRules() []Rule {
 			Purpose: "A struct must not contain itself, because malicious input could then nest without limit.",
 		},
 		{
+			ID: "struct-expansion", message: checkExpansion,
+			Purpose: "Reusing common structs must not add more than 100,000 fields to a message, summed over its versions.",
+		},
+		{
 			ID: "common-struct-versions", field: checkCommonCovers,
 			Purpose: "The versions of a common struct must include all versions in which fields use it.",
 		},
@@ -168,5 +172,33 @@ func checkCycles(c *checker, m *messageSpec) {
 		if state[s] == 0 {
 			visit(s)
 		}
+	}
+}
+
+// maxExpansion limits the fields that the reuse of common structs adds to a message, summed over its versions.
+// Layouts and generated code expand every use, so a few nested structs could otherwise exhaust memory.
+const maxExpansion = 100_000
+
+func checkExpansion(c *checker, m *messageSpec) {
+	if m.valid.Empty() || m.valid.Open() {
+		return
+	}
+	limit := len(m.fields) + maxExpansion/int(m.valid.High-m.valid.Low+1)
+	sizes := map[*structSpec]int{nil: 0}
+	var size func(s *structSpec) int
+	size = func(s *structSpec) int {
+		if n, visited := sizes[s]; visited {
+			return n
+		}
+		sizes[s] = 0 // ends a cycle, which rule struct-cycle reports
+		n := 0
+		for _, f := range s.fields {
+			n = min(n+1+size(f.target), limit+1)
+		}
+		sizes[s] = n
+		return n
+	}
+	if size(m.body) > limit {
+		c.report(m.namePos(), "%s: common structs expand to more than %d fields over all versions", m, maxExpansion)
 	}
 }

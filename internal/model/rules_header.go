@@ -262,8 +262,20 @@ func (m *messageSpec) impliedHeader(version int16) int16 {
 	switch {
 	case m.answersAPIVersions():
 		return 0
-	case m.is(Request) && m.apiKey.value == controlledShutdownKey && version == 0:
-		return 0 // the only request whose header has no client id
+	case m.legacyHeader && version == 0:
+		return 0
 	}
 	return header
+}
+
+// markLegacyHeaders finds the request whose version 0 has a header without a client ID. Kafka identifies it
+// by the key of ControlledShutdown. Another protocol may reuse that key, and gets the exception only if its
+// RequestHeader has a version 0.
+func markLegacyHeaders(messages []*messageSpec) {
+	header := headerInfos(messages)[Request]
+	available := header.message != nil && header.valid.Contains(0)
+	for _, m := range messages {
+		hasKey := m.is(Request) && m.apiKey.value == controlledShutdownKey
+		m.legacyHeader = hasKey && (available || m.baseName() == "ControlledShutdown")
+	}
 }

@@ -96,7 +96,10 @@ func checkUnstable(c *checker, m *messageSpec) {
 // checkFinite requires a highest version, because clients tell brokers which
 // versions they support.
 func checkFinite(c *checker, m *messageSpec) {
-	if m.valid.Open() {
+	if m.valid.Open() && !strings.Contains(m.valid.text, "+") {
+		c.report(m.valid.pos, "%s: validVersions %q must end below %d, which stands for an open range",
+			m, m.valid.text, MaxVersion)
+	} else if m.valid.Open() {
 		c.report(m.valid.pos, "%s: validVersions %q must have a highest version, such as \"0-3\"", m, m.valid.text)
 	}
 }

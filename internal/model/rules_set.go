@@ -1,6 +1,7 @@
 package model
 
 import (
+	"path"
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/schema"
@@ -61,7 +62,9 @@ func checkKeyUnique(c *checker, messages []*messageSpec, t MessageType) {
 			wrong, other = other, m
 		}
 		c.file = wrong.file
-		c.reportAlso(wrong.apiKey.pos, otherPlace(other, "first used", other.apiKey.pos), "%s: apiKey %d is already used by %s", wrong, wrong.apiKey.value, other)
+		c.reportAlso(wrong.apiKey.pos, otherPlace(other, "first used", other.apiKey.pos),
+			"%s: apiKey %d is already used by %s%s", wrong, wrong.apiKey.value, other,
+			acrossSources(wrong, other, "; select one of them with -only"))
 	}
 }
 
@@ -134,11 +137,20 @@ func checkMessageUnique(c *checker, messages []*messageSpec) {
 		name := capitalised(m.name.value) // the Go name
 		if other := first[name]; other != nil {
 			c.file = m.file
-			c.reportAlso(m.name.pos, otherPlace(other, "first declared", other.name.pos), "%s is declared twice", m)
+			c.reportAlso(m.name.pos, otherPlace(other, "first declared", other.name.pos),
+				"%s is declared twice%s", m, acrossSources(m, other, "; to replace a schema, use -overlay"))
 			continue
 		}
 		first[name] = m
 	}
+}
+
+// acrossSources returns hint if a and b come from different directories, as when a fork is combined with Kafka.
+func acrossSources(a, b *messageSpec, hint string) string {
+	if path.Dir(a.file.Path) == path.Dir(b.file.Path) {
+		return ""
+	}
+	return hint
 }
 
 // otherPlace returns a position in the file of m, for reportAlso.

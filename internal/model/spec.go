@@ -83,6 +83,8 @@ func (o *objectSpec) String() string {
 
 type messageSpec struct {
 	objectSpec
+	legacyHeader bool // version 0 uses request header 0; see markLegacyHeaders
+
 	file *schema.File
 
 	typeWord   text

@@ -8,7 +8,9 @@ import (
 	"io"
 	"strings"
 
+	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/schema"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // The formats.
@@ -21,8 +23,13 @@ const (
 
 // Print prints findings in the given format.
 func Print(w io.Writer, findings []schema.Finding, format string) error {
+	return PrintWithRules(w, findings, format, model.Rules())
+}
+
+// PrintWithRules is like [Print] but takes the rules to list in a SARIF log.
+func PrintWithRules(w io.Writer, findings []schema.Finding, format string, rules []model.Rule) error {
 	if format == SARIF {
-		return printSARIF(w, findings)
+		return printSARIF(w, findings, rules)
 	}
 	for _, f := range findings {
 		line := f.String()
@@ -100,6 +107,6 @@ func gitHubCommand(f schema.Finding) string {
 		text += " [" + f.Rule + "]"
 	}
 	pos := jumpable(f.Pos)
-	return fmt.Sprintf("::%s file=%s,line=%d,col=%d::%s", level, gitHubValue.Replace(f.Path), pos.Line, pos.Col,
-		gitHubText.Replace(text))
+	return fmt.Sprintf("::%s file=%s,line=%d,col=%d::%s", level, printable.Line(gitHubValue.Replace(f.Path)),
+		pos.Line, pos.Col, printable.Line(gitHubText.Replace(text)))
 }

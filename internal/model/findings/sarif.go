@@ -3,6 +3,9 @@ package findings
 import (
 	"encoding/json"
 	"io"
+	"net/url"
+	"path/filepath"
+	"strings"
 
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/schema"
@@ -55,10 +58,10 @@ type (
 	}
 )
 
-func printSARIF(w io.Writer, findings []schema.Finding) error {
+func printSARIF(w io.Writer, findings []schema.Finding, rules []model.Rule) error {
 	run := sarifRun{Results: []sarifResult{}}
 	run.Tool.Driver = sarifDriver{Name: "kgen", InformationURI: "https://github.com/kgen-go/kgen"}
-	for _, rule := range model.Rules() {
+	for _, rule := range rules {
 		run.Tool.Driver.Rules = append(run.Tool.Driver.Rules, sarifRule{rule.ID, sarifText{rule.Purpose}})
 	}
 	for _, f := range findings {
@@ -83,11 +86,22 @@ func printSARIF(w io.Writer, findings []schema.Finding) error {
 func newSARIFLocation(path string, pos schema.Pos, note string) sarifLocation {
 	var location sarifLocation
 	pos = jumpable(pos)
-	location.PhysicalLocation.ArtifactLocation.URI = path
+	location.PhysicalLocation.ArtifactLocation.URI = fileURI(path)
 	location.PhysicalLocation.Region.StartLine = pos.Line
 	location.PhysicalLocation.Region.StartColumn = pos.Col
 	if note != "" {
 		location.Message = &sarifText{note}
 	}
 	return location
+}
+
+// fileURI returns a file URI for an absolute path, and a relative reference for any other.
+func fileURI(path string) string {
+	uri := url.URL{Path: filepath.ToSlash(path)}
+	if filepath.IsAbs(path) {
+		uri.Scheme = "file"
+		uri.Path = "/" + strings.TrimPrefix(uri.Path, "/") // a drive letter needs the slash too
+	}
+	uri.RawPath = uri.Path // keeps the "!" of an archive path
+	return uri.String()
 }

@@ -54,11 +54,15 @@ func Set(set *model.Set, s Selection) (*model.Set, error) {
 		case !narrowed.Valid.Empty():
 			selected.Messages = append(selected.Messages, narrowed)
 		case s.isNamed(m): // other messages are left out without an error
-			return nil, fmt.Errorf("%s excludes all versions of %s, %s", flag, m.Name, m.Valid)
+			return nil, fmt.Errorf("%s excludes all versions of %s, %s%s", flag, m.Name, m.Valid, historyHint(m, versions))
 		}
 	}
 	if !slices.ContainsFunc(selected.Messages, func(m *model.Message) bool { return m.Type != model.Header && !m.Valid.Empty() }) {
-		return nil, errors.New("the flags exclude all messages")
+		text := "the flags exclude all messages"
+		for _, omission := range Omissions(set, s) {
+			text += "\n\t" + omission.Message
+		}
+		return nil, errors.New(text)
 	}
 	return selected, nil
 }

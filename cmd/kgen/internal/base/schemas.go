@@ -4,11 +4,11 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"slices"
 
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/history"
 	"github.com/kgen-go/kgen/internal/schema"
+	"github.com/kgen-go/kgen/internal/text/printable"
 	"github.com/kgen-go/kgen/schemas"
 )
 
@@ -21,6 +21,7 @@ type ReadOptions struct {
 	History bool      // restore the versions that Kafka 4 dropped
 	Only    List      // names of messages or APIs, if mistakes in others are ignored
 	Skipped io.Writer // where to report skipped files, or nil
+	Notes   io.Writer // where to report which schemas were chosen from a download or pattern, or nil
 }
 
 // SchemasFlag adds the flag that selects one set of schemas.
@@ -80,15 +81,19 @@ func ReadSet(opts ReadOptions) (*model.Set, []*schema.File, []schema.Finding, er
 	}
 	if opts.Skipped != nil {
 		for _, path := range loaded.Skipped {
-			fmt.Fprintf(opts.Skipped, "skipped %s, a hidden file\n", path)
+			fmt.Fprintf(opts.Skipped, "skipped %s, a hidden file\n", printable.Line(path))
 		}
 	}
-	build := model.Options{Accept: accept, Partial: schema.HasErrors(loaded.Findings)}
-	if len(opts.Only) > 0 {
-		build.Needed = func(file *schema.File) bool {
-			message, api, header := model.NamesOf(file)
-			return header || slices.Contains(opts.Only, message) || slices.Contains(opts.Only, api)
+	if opts.Notes != nil {
+		for _, note := range loaded.Notes {
+			fmt.Fprintf(opts.Notes, "kgen: %s\n", note)
 		}
+	}
+	build := model.Options{
+		Accept:   accept,
+		Only:     opts.Only,
+		Unparsed: loaded.Unparsed,
+		Partial:  schema.HasErrors(loaded.Findings),
 	}
 	set, findings := model.BuildSound(loaded.Files, loaded.Findings, build)
 	return set, loaded.Files, findings, nil

@@ -87,6 +87,7 @@ func (opts *lintOptions) Run(std base.Stdio) error {
 func (opts *lintOptions) lint(source string, std base.Stdio) ([]schema.Finding, error) {
 	read := opts.read
 	read.Sources = nil
+	read.Notes = std.Err
 	if err := read.Sources.Set(source); err != nil {
 		return nil, base.Usagef("%w", err)
 	}

@@ -1,0 +1,79 @@
+package prune
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/history"
+	"github.com/kgen-go/kgen/internal/schema"
+	"github.com/kgen-go/kgen/internal/text/phrase"
+)
+
+// Omissions returns a warning for each API or version that s asks for but that [Set] cannot provide.
+func Omissions(set *model.Set, s Selection) []schema.Finding {
+	var warnings []schema.Finding
+	reported := map[string]bool{} // a request and its response usually share one warning
+	for _, m := range set.Messages {
+		text := s.omission(set, m)
+		if text == "" || reported[text] {
+			continue
+		}
+		reported[text] = true
+		warning := schema.Finding{Path: m.Path, Pos: m.Pos, Message: text, Rule: model.SelectionRule, Warning: true}
+		warnings = append(warnings, warning)
+	}
+	return warnings
+}
+
+// omission explains why m or some of its requested versions are omitted, or returns "".
+func (s Selection) omission(set *model.Set, m *model.Message) string {
+	api := m.APIName()
+	named := s.isNamed(m)
+	if !named && (len(s.Names) > 0 || m.Valid.Empty()) {
+		return ""
+	}
+	if m.Valid.Empty() {
+		text := fmt.Sprintf("%s is omitted because its schema has no valid versions", api)
+		if !versionsSince(api, "3.9").Empty() && versionsSince(api, "4.0").Empty() {
+			text += "; Kafka 4 removed it, so use -schemas with the kafka-clients 3.9 jar"
+		}
+		return text
+	}
+	if s.keeps(set, m) {
+		return s.missingVersions(m)
+	}
+	listeners := cmp.Or(find(set, api+"Request"), m).Listeners
+	switch {
+	case len(listeners) == 0:
+		return fmt.Sprintf("-listener %s omits %s, whose request declares no listeners", s.Listener, api)
+	case named:
+		return fmt.Sprintf("-listener %s omits %s, which is only for %s", s.Listener, api, phrase.And(listeners))
+	}
+	return ""
+}
+
+// missingVersions describes a -versions range that extends beyond the schema of m, or returns "".
+func (s Selection) missingVersions(m *model.Message) string {
+	_, byMessage := s.Versions[m.Name]
+	_, byAPI := s.Versions[m.APIName()]
+	if !byMessage && !byAPI {
+		return ""
+	}
+	wanted, flag := s.versions(m)
+	tooLow := wanted.Low < m.Valid.Low
+	tooHigh := wanted.High > m.Valid.High && !wanted.Open()
+	if !tooLow && !tooHigh {
+		return ""
+	}
+	return fmt.Sprintf("%s yields only %s, because the schema has versions %s%s",
+		flag, wanted.Intersect(m.Valid), m.Valid, historyHint(m, wanted))
+}
+
+// historyHint suggests -history if that would provide some of the wanted versions.
+func historyHint(m *model.Message, wanted model.Versions) string {
+	if wanted.Empty() || wanted.Low >= m.Valid.Low || !history.Has(m.APIName(), wanted.Low) {
+		return ""
+	}
+	return "; -history adds the older ones"
+}
