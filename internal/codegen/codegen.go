@@ -6,6 +6,7 @@ package codegen
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
@@ -27,6 +28,9 @@ type Config struct {
 	Tests      bool                   // also generate kgen_test.go
 	License    string                 // text for the top of each file
 	Arguments  []string               // flags to record in [RegistryFile]
+
+	UserFiles []output.File // files in the package directory that kgen did not generate
+	Dir       string        // that directory, as diagnostics print it
 }
 
 // A SelectionError reports a [Config.Selection] that does not match the set.
@@ -34,9 +38,9 @@ type SelectionError struct{ error }
 
 // Generate returns the files of the package for set. It does no I/O.
 //
-// If the schemas cannot be expressed in Go, for example because two names
-// clash, Generate returns diagnostics and no files.
+// If any of the diagnostics is an error, for example because two names clash, there are no files.
 func Generate(set *model.Set, cfg Config) ([]output.File, []schema.Finding, error) {
+	warnings := prune.Omissions(set, cfg.Selection)
 	set, err := prune.Set(set, cfg.Selection)
 	if err != nil {
 		return nil, nil, SelectionError{err}
@@ -45,11 +49,10 @@ func Generate(set *model.Set, cfg Config) ([]output.File, []schema.Finding, erro
 	if err != nil || len(diagnostics) > 0 {
 		return nil, diagnostics, err
 	}
-	userFiles, err := cfg.Templates.Render(templatedata.Describe(set, cfg.Package))
+	templateFiles, err := cfg.Templates.Render(templatedata.Describe(set, cfg.Package))
 	if err != nil {
 		return nil, nil, err
 	}
-	files = append(files, userFiles...)
 	if cfg.Tests {
 		tests, err := testgen.Generate(set, cfg.goOptions())
 		if err != nil {
@@ -57,9 +60,25 @@ func Generate(set *model.Set, cfg Config) ([]output.File, []schema.Finding, erro
 		}
 		files = append(files, tests)
 	}
+	addLicense(templateFiles, cfg.License)
+	user := parseUserCode(cfg.Package, cfg.Dir, append(without(cfg.UserFiles, files), templateFiles...))
+	if err := user.yieldHelpers(set, files); err != nil {
+		return nil, nil, internalError(err)
+	}
 	stamp(files, cfg.Arguments)
 	addLicense(files, cfg.License)
-	return files, nil, nil
+	diagnostics = append(warnings, user.clashes(files)...)
+	if schema.HasErrors(diagnostics) {
+		return nil, diagnostics, nil
+	}
+	return append(files, templateFiles...), diagnostics, nil
+}
+
+// without drops the user's files that have the name of a generated file. Package output reports those.
+func without(user, generated []output.File) []output.File {
+	return slices.DeleteFunc(slices.Clone(user), func(u output.File) bool {
+		return slices.ContainsFunc(generated, func(g output.File) bool { return g.Name == u.Name })
+	})
 }
 
 func (cfg Config) goOptions() gogen.Options {

@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/codegen"
@@ -95,6 +96,10 @@ func (p *newPackage) printSummary(w io.Writer, changes []string) {
 	for _, change := range changes {
 		fmt.Fprintln(w, change)
 	}
+	if p.lacksFraming() {
+		fmt.Fprintln(w, "Note: AppendRequest and the other framing functions need header schemas. "+
+			"To use Kafka's, add embedded:headers to -schemas in doc.go.")
+	}
 	fmt.Fprintf(w, `
 To see its API:
 	go doc %s
@@ -103,4 +108,12 @@ To regenerate it after changing doc.go or the schemas:
 To check in CI that it is up to date:
 	go tool kgen -check ./...
 `, p.importPath)
+}
+
+// lacksFraming reports whether the package has requests but no header to frame them with.
+func (p *newPackage) lacksFraming() bool {
+	has := func(suffix string) bool {
+		return slices.ContainsFunc(p.files, func(f output.File) bool { return strings.HasSuffix(f.Name, suffix) })
+	}
+	return has("_request.go") && !has("request_header.go")
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/codegen/templatedata"
+	"github.com/kgen-go/kgen/internal/model/findings"
 	"github.com/kgen-go/kgen/internal/model/prune"
 	"github.com/kgen-go/kgen/internal/schema"
 )
@@ -49,16 +50,22 @@ func (opts *modelOptions) Complete(args []string) error {
 }
 
 func (opts *modelOptions) Run(std base.Stdio) error {
-	set, _, findings, err := base.ReadSet(opts.read)
+	opts.read.Notes = std.Err
+	set, _, diagnostics, err := base.ReadSet(opts.read)
 	if err != nil {
 		return err
 	}
-	if schema.HasErrors(findings) {
-		return failWith(std.Err, findings, base.FormatText)
+	if schema.HasErrors(diagnostics) {
+		return failWith(std.Err, diagnostics, base.FormatText)
 	}
-	set, err = prune.Set(set, opts.need.selection(opts.read.Only))
+	selection := opts.need.selection(opts.read.Only)
+	omissions := prune.Omissions(set, selection)
+	set, err = prune.Set(set, selection)
 	if err != nil {
 		return base.Usagef("%w", err)
+	}
+	if err := findings.Print(std.Err, omissions, base.FormatText); err != nil {
+		return err
 	}
 	encoder := json.NewEncoder(std.Out)
 	encoder.SetEscapeHTML(false)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -15,6 +16,7 @@ import (
 	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/codegen/usertemplate"
+	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/findings"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/internal/text/charset"
@@ -32,6 +34,9 @@ func generateFiles(opts *generateOptions, std base.Stdio) ([]output.File, error)
 	if opts.verbose {
 		read.Skipped = std.Err
 	}
+	if opts.verbose || (!opts.forPackage && opts.format != base.FormatJSON) {
+		read.Notes = std.Err
+	}
 	set, _, found, err := base.ReadSet(read)
 	if err != nil {
 		return nil, err
@@ -44,14 +49,14 @@ func generateFiles(opts *generateOptions, std base.Stdio) ([]output.File, error)
 	if err != nil {
 		return nil, err
 	}
-	files, clashes, err := codegen.Generate(set, cfg)
+	files, diagnostics, err := codegen.Generate(set, cfg)
 	if errors.As(err, new(codegen.SelectionError)) {
 		return nil, base.Usagef("%w", err)
 	}
 	if err != nil {
 		return nil, err
 	}
-	found = schema.SortFindings(append(found, clashes...))
+	found = schema.SortFindings(append(found, diagnostics...))
 	if schema.HasErrors(found) {
 		return nil, failWith(std.Err, found, opts.format)
 	}
@@ -80,7 +85,27 @@ func (opts *generateOptions) config(goPackage string) (cfg codegen.Config, err e
 		}
 	}
 	cfg.Arguments = opts.arguments()
+	cfg.Dir, _ = shortPath(opts.out)
+	cfg.UserFiles = readUserFiles(opts.out)
 	return cfg, nil
+}
+
+// readUserFiles returns the Go files in dir that kgen did not generate.
+// It skips what it cannot read, which package output or the compiler will report.
+func readUserFiles(dir string) []output.File {
+	var files []output.File
+	entries, _ := os.ReadDir(dir)
+	for _, entry := range entries {
+		name := entry.Name()
+		path := filepath.Join(dir, name)
+		if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() || !codegen.IsGoSource(name) {
+			continue
+		}
+		if content, err := os.ReadFile(path); err == nil && !output.IsOwn(name, content) {
+			files = append(files, output.File{Name: name, Content: content})
+		}
+	}
+	return files
 }
 
 // readLicense returns the text of a license file.
@@ -102,6 +127,9 @@ func readLicense(path string) (string, error) {
 func (opts *generateOptions) printWarnings(w io.Writer, warnings []schema.Finding) error {
 	seenWhenGenerated := opts.forPackage && !opts.verbose
 	warnings = slices.DeleteFunc(warnings, func(f schema.Finding) bool {
+		if f.Rule == model.SelectionRule {
+			return false // new schemas can drop what the flags ask for
+		}
 		return seenWhenGenerated || strings.HasPrefix(f.Path, schema.EmbeddedPrefix)
 	})
 	return findings.Print(w, warnings, opts.format)

@@ -1,0 +1,180 @@
+package codegen
+
+import (
+	"cmp"
+	"go/ast"
+	"go/build/constraint"
+	"go/format"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/kgen-go/kgen/internal/schema"
+)
+
+// A goFile is a parsed Go file. If it has syntax errors, the tree covers what could be parsed.
+type goFile struct {
+	*ast.File
+	path      string
+	source    []byte
+	positions *token.File
+}
+
+func parseGo(path string, source []byte) *goFile {
+	fset := token.NewFileSet()
+	if source == nil {
+		source = []byte{} // or ParseFile would open the path
+	}
+	start := token.Pos(fset.Base())
+	tree, _ := parser.ParseFile(fset, path, source, parser.ParseComments|parser.SkipObjectResolution)
+	return &goFile{File: tree, path: path, source: source, positions: fset.File(start)}
+}
+
+func (f *goFile) pos(node ast.Node) schema.Pos {
+	position := f.positions.PositionFor(node.Pos(), false)
+	return schema.Pos{Line: position.Line, Col: position.Column}
+}
+
+// buildConstraint returns the build constraint of f, or nil.
+func (f *goFile) buildConstraint() constraint.Expr {
+	for _, group := range f.Comments {
+		for _, comment := range group.List {
+			if expr, err := constraint.Parse(comment.Text); err == nil && comment.Pos() < f.Package {
+				return expr
+			}
+		}
+	}
+	return nil
+}
+
+// isIgnored reports whether f is excluded from builds by the conventional tag "ignore".
+func (f *goFile) isIgnored() bool {
+	tag, isTag := f.buildConstraint().(*constraint.TagExpr)
+	return isTag && tag.Tag == "ignore"
+}
+
+// declarations returns the package-level names that f declares, and its methods and fields as "Type.Name".
+func (f *goFile) declarations() map[string]ast.Node {
+	names := map[string]ast.Node{}
+	ast.Inspect(f.File, func(node ast.Node) bool {
+		switch node := node.(type) {
+		case *ast.File, *ast.GenDecl:
+			return true
+		case *ast.FuncDecl:
+			names[qualifiedName(node)] = node.Name
+		case *ast.ValueSpec:
+			for _, name := range node.Names {
+				names[name.Name] = name
+			}
+		case *ast.TypeSpec:
+			names[node.Name.Name] = node.Name
+			for _, field := range fieldNames(node.Type) {
+				names[node.Name.Name+"."+field.Name] = field
+			}
+		}
+		return false
+	})
+	delete(names, "_")
+	delete(names, "init")
+	return names
+}
+
+// imports returns the names under which a generated file imports packages.
+func (f *goFile) imports() map[string]ast.Node {
+	names := map[string]ast.Node{}
+	for _, spec := range f.Imports {
+		name := path.Base(strings.Trim(spec.Path.Value, `"`))
+		if spec.Name != nil {
+			name = spec.Name.Name
+		}
+		names[name] = spec
+	}
+	return names
+}
+
+// identifiers returns the identifiers in f, except for the names of methods and struct fields.
+func (f *goFile) identifiers() []*ast.Ident {
+	var all []*ast.Ident
+	isMember := map[ast.Node]bool{f.Name: true}
+	for node := range ast.Preorder(f.File) {
+		switch node := node.(type) {
+		case *ast.SelectorExpr:
+			isMember[node.Sel] = true
+		case *ast.KeyValueExpr:
+			isMember[node.Key] = true
+		case *ast.FuncDecl:
+			isMember[node.Name] = node.Recv != nil
+		case *ast.StructType:
+			for _, name := range fieldNames(node) {
+				isMember[name] = true
+			}
+		case *ast.Ident:
+			if !isMember[node] {
+				all = append(all, node)
+			}
+		}
+	}
+	return all
+}
+
+// functions returns the functions and methods that f defines.
+func (f *goFile) functions() []*ast.FuncDecl {
+	var all []*ast.FuncDecl
+	for _, decl := range f.Decls {
+		if fn, ok := decl.(*ast.FuncDecl); ok && fn.Body != nil {
+			all = append(all, fn)
+		}
+	}
+	return all
+}
+
+// fieldNames returns the names of the fields of typ if it is a struct type.
+func fieldNames(typ ast.Expr) []*ast.Ident {
+	var names []*ast.Ident
+	if s, ok := typ.(*ast.StructType); ok {
+		for _, field := range s.Fields.List {
+			names = append(names, field.Names...)
+		}
+	}
+	return names
+}
+
+// qualifiedName returns the name of a function, or "Type.Name" for a method.
+func qualifiedName(fn *ast.FuncDecl) string {
+	if fn.Recv == nil {
+		return fn.Name.Name
+	}
+	return firstType(fn.Recv) + "." + fn.Name.Name
+}
+
+// firstType returns the base type of a receiver or of the first result, or "".
+func firstType(list *ast.FieldList) string {
+	if list.NumFields() == 0 {
+		return ""
+	}
+	return strings.Trim(types.ExprString(list.List[0].Type), "*()")
+}
+
+// An edit replaces a range of a file with text.
+type edit struct {
+	start, end token.Pos
+	text       string
+}
+
+// apply returns the formatted source of f after the edits. It skips an edit that lies within another.
+func (f *goFile) apply(edits []edit) ([]byte, error) {
+	slices.SortFunc(edits, func(a, b edit) int { return cmp.Compare(a.start, b.start) })
+	var out []byte
+	done := 0
+	for _, e := range edits {
+		if start := f.positions.Offset(e.start); start >= done {
+			out = append(out, f.source[done:start]...)
+			out = append(out, e.text...)
+			done = f.positions.Offset(e.end)
+		}
+	}
+	return format.Source(append(out, f.source[done:]...))
+}

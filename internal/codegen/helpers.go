@@ -1,0 +1,128 @@
+package codegen
+
+import (
+	"fmt"
+	"go/ast"
+	"go/types"
+	"strings"
+
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/model"
+)
+
+// yieldHelpers resolves clashes between the user's code and generated helpers in favor of the user.
+// It rewrites generated in place. A helper is omitted, or renamed if generated code calls it,
+// so that encoding and decoding never run the user's version.
+func (u *userCode) yieldHelpers(set *model.Set, generated []output.File) error {
+	affected := u.parseAffected(generated)
+	if len(affected) == 0 {
+		return nil
+	}
+	nested := nestedStructs(set)
+	yielded := map[string]bool{}
+	mentions := map[string]int{}
+	for _, f := range affected {
+		for _, fn := range f.functions() {
+			if name := qualifiedName(fn); u.declared[name] != nil && isHelper(fn, nested) {
+				yielded[name] = true
+			}
+		}
+		for _, ident := range f.identifiers() {
+			mentions[ident.Name]++
+		}
+	}
+	renamed := map[string]string{}
+	for name := range yielded {
+		if mentions[name] > 1 { // one is the declaration
+			renamed[name] = "kgen" + strings.ToUpper(name[:1]) + name[1:]
+		}
+	}
+	for i, f := range affected {
+		edits := helperEdits(f, yielded, renamed)
+		if len(edits) == 0 {
+			continue
+		}
+		content, err := f.apply(edits)
+		if err != nil {
+			return err
+		}
+		generated[i].Content = content
+	}
+	return nil
+}
+
+// nestedStructs returns the Go names of the structs that are not messages.
+func nestedStructs(set *model.Set) map[string]bool {
+	names := map[string]bool{}
+	for _, m := range set.Messages {
+		for _, s := range m.Structs {
+			names[gogen.StructName(m.Name, s.Name)] = true
+		}
+	}
+	return names
+}
+
+// isHelper reports whether the package works without a function of this name. Early releases of kgen
+// did not generate these, so users may have written their own.
+func isHelper(fn *ast.FuncDecl, nested map[string]bool) bool {
+	name := fn.Name.Name
+	if fn.Recv == nil {
+		typ, isConstructor := strings.CutPrefix(name, "New")
+		return !fn.Name.IsExported() || (isConstructor && nested[typ])
+	}
+	return isGetter(fn) || (name == "SetDefaults" && nested[firstType(fn.Recv)] && onlyZeroes(fn))
+}
+
+func isGetter(fn *ast.FuncDecl) bool { return fn.Recv != nil && strings.HasPrefix(fn.Name.Name, "Get") }
+
+// onlyZeroes reports whether the body of fn has the form "*m = T{}".
+func onlyZeroes(fn *ast.FuncDecl) bool {
+	if len(fn.Body.List) != 1 {
+		return false
+	}
+	assignment, ok := fn.Body.List[0].(*ast.AssignStmt)
+	if !ok {
+		return false
+	}
+	literal, ok := assignment.Rhs[0].(*ast.CompositeLit)
+	return ok && len(literal.Elts) == 0
+}
+
+// helperEdits returns the edits that remove the yielded helpers from f, or rename them.
+func helperEdits(f *goFile, yielded map[string]bool, renamed map[string]string) []edit {
+	var edits []edit
+	for _, fn := range f.functions() {
+		name := qualifiedName(fn)
+		start := fn.Pos()
+		if fn.Doc != nil {
+			start = fn.Doc.Pos()
+		}
+		switch {
+		case renamed[name] != "":
+			doc := fmt.Sprintf("// %s is kgen's %s, renamed because the package declares its own.\n", renamed[name], name)
+			edits = append(edits, edit{start, fn.Pos(), doc})
+		case yielded[name]:
+			edits = append(edits, edit{start, fn.End(), ""})
+		case isGetter(fn) && yielded[firstType(fn.Type.Results)+".SetDefaults"]:
+			edits = append(edits, dropSetDefaults(fn)...)
+		}
+	}
+	for _, ident := range f.identifiers() {
+		if name := renamed[ident.Name]; name != "" {
+			edits = append(edits, edit{ident.Pos(), ident.End(), name})
+		}
+	}
+	return edits
+}
+
+// dropSetDefaults removes the call of SetDefaults from a getter whose result has only zero defaults.
+func dropSetDefaults(getter *ast.FuncDecl) []edit {
+	var edits []edit
+	for _, stmt := range getter.Body.List {
+		if call, ok := stmt.(*ast.ExprStmt); ok && strings.HasSuffix(types.ExprString(call.X), ".SetDefaults()") {
+			edits = append(edits, edit{stmt.Pos(), stmt.End() + 1, ""}) // with the newline
+		}
+	}
+	return edits
+}

@@ -1,0 +1,110 @@
+package codegen
+
+import (
+	"bytes"
+	"fmt"
+	"go/ast"
+	"go/types"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/schema"
+)
+
+// userCode holds what the user's files declare in the generated package.
+type userCode struct {
+	dir      string
+	declared map[string]*userDeclaration // by name, or by "Type.Name" for methods
+}
+
+type userDeclaration struct {
+	path        string
+	pos         schema.Pos
+	conditional bool // the file has a build constraint
+}
+
+// parseUserCode parses those of the files in dir that belong to package pkg.
+func parseUserCode(pkg, dir string, files []output.File) *userCode {
+	u := &userCode{dir: dir, declared: map[string]*userDeclaration{}}
+	for _, file := range files {
+		if !IsGoSource(file.Name) {
+			continue
+		}
+		f := parseGo(path.Join(dir, file.Name), file.Content)
+		if f.Name.Name != pkg || f.isIgnored() {
+			continue
+		}
+		conditional := f.buildConstraint() != nil
+		for name, node := range f.declarations() {
+			u.declared[name] = &userDeclaration{f.path, f.pos(node), conditional}
+		}
+	}
+	return u
+}
+
+// IsGoSource reports whether the go command treats a file of this name as Go source.
+func IsGoSource(name string) bool {
+	return strings.HasSuffix(name, ".go") && name[0] != '.' && name[0] != '_'
+}
+
+// parseAffected parses the generated files that mention a name the user declares, and returns them by index.
+// Most files mention none, and parsing all would slow down every run.
+func (u *userCode) parseAffected(generated []output.File) map[int]*goFile {
+	if len(u.declared) == 0 {
+		return nil
+	}
+	words := map[string]bool{}
+	for name := range u.declared {
+		receiver, _, _ := strings.Cut(name, ".")
+		words[receiver] = true
+	}
+	isSeparator := func(r rune) bool { return r != '_' && !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	affected := map[int]*goFile{}
+	for i, file := range generated {
+		for word := range bytes.FieldsFuncSeq(file.Content, isSeparator) {
+			if words[string(word)] {
+				affected[i] = parseGo(path.Join(u.dir, file.Name), file.Content)
+				break
+			}
+		}
+	}
+	return affected
+}
+
+// clashes reports the names that both the user and the generated files declare,
+// and the built-in functions that the user redefines although generated code calls them.
+func (u *userCode) clashes(generated []output.File) []schema.Finding {
+	var diagnostics []schema.Finding
+	report := func(f *goFile, node ast.Node, name, problem string, mayCompile bool) {
+		if user := u.declared[name]; user != nil {
+			diagnostics = append(diagnostics, schema.Finding{
+				Path: user.path, Pos: user.pos, Rule: "go-name-clash",
+				Message: fmt.Sprintf("%s %s; rename it", name, problem),
+				Also:    &schema.Place{Path: f.path, Pos: f.pos(node), Note: "generated"},
+				Warning: mayCompile || user.conditional,
+			})
+		}
+	}
+	affected := u.parseAffected(generated)
+	for _, i := range slices.Sorted(maps.Keys(affected)) {
+		f := affected[i]
+		// A clash with the generated tests does not break the package itself.
+		isTest := strings.HasSuffix(f.path, "_test.go")
+		for name, node := range f.declarations() {
+			report(f, node, name, "is also declared by generated code", isTest)
+		}
+		for name, node := range f.imports() {
+			report(f, node, name, "is also a package that generated code imports", isTest)
+		}
+		for _, ident := range f.identifiers() {
+			if _, isBuiltin := types.Universe.Lookup(ident.Name).(*types.Builtin); isBuiltin {
+				report(f, ident, ident.Name, "shadows a built-in function that generated code calls", true)
+			}
+		}
+	}
+	return schema.SortFindings(diagnostics)
+}

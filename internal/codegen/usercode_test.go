@@ -1,0 +1,79 @@
+package codegen
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/schema"
+)
+
+// generateWith generates a small package next to one file of the user.
+func generateWith(t *testing.T, name, source string) ([]output.File, []schema.Finding) {
+	t.Helper()
+	file, _ := schema.Parse("Box.json", "Box.json", []byte(`{
+		"type": "data", "name": "Box", "validVersions": "0", "flexibleVersions": "0+", "fields": [
+			{"name": "Lid", "type": "Lid", "versions": "0+", "fields": [
+				{"name": "Size", "type": "int8", "versions": "0+", "default": "1"}]}]}`))
+	set, _ := model.Build([]*schema.File{file}, model.Options{})
+	user := []output.File{{Name: name, Content: []byte(source)}}
+	files, diagnostics, err := Generate(set, Config{Package: "p", License: "Notice", UserFiles: user})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return files, diagnostics
+}
+
+func TestClashesHaveBothPositions(t *testing.T) {
+	files, _ := generateWith(t, "empty.go", "")
+	lines := map[string][]string{}
+	for _, f := range files {
+		lines[f.Name] = strings.Split(string(f.Content), "\n")
+	}
+	for _, test := range []struct {
+		source, name string
+		warning      bool
+	}{
+		{"package p\ntype Box int", "Box", false},
+		{"\ufeffpackage p\r\nvar a, NewMessage int\r\n", "NewMessage", false},
+		{"package p\nfunc NewBox() {}\nfunc (", "NewBox", false},
+		{"package p\nfunc (Box) Encode() {}", "Encode", false},
+		{"package p\nfunc (l *BoxLid) Size() {}", "Size", false},
+		{"package p\nfunc (l *BoxLid) SetDefaults() {}", "SetDefaults", false},
+		{"package p\nconst codec = 1", "codec", false},
+		{"package p\nfunc new() {}", "new", true},
+		{"//go:build legacy\n\npackage p\ntype Box int", "Box", true},
+	} {
+		_, diagnostics := generateWith(t, "mine.go", test.source)
+		if len(diagnostics) != 1 || diagnostics[0].Warning != test.warning {
+			t.Errorf("%q: diagnostics = %v, want one with Warning = %v", test.source, diagnostics, test.warning)
+			continue
+		}
+		d := diagnostics[0]
+		user := strings.Split(test.source, "\n")[d.Pos.Line-1][d.Pos.Col-1:]
+		generated := lines[d.Also.Path][d.Also.Pos.Line-1][d.Also.Pos.Col-1:]
+		if !strings.HasPrefix(user, test.name) || !strings.Contains(generated, test.name) {
+			t.Errorf("%v points to %q and %q, want %s", d, user, generated, test.name)
+		}
+	}
+}
+
+func TestUnrelatedCodeDoesNotAffectOutput(t *testing.T) {
+	want, _ := generateWith(t, "empty.go", "")
+	const clashing = "\nfunc NewBoxLid() {}\ntype Box int"
+	for name, source := range map[string]string{
+		"_old.go":   "package p" + clashing,
+		".#mine.go": "package p" + clashing,
+		"p_test.go": "package p_test" + clashing,
+		"ignore.go": "// +build ignore\n\npackage p" + clashing,
+		"mine.go":   "package p\nvar _, version, Lid int\nfunc init() { var Box int }\nfunc (*Box) NewBoxLid() {}",
+		"broken.go": "package p\nfunc () NewBoxLid(",
+	} {
+		got, diagnostics := generateWith(t, name, source)
+		if len(diagnostics) > 0 || !reflect.DeepEqual(got, want) {
+			t.Errorf("%s changes the output; diagnostics: %v", name, diagnostics)
+		}
+	}
+}
