@@ -138,6 +138,10 @@
 //	-since RELEASE
 //	    leave out the versions that are only used with brokers older than
 //	    Kafka RELEASE, such as 2.8
+//	-standalone
+//	    copy the runtime to internal/kgen in the module and import it from
+//	    there, so that the package needs only the standard library. See
+//	    docs/replacing.md
 //	-templates DIR
 //	    also generate files from the templates in DIR: message/*.tmpl makes
 //	    one file for each message, set/*.tmpl one for all, and
@@ -175,6 +179,10 @@
 //
 // Run go generate when the schemas or the directive change, and
 // "go tool kgen -check ./..." in CI.
+//
+// With -standalone, go.mod does not change, which is what a library needs. Init
+// copies the runtime to internal/kgen and pins kgen in a nested module there. Use
+// "go run ./internal/kgen" in place of "go tool kgen".
 //
 // Init prints every change to go.mod, go.sum, go.work and vendor. It raises an older
 // go directive to 1.24.0, and it preserves local changes in vendor. If init fails,
@@ -220,6 +228,10 @@
 //	-since RELEASE
 //	    leave out the versions that are only used with brokers older than
 //	    Kafka RELEASE, such as 2.8
+//	-standalone
+//	    copy the runtime to internal/kgen in the module and import it from
+//	    there, so that the package needs only the standard library. See
+//	    docs/replacing.md
 //	-templates DIR
 //	    also generate files from the templates in DIR: message/*.tmpl makes
 //	    one file for each message, set/*.tmpl one for all, and

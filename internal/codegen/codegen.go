@@ -5,11 +5,13 @@
 package codegen
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
 	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/codegen/standalone"
 	"github.com/kgen-go/kgen/internal/codegen/templatedata"
 	"github.com/kgen-go/kgen/internal/codegen/testgen"
 	"github.com/kgen-go/kgen/internal/codegen/usertemplate"
@@ -25,6 +27,7 @@ type Config struct {
 	Side       gogen.Side             // if set, omit the code that only the other side needs
 	OmitAbsent bool                   // make Encode skip the fields that a version lacks
 	Templates  usertemplate.Templates // the user's templates and overrides
+	Standalone string                 // if set, the path of the module whose copy of the runtime to import
 	Tests      bool                   // also generate kgen_test.go
 	License    string                 // text for the top of each file
 	Arguments  []string               // flags to record in [RegistryFile]
@@ -59,6 +62,9 @@ func Generate(set *model.Set, cfg Config) ([]output.File, []schema.Finding, erro
 			return nil, nil, internalError(err)
 		}
 		files = append(files, tests)
+	}
+	if err := errors.Join(cfg.redirectImports(files), cfg.redirectImports(templateFiles)); err != nil {
+		return nil, nil, err
 	}
 	addLicense(templateFiles, cfg.License)
 	user := parseUserCode(cfg.Package, cfg.Dir, append(without(cfg.UserFiles, files), templateFiles...))
@@ -100,6 +106,14 @@ func codecFiles(set *model.Set, cfg Config) ([]output.File, []schema.Finding, er
 		files = append(files, output.File(f))
 	}
 	return files, diagnostics, nil
+}
+
+// redirectImports makes the files of a standalone package import the copied runtime.
+func (cfg Config) redirectImports(files []output.File) error {
+	if cfg.Standalone == "" {
+		return nil
+	}
+	return standalone.RedirectImports(files, cfg.Standalone)
 }
 
 // addLicense puts the license, if there is one, in a comment at the top of each file.

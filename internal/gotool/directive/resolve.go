@@ -15,6 +15,7 @@ import (
 const (
 	kgenModule  = "github.com/kgen-go/kgen"
 	kgenPackage = kgenModule + "/cmd/kgen"
+	launcherDir = "internal/kgen" // see package standalone
 )
 
 // A Resolver decides whether invocations start the running kgen. It caches the go
@@ -40,6 +41,8 @@ func (r *Resolver) IsRunningKgen(inv *Invocation) bool {
 		return false
 	case inv.goVerb == "":
 		return true
+	case inv.goVerb == "run" && strings.HasSuffix(inv.program, "/"+launcherDir):
+		return r.launchesRunningKgen(inv)
 	case build.IsLocalImport(inv.program) || filepath.IsAbs(inv.program):
 		m := r.kgenIn(inDir(inv.Dir, inv.program), inv)
 		return m != nil && m.Main && m.isRunning()
@@ -52,6 +55,13 @@ func (r *Resolver) IsRunningKgen(inv *Invocation) bool {
 		return m != nil && m.isRunning()
 	}
 	return true
+}
+
+// launchesRunningKgen reports whether the launcher of a standalone module starts the running kgen.
+func (r *Resolver) launchesRunningKgen(inv *Invocation) bool {
+	tool := filepath.Join(findUp(inv.Dir, "go.mod"), launcherDir, "tool")
+	m := r.kgenIn(tool, &Invocation{env: []string{"GOWORK=off", "GOFLAGS="}})
+	return m != nil && m.isRunning()
 }
 
 // kgenIn returns the kgen module that the go command of inv selects in dir, or nil.

@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// minGo is the go directive of kgen's own go.mod.
-const minGo = "1.24.0"
+// MinGo is the go directive of kgen's own go.mod.
+const MinGo = "1.24.0"
 
 // An Edit is a change to a module that can be described and undone.
 type Edit struct {
@@ -118,8 +118,8 @@ func (e *Edit) addDirectives(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if e.mod.goBefore(minGo) {
-		flags = append(flags, "-go="+minGo)
+	if e.mod.goBefore(MinGo) {
+		flags = append(flags, "-go="+MinGo)
 	}
 	if !slices.Contains(e.mod.Tool, moduleVersion{Path: kgenTool}) {
 		flags = append(flags, "-tool="+kgenTool)

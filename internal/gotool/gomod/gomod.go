@@ -33,6 +33,15 @@ var ErrNoModule = errors.New("no go.mod")
 
 // Find returns the module that contains dir, which need not exist.
 func Find(dir string) (*Module, error) {
+	m, err := FindAlone(dir)
+	if err != nil {
+		return nil, err
+	}
+	return m, m.findWorkspace(context.Background())
+}
+
+// FindAlone is like [Find] but ignores workspaces.
+func FindAlone(dir string) (*Module, error) {
 	dir, err := filepath.Abs(dir)
 	if err != nil {
 		return nil, err
@@ -44,8 +53,7 @@ func Find(dir string) (*Module, error) {
 	if !found {
 		return nil, ErrNoModule
 	}
-	ctx := context.Background()
-	file, err := readModFile(ctx, root)
+	file, err := readModFile(context.Background(), root)
 	if err != nil {
 		return nil, err
 	}
@@ -53,8 +61,11 @@ func Find(dir string) (*Module, error) {
 	for _, ignore := range file.Ignore {
 		m.ignored = append(m.ignored, ignore.Path)
 	}
-	return m, m.findWorkspace(ctx)
+	return m, nil
 }
+
+// GoBefore reports whether the module's go directive is older than version, such as "1.23".
+func (m *Module) GoBefore(version string) bool { return (&modFile{Go: m.Go}).goBefore(version) }
 
 // findUp returns the first of dir and its parents that satisfies match.
 func findUp(dir string, match func(dir string) bool) (string, bool) {

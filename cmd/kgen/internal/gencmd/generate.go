@@ -69,6 +69,7 @@ type generateOptions struct {
 	license     string
 	tests       bool
 	omitAbsent  bool
+	standalone  bool
 	history     bool
 	packages    []string // patterns of packages to work on instead of out
 
@@ -76,6 +77,7 @@ type generateOptions struct {
 	flags *flag.FlagSet // the flags that filled the options
 
 	forPackage   bool   // the package was selected by a pattern
+	forRuntime   bool   // the output is a directory of the runtime that -standalone copies
 	recorded     bool   // the flags come from the package's registry
 	otherSchemas bool   // -schemas replaces the package's own schemas
 	fallback     string // package name to use if no hand-written file declares one
@@ -85,6 +87,8 @@ func (opts *generateOptions) AddFlags(flags *flag.FlagSet) {
 	opts.flags = flags
 	base.SchemasFlag(flags, &opts.schemas)
 	base.HistoryFlag(flags, &opts.history)
+	flags.BoolVar(&opts.standalone, "standalone", false, "copy the runtime to internal/kgen in the module and import it from there, "+
+		"so that the package needs only the standard library. See docs/replacing.md")
 	flags.BoolVar(&opts.omitAbsent, "omit-absent", false, "make Encode skip fields that the version lacks, instead of failing if they are set")
 	flags.StringVar(&opts.out, "out", ".", "write to the folder `DIR`, which is created if it is missing")
 	flags.StringVar(&opts.packageName, "package", "", "the `NAME` of the Go package (default the name in other Go files of the output folder, "+
@@ -186,6 +190,9 @@ func (opts *generateOptions) Run(std base.Stdio) error {
 	if box := sandbox.Current(); box != "" {
 		opts.readFromOriginal(box)
 	}
+	if opts.standalone {
+		return generateStandalone(opts, std)
+	}
 	return generate(opts, std)
 }
 
@@ -210,7 +217,7 @@ func deliver(opts *generateOptions, files []output.File, std base.Stdio) error {
 	if opts.keepStale {
 		plan.KeepStale()
 	}
-	if opts.report != "" {
+	if opts.report != "" && !opts.forRuntime {
 		if err := reportUpgrade(plan, opts.report, false, std); err != nil {
 			return err
 		}
@@ -218,7 +225,7 @@ func deliver(opts *generateOptions, files []output.File, std base.Stdio) error {
 	if opts.check {
 		return reportCheck(plan, opts, std)
 	}
-	return reportDiff(plan, opts.verbose, std)
+	return reportDiff(plan, opts, std)
 }
 
 // write brings the output folder up to date. If a signal ends kgen, the folder is
@@ -238,7 +245,7 @@ func write(opts *generateOptions, files []output.File, std base.Stdio) error {
 		return err
 	}
 	reportWritten(plan, opts.verbose, std)
-	if opts.report != "" {
+	if opts.report != "" && !opts.forRuntime {
 		return reportUpgrade(plan, opts.report, true, std)
 	}
 	return nil

@@ -12,6 +12,7 @@ import (
 	"syscall"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/codegen/standalone"
 	"github.com/kgen-go/kgen/internal/gotool/directive"
 	"github.com/kgen-go/kgen/internal/gotool/gomod"
 )
@@ -28,6 +29,10 @@ a tool. It accepts the flags of generate and copies them into the directive.
 
 Run go generate when the schemas or the directive change, and
 "go tool kgen -check ./..." in CI.
+
+With -standalone, go.mod does not change, which is what a library needs. Init
+copies the runtime to internal/kgen and pins kgen in a nested module there. Use
+"go run ./internal/kgen" in place of "go tool kgen".
 
 Init prints every change to go.mod, go.sum, go.work and vendor. It raises an older
 go directive to 1.24.0, and it preserves local changes in vendor. If init fails,
@@ -77,8 +82,14 @@ func (opts *initOptions) Run(std base.Stdio) error {
 	if err := module.CheckVisible(path); err != nil {
 		return fmt.Errorf("cannot use directory %s: %w", opts.out, err)
 	}
-	pkg := &newPackage{dir: opts.out, importPath: path}
-	if pkg.doc, err = opts.docSource(); err != nil {
+	pkg := &newPackage{dir: opts.out, importPath: path, command: "go tool kgen"}
+	create, inDirective := pkg.create, pkg.command
+	if opts.standalone {
+		create = pkg.createStandalone
+		pkg.command = "go run ./" + standalone.Dir
+		inDirective = "go run " + module.Path + "/" + standalone.Dir
+	}
+	if pkg.doc, err = opts.docSource(inDirective); err != nil {
 		return err
 	}
 	if err := pkg.checkDir(); err != nil {
@@ -89,8 +100,8 @@ func (opts *initOptions) Run(std base.Stdio) error {
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
-	done := base.Announce(std.Err, "adding kgen to go.mod and compiling it; this can take a minute the first time")
-	changes, err := pkg.create(ctx, module)
+	done := base.Announce(std.Err, "adding kgen to the module and compiling it; this can take a minute the first time")
+	changes, err := create(ctx, module)
 	done()
 	if err != nil {
 		return err
@@ -99,8 +110,8 @@ func (opts *initOptions) Run(std base.Stdio) error {
 	return nil
 }
 
-// docSource returns the contents of doc.go.
-func (opts *initOptions) docSource() ([]byte, error) {
+// docSource returns the contents of doc.go, whose directive starts kgen with command.
+func (opts *initOptions) docSource(command string) ([]byte, error) {
 	name, err := packageName(opts.packageName, opts.out, "")
 	if err != nil {
 		return nil, err
@@ -112,12 +123,12 @@ func (opts *initOptions) docSource() ([]byte, error) {
 package %[1]s
 
 %s
-`, name, directiveLine(arguments)), nil
+`, name, directiveLine(command, arguments)), nil
 }
 
 // directiveLine returns the directive that runs kgen with the given arguments.
 // It escapes dollar signs, which go generate would expand.
-func directiveLine(arguments []string) string {
-	words := directive.JoinWords(append([]string{"go", "tool", "kgen"}, arguments...))
+func directiveLine(command string, arguments []string) string {
+	words := directive.JoinWords(append(strings.Fields(command), arguments...))
 	return "//go:" + "generate " + strings.ReplaceAll(words, "$", "${DOLLAR}")
 }

@@ -24,6 +24,7 @@ const docFile = "doc.go"
 type newPackage struct {
 	dir        string
 	importPath string
+	command    string        // runs kgen in the module root
 	doc        []byte        // contents of docFile
 	files      []output.File // generated files
 }
@@ -82,12 +83,17 @@ func (p *newPackage) write(ctx context.Context, journal *gomod.Journal) error {
 	if err := journal.WriteFile(filepath.Join(p.dir, docFile), p.doc); err != nil {
 		return err
 	}
-	for _, f := range p.files {
-		if err := journal.Save(filepath.Join(p.dir, f.Name)); err != nil {
+	return writeJournaled(ctx, journal, p.dir, p.files)
+}
+
+// writeJournaled writes generated files so that the journal can undo it.
+func writeJournaled(ctx context.Context, journal *gomod.Journal, dir string, files []output.File) error {
+	for _, f := range files {
+		if err := journal.Save(filepath.Join(dir, f.Name)); err != nil {
 			return err
 		}
 	}
-	_, err := output.Apply(ctx, p.dir, p.files, (*output.Plan).KeepStale)
+	_, err := output.Apply(ctx, dir, files, (*output.Plan).KeepStale)
 	return err
 }
 
@@ -106,8 +112,8 @@ To see its API:
 To regenerate it after changing doc.go or the schemas:
 	go generate ./...
 To check in CI that it is up to date:
-	go tool kgen -check ./...
-`, p.importPath)
+	%s -check ./...
+`, p.importPath, p.command)
 }
 
 // lacksFraming reports whether the package has requests but no header to frame them with.

@@ -17,7 +17,7 @@ type packageJob struct {
 	named bool             // selected by name rather than by a wildcard
 
 	step  *step         // the directive that generates the package; nil if opts are the recorded flags
-	files []output.File // the directive's output, if it ran in a copy of the repository
+	files []output.File // the output, if known: that of a directive run in a copy, or the standalone runtime
 }
 
 // generateEach checks or updates each package that the patterns in opts select. It
@@ -61,6 +61,7 @@ func (job *packageJob) run(cmdline *generateOptions, std base.Stdio) error {
 	opts.keepStale = opts.keepStale || cmdline.keepStale
 	opts.out = job.dir
 	opts.forPackage = true
+	opts.forRuntime = job.isRuntime()
 
 	var err error
 	if job.files != nil {

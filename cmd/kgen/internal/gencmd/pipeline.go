@@ -72,6 +72,13 @@ func (opts *generateOptions) config(goPackage string) (cfg codegen.Config, err e
 		OmitAbsent: opts.omitAbsent,
 		Tests:      opts.tests,
 	}
+	if opts.standalone {
+		module, err := standaloneModule(opts.out)
+		if err != nil {
+			return cfg, err
+		}
+		cfg.Standalone = module.Path
+	}
 	if opts.templates != "" {
 		templates, err := usertemplate.Load(opts.templates)
 		if err != nil {

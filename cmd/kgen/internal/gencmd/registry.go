@@ -11,6 +11,7 @@ import (
 
 	"github.com/kgen-go/kgen/internal/codegen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/codegen/standalone"
 )
 
 // readPackage returns a job that regenerates the package in dir with its recorded flags.
@@ -23,7 +24,7 @@ func readPackage(dir string) (job *packageJob, found bool) {
 		return nil, false
 	case err != nil:
 		return &packageJob{dir: dir, err: err}, true
-	case !output.IsOwn(codegen.RegistryFile, registry):
+	case !output.IsOwn(codegen.RegistryFile, registry), standalone.IsCopy(registry):
 		return nil, false
 	}
 	opts, err := recordedOptions(dir, registry)

@@ -21,7 +21,7 @@ func replaceSchemas(jobs []*packageJob, cmdline *generateOptions, std base.Stdio
 	}
 	var concerned []*packageJob
 	for _, job := range jobs {
-		if job.err != nil {
+		if job.err != nil || job.isRuntime() {
 			concerned = append(concerned, job)
 			continue
 		}
@@ -47,7 +47,8 @@ func replaceSchemas(jobs []*packageJob, cmdline *generateOptions, std base.Stdio
 		}
 		concerned = append(concerned, job)
 	}
-	if len(concerned) == 0 && len(jobs) > 0 {
+	hasSchemas := func(job *packageJob) bool { return !job.isRuntime() }
+	if !slices.ContainsFunc(concerned, hasSchemas) && len(jobs) > 0 {
 		return nil, errors.New("-schemas applies to none of the packages")
 	}
 	return concerned, nil

@@ -100,6 +100,9 @@ func annotate(plan *output.Plan, advice string, w io.Writer) error {
 // remedy returns what to do after -check has found a difference.
 func remedy(plan *output.Plan, opts *generateOptions) string {
 	dir, _ := shortPath(plan.Dir)
+	if opts.forRuntime {
+		return "regenerate a standalone package to refresh the runtime"
+	}
 	if opts.otherSchemas {
 		return "to write, use -update with the same -schemas, or change the directive of the package"
 	}
@@ -139,15 +142,15 @@ func hasPackagesBelow(dir string) bool {
 // reportDiff prints the patch. Its paths start at the working directory, or at the
 // output folder if that is outside, because git rejects paths that lead out of its
 // folder.
-func reportDiff(plan *output.Plan, verbose bool, std base.Stdio) error {
+func reportDiff(plan *output.Plan, opts *generateOptions, std base.Stdio) error {
 	prefix, within := shortPath(plan.Dir)
-	if !within {
+	if !within && !opts.forRuntime { // the runtime is never in the output directory
 		prefix = ""
 	}
 	if _, err := std.Out.Write(plan.Diff(prefix)); err != nil {
 		return err
 	}
-	if verbose {
+	if opts.verbose {
 		for _, c := range plan.Changes {
 			printChange(std.Err, plan, c, checkWords)
 		}

@@ -59,6 +59,7 @@ func surveyPackages(patterns []string, std base.Stdio) (*survey, error) {
 		return nil, err
 	}
 	s.addRecorded(listing.Dirs)
+	s.addRuntimes()
 	for _, m := range listing.Matches {
 		s.applyMatch(m)
 	}

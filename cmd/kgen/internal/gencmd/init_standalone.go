@@ -1,0 +1,75 @@
+package gencmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/kgen-go/kgen/internal/codegen/standalone"
+	"github.com/kgen-go/kgen/internal/gotool/gomod"
+)
+
+// createStandalone is like create, but copies the runtime and pins kgen in a nested module,
+// so that the module's own go.mod does not change.
+func (p *newPackage) createStandalone(ctx context.Context, module *gomod.Module) (changes []string, err error) {
+	jobs, err := runtimeJobs(module)
+	if err != nil {
+		return nil, err
+	}
+	var journal gomod.Journal
+	defer func() {
+		if err != nil {
+			err = errors.Join(err, journal.Undo())
+		}
+	}()
+	if err := p.write(ctx, &journal); err != nil {
+		return nil, err
+	}
+	for _, job := range jobs {
+		if err := writeJournaled(ctx, &journal, job.dir, job.files); err != nil {
+			return nil, err
+		}
+	}
+	pinned, pinsRunningKgen, err := pinTool(ctx, &journal, module)
+	if err != nil {
+		return nil, err
+	}
+	if !pinsRunningKgen {
+		// The pinned version of kgen may generate different code.
+		if _, err := module.Run(ctx, "run", "./"+standalone.Dir, "-update", p.importPath); err != nil {
+			return nil, err
+		}
+	}
+	return append([]string{"Copied the runtime to " + standalone.Dir + "; go.mod is unchanged."}, pinned...), nil
+}
+
+// pinTool creates or completes the nested module that pins kgen, and describes the changes.
+func pinTool(ctx context.Context, journal *gomod.Journal, module *gomod.Module) (changes []string, isRunningKgen bool, err error) {
+	tool := &gomod.Module{Dir: filepath.Join(module.Dir, standalone.ToolDir), Path: module.Path + "/" + standalone.ToolDir}
+	modFile := filepath.Join(tool.Dir, "go.mod")
+	if err := journal.Save(modFile, filepath.Join(tool.Dir, "go.sum")); err != nil {
+		return nil, false, err
+	}
+	if _, err := os.Stat(modFile); errors.Is(err, fs.ErrNotExist) {
+		const format = "// This module only pins the version of kgen.\nmodule %s\n\ngo %s\n"
+		if err := journal.WriteFile(modFile, fmt.Appendf(nil, format, tool.Path, gomod.MinGo)); err != nil {
+			return nil, false, err
+		}
+	}
+	edit, err := tool.Edit(ctx)
+	if err != nil {
+		return nil, false, err
+	}
+	if err := edit.AddKgen(ctx); err != nil {
+		return nil, false, errors.Join(err, edit.Undo())
+	}
+	lines, err := edit.Changes(ctx)
+	if len(lines) > 0 {
+		changes = []string{"Pinned kgen in the nested module " + standalone.ToolDir + ":\n\t" + strings.Join(lines, "\n\t")}
+	}
+	return changes, edit.UsesRunningKgen, err
+}
