@@ -24,20 +24,20 @@ const (
 	Unknown          Kind = ""
 	Capture          Kind = "packet capture"
 	Segment          Kind = "log segment"
-	MetadataSnapshot Kind = "snapshot of the metadata log" // has batches, like a segment
+	MetadataSnapshot Kind = "metadata snapshot" // has batches, like a segment
 	OffsetIndex      Kind = "offset index"
 	TimeIndex        Kind = "time index"
-	TxnIndex         Kind = "index of aborted transactions"
+	TxnIndex         Kind = "transaction index"
 	ProducerState    Kind = "producer state snapshot"
-	EpochCheckpoint  Kind = "checkpoint of leader epochs"
-	OffsetCheckpoint Kind = "checkpoint of offsets"
+	EpochCheckpoint  Kind = "leader epoch checkpoint"
+	OffsetCheckpoint Kind = "offset checkpoint"
 
 	// Text files with a few names and values, and a file without content.
-	FolderProperties  Kind = "properties of a data folder"
-	PartitionMetadata Kind = "metadata of a partition"
-	QuorumState       Kind = "state of the metadata quorum"
-	CleanShutdown     Kind = "mark of a clean shutdown"
-	Lock              Kind = "lock of a data folder"
+	FolderProperties  Kind = "data directory properties"
+	PartitionMetadata Kind = "partition metadata"
+	QuorumState       Kind = "quorum state"
+	CleanShutdown     Kind = "clean shutdown marker"
+	Lock              Kind = "data directory lock"
 )
 
 // HeadSize is the number of bytes that [Recognise] usually needs. Two kinds of
@@ -120,10 +120,10 @@ func looksLikeSegment(head []byte) bool {
 // looksLikeCheckpoint reports whether head begins like a checkpoint: with
 // version 0, the number of lines, and a line with the given number of words.
 func looksLikeCheckpoint(head []byte, words int) bool {
-	lines := strings.Split(string(head), "\n")
-	if len(lines) < 4 || lines[0] != "0" { // the last line may be cut
+	lines := bytes.SplitN(head, []byte("\n"), 4)
+	if len(lines) < 4 || string(lines[0]) != "0" {
 		return false
 	}
-	n, err := strconv.Atoi(lines[1])
-	return err == nil && n > 0 && len(strings.Fields(lines[2])) == words
+	n, err := strconv.Atoi(string(lines[1]))
+	return err == nil && n > 0 && len(bytes.Fields(lines[2])) == words
 }

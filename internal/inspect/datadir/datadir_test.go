@@ -58,7 +58,7 @@ func TestRecognise(t *testing.T) {
 	}
 }
 
-// TestRecogniseGzip: captures in gzip format must be recognised by their content.
+// TestRecogniseGzip: captures in gzip format must be recognized by their content.
 func TestRecogniseGzip(t *testing.T) {
 	for content, want := range map[string]datadir.Kind{
 		"\xd4\xc3\xb2\xa1\x02\x00": datadir.Capture,
@@ -96,7 +96,7 @@ func TestLines(t *testing.T) {
 		{"offset index", datadir.OffsetIndex, "/t-0/00000000000000000100.index", hextest.Bytes(t, "00000000 00000000 00000005 00001000 0000000a 00010000"),
 			[]string{"offset 100 at byte 0", "offset 105 at byte 4096", "offset 110 at byte 65536"}, nil},
 		{"zeros at the end", datadir.OffsetIndex, "renamed", hextest.Bytes(t, "00000005 00001000 0000000000000000 0000000000000000"),
-			[]string{"offset +5 at byte 4096", "at byte 8: allocated in advance: zeros up to byte 24"}, nil},
+			[]string{"offset +5 at byte 4096", "at byte 8: preallocated: zeros up to byte 24"}, nil},
 		{"out of order", datadir.OffsetIndex, "0.index", hextest.Bytes(t, "00000005 00000001 00000004 00000002"),
 			[]string{"offset 5 at byte 1", "offset 4 at byte 2"}, []string{"at byte 8: offset 4 is not greater than the previous one"}},
 		{"cut", datadir.OffsetIndex, "0.index", hextest.Bytes(t, "00000005 00000001 000001"),

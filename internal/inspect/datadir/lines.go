@@ -78,7 +78,7 @@ func (l *listing) entries(size int, each func(at int, entry []byte)) {
 	if len(bytes.Trim(left, "\x00")) > 0 {
 		l.problem("at byte %d: incomplete entry of %s", used, phrase.Count(len(left), "byte"))
 	} else if len(left) > 0 {
-		l.line("at byte %d: allocated in advance: zeros up to byte %d", used, len(l.data))
+		l.line("at byte %d: preallocated: zeros up to byte %d", used, len(l.data))
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// pairFiles has the files of names and values, which are recognised by their names
+// pairFiles has the files of names and values, which are recognized by their names
 // alone. Lock files are empty.
 var pairFiles = map[string]Kind{
 	"meta.properties":      FolderProperties,
