@@ -15,17 +15,16 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// ParseJSON sets m to the message in text, which must have the JSON form that
-// [AppendJSON] writes for the given version.
+// ParseJSON decodes text into m. It is the inverse of [AppendJSON].
 //
-// Every untagged field of the version must be present. Missing tagged fields
-// get their default. Unknown keys are an error, while Kafka's converters ignore
-// them. Fields that only other versions have are accepted; Encode then decides
-// whether they can be left out.
+// Every untagged field of the version is required; missing tagged fields get
+// their defaults. Unlike Kafka's converters, ParseJSON rejects unknown keys. It
+// accepts fields from other versions and leaves it to Encode to drop or reject
+// them.
 //
-// text must be valid UTF-8, and may begin with a byte order mark. An error in
-// text names the line and wraps a [*kwire.Error], whose path consists of JSON
-// keys. After an error, the content of m is undefined.
+// The text must be UTF-8 and may start with a byte order mark. A parse error
+// includes the line number and wraps a [*kwire.Error] whose path consists of
+// JSON keys. After an error, the contents of m are unspecified.
 func ParseJSON(m kwire.Message, text []byte, version int16) error {
 	facts, err := Of(m)
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 )
 
 // UnknownTagsKey is the JSON key for the unknown tagged fields of a struct,
-// which Kafka's own converters leave out. The value is a list of objects with a
+// which Kafka's own converters omit. The value is a list of objects with a
 // number and base64 data:
 //
 //	"_unknownTaggedFields": [{"tag": 7, "data": "AQI="}]
@@ -25,20 +25,20 @@ const UnknownTagsKey = "_unknownTaggedFields"
 //
 //   - Keys are the names of the fields with a lowercase first letter.
 //   - Bytes are base64, and UUIDs have the form that Kafka prints.
-//   - Tagged fields are left out if they have their default.
+//   - Tagged fields are omitted if they have their default.
 //   - Invalid UTF-8 in a string is replaced with U+FFFD, as in Java.
 //
 // There are two additions, so that nothing is lost. Records are base64, where
 // Kafka writes an empty string, and unknown tagged fields are written with the
 // key [UnknownTagsKey].
 //
-// Passwords and other secrets are included. To leave them out, use [Log].
+// Passwords and other secrets are included. To omit them, use [Log].
 //
 // Like Encode, AppendJSON returns a [*kwire.Error] in these cases:
 //
-//   - The message does not have the version.
-//   - A field is set that the version does not have, unless it is ignorable.
-//   - A field is null that cannot be null in the version.
+//   - The version is unsupported.
+//   - A non-ignorable field is set but absent from the version.
+//   - A field is null but not nullable in the version.
 //   - Unknown tagged fields are set in a version without tagged fields.
 //
 // After an error, it returns dst unchanged.

@@ -1,7 +1,7 @@
 //go:build js && wasm
 
-// Kgen-decoder is the decoder of the site that kgen docs -decoder writes, to be
-// compiled to WebAssembly. It explains bytes by the code that kgen decode has.
+// Kgen-decoder is kgen decode for the browser. "kgen docs -decoder" compiles it
+// to WebAssembly.
 package main
 
 import (
@@ -37,10 +37,10 @@ func main() {
 		}
 	}))
 	js.Global().Call("kgenReady", messages(catalog))
-	select {} // the functions are called from now on
+	select {} // keep the callbacks alive
 }
 
-// messages gives the names of the messages that can be decoded, in order.
+// messages returns the sorted names of the messages that can be decoded.
 func messages(catalog *layout.Catalog) []any {
 	var names []string
 	for _, set := range catalog.Sets {

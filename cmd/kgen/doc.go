@@ -18,11 +18,11 @@
 //	lint        find mistakes in schemas
 //	compare     compare two sets of schemas
 //	layout      show the bytes of a message, field by field
-//	decode      explain the bytes of messages
-//	encode      turn JSON into the bytes of messages
+//	decode      explain encoded messages, captures and log files
+//	encode      encode messages from JSON
 //	model       print schemas as JSON, resolved version by version
 //	tap         forward clients to brokers and print the calls
-//	docs        write a website about all messages
+//	docs        generate an HTML reference for all messages
 //	completion  print a script for tab completion in a shell
 //	help        describe kgen, a command or a topic
 //	version     print the version of kgen and of Go
@@ -356,9 +356,9 @@
 //
 //	kgen layout [flags] NAME
 //
-// Layout shows the request and the response of an API, or one message: its versions
-// and sizes, the bytes of an example, a tree that describes each byte, and the
-// schema. NAME is the name of an API or a message, or an API key.
+// Layout describes a message, or the request and response of an API. It prints the
+// versions, an encoded example with every byte explained, and the schema. NAME is an
+// API name, a message name or an API key.
 //
 //	kgen layout DeleteRecords                    request and response
 //	kgen layout 12                               the API with this key, Heartbeat
@@ -374,65 +374,64 @@
 //	    only warn about the mistakes in LIST: releases, none or all, and ids
 //	    of rules (default releases)
 //	-color auto|always|never
-//	    use colours; auto means on a terminal, unless the environment has
-//	    NO_COLOR or TERM=dumb (default auto)
+//	    when to use color; auto requires a terminal, and honors NO_COLOR and
+//	    TERM=dumb (default auto)
 //	-format text|json|html
-//	    print text, JSON, or a page for a browser (default text)
+//	    output format (default text)
 //	-full
-//	    show all of long arrays and strings
+//	    do not truncate long arrays and strings
 //	-history
 //	    add the versions that Kafka 4 dropped from APIs that still exist,
 //	    such as Produce 0-2 and Fetch 0-3
 //	-kind KIND
-//	    show only the message of one kind: request, response, header, data,
+//	    show only the message of this kind: request, response, header, data,
 //	    metadata, coordinator-key or coordinator-value
 //	-overlay LIST
 //	    replace schemas with those of the same file name in the files or
 //	    folders in LIST
 //	-schemas LIST
-//	    use the schemas in LIST, separated by commas, each source as a set
-//	    of its own; may be repeated (default all sets that come with kgen)
+//	    load each source in the comma-separated LIST as a schema set; may be
+//	    repeated (default all built-in sets)
 //	-value FILE
-//	    show the message in FILE instead of an example; - means standard
-//	    input. It has the form of Kafka's JSON converters
+//	    show the message in FILE (Kafka's JSON format; - for standard input)
+//	    instead of an example
 //	-version N
 //	    show version N (default the latest stable one)
 //
-// # Explain the bytes of messages
+// # Explain encoded messages, captures and log files
 //
 // Usage:
 //
 //	kgen decode [flags] [FILE]
 //
-// Decode explains the bytes in FILE or standard input: every part of a message with
-// its name, type, value, offset and length. The input can be raw bytes, hexadecimal
-// digits, base64, a dump, or bytes as most languages print them. Text that could
-// mean different bytes is refused. If the bytes are damaged, the tree ends with what
-// was expected and what was found.
+// Decode reads messages from FILE or standard input and prints the name, type,
+// value, offset and length of every field. The input may be raw bytes, hex, base64,
+// a hex dump, or a byte array or string literal from most languages. Ambiguous text
+// is rejected. For malformed input, the tree shows where decoding failed and why.
 //
 //	kgen decode request.bin
 //	pbpaste | kgen decode -message OffsetCommitValue -version 3
 //
-// A request frame names its own API and version. A response needs no flags if its
-// request comes before it. For anything else use -message and -version, and -frame or
-// -header if there is more than the body:
+// A request frame identifies its API and version, and a response is matched to the
+// request before it. For anything else, use -message and -version, plus -frame or
+// -header if the input is more than the body:
 //
 //	kgen decode -message FetchResponse -version 12 -frame fetch.hex
 //
-// Decode also recognises packet captures and the files in the data folder of a broker:
-// log segments, indexes, snapshots, checkpoints and others. It lists the calls of a
-// capture, and the batches and records of a segment. It opens the records of Kafka's
-// own topics, which it knows by the name of the folder, or by -topic.
+// Decode also recognizes packet captures and the files in a broker's data directory,
+// such as log segments, indexes, snapshots and checkpoints. It lists the calls in a
+// capture, and the batches and records in a segment. Records of Kafka's internal
+// topics are decoded too; the topic comes from the directory name or from -topic.
 //
 //	kgen decode kafka.pcapng
 //	kgen decode kafka.pcapng -summary -format html >kafka.html
 //	kgen decode /var/lib/kafka/__consumer_offsets-12/00000000000000000000.log
 //
-// With -format json it prints messages in the form of Kafka's JSON converters, with
-// unknown tagged fields and the contents of records. "kgen encode" turns them into
-// the same bytes again.
+// With -format json, decode prints messages in Kafka's JSON format, extended with
+// unknown tagged fields and record data. "kgen encode" converts that output back to
+// the original bytes.
 //
-// The exit code is 1 if something is wrong with the bytes.
+// The exit code is 1 if any data is malformed, missing or skipped.
 //
 // Flags:
 //
@@ -440,60 +439,58 @@
 //	    only warn about the mistakes in LIST: releases, none or all, and ids
 //	    of rules (default releases)
 //	-color auto|always|never
-//	    use colours; auto means on a terminal, unless the environment has
-//	    NO_COLOR or TERM=dumb (default auto)
+//	    when to use color; auto requires a terminal, and honors NO_COLOR and
+//	    TERM=dumb (default auto)
 //	-format text|json|html
-//	    print text, JSON or, with -summary, a page for a browser (default
-//	    text)
+//	    output format; html requires -summary (default text)
 //	-frame
 //	    the input is a whole frame: size, header and body
 //	-full
-//	    print all of long arrays and strings
+//	    do not truncate long arrays and strings
 //	-header
 //	    the input has a header before the body
 //	-in auto|raw|hex|base64|dump|numbers|literal
-//	    read the input in this form: a dump can come from xxd, hexdump -C,
-//	    od -tx1, Wireshark and others, numbers look like [0, 10, -1], and a
-//	    literal like "\x00" (default auto)
+//	    input notation: a dump is the output of xxd, hexdump -C, od -tx1,
+//	    Wireshark and the like, numbers look like [0, 10, -1], and a literal
+//	    like "\x00" (default auto)
 //	-log FILE
-//	    list the batches and records of the log segment FILE, or the entries
-//	    of another file in the data folder of a broker
+//	    list the contents of FILE, a log segment or another file in a
+//	    broker's data directory
 //	-message NAME
-//	    decode the body of message NAME (default frames of requests)
+//	    decode the body of message NAME (default: detect request frames)
 //	-overlay LIST
 //	    replace schemas with those of the same file name in the files or
 //	    folders in LIST
 //	-pcap FILE
 //	    list the calls in the packet capture FILE (pcap or pcapng)
 //	-schemas LIST
-//	    use the schemas in LIST, separated by commas, each source as a set
-//	    of its own; may be repeated (default all sets that come with kgen)
+//	    load each source in the comma-separated LIST as a schema set; may be
+//	    repeated (default all built-in sets)
 //	-summary
-//	    print tables for a capture or a log segment: calls by API and
-//	    version with their latencies, errors by code, and batches by codec
+//	    summarize a capture or log segment: calls and latencies by API,
+//	    errors by code, and batches by codec
 //	-topic TOPIC
-//	    open the records of a log segment as those of a topic, instead of
-//	    the one in the name of the folder: __consumer_offsets,
-//	    __transaction_state, __share_group_state, __cluster_metadata or
-//	    __remote_log_metadata
+//	    decode records as those of this topic, overriding the directory
+//	    name: __consumer_offsets, __transaction_state, __share_group_state,
+//	    __cluster_metadata or __remote_log_metadata
 //	-v
-//	    print the trees of all messages in a capture, or of all batches in a
-//	    log segment
+//	    print every message of a capture or batch of a log segment as a tree
 //	-version N
-//	    the version N of the body; a request with a header has it
+//	    decode version N (default: from the request header)
 //
-// # Turn JSON into the bytes of messages
+// # Encode messages from JSON
 //
 // Usage:
 //
 //	kgen encode [flags] [FILE]
 //
-// Encode turns JSON from FILE or standard input into the bytes of messages. The input
-// is the output of decode -format json; with -pcap, this is the request and the
-// response of each call. With -message it is the body of one message, in the form of
-// Kafka's JSON converters: names of fields begin with a lower-case letter, bytes and
-// records are base64, and uuids have Kafka's form. All fields of the version are
-// needed, except tagged fields.
+// Encode reads JSON from FILE or standard input and prints the encoded messages.
+// By default the input is the output of "kgen decode -format json". For a capture,
+// encode prints the request and response of each call.
+//
+// With -message, the input is one message body in Kafka's JSON format: field names
+// start with a lowercase letter, bytes and records are base64, and UUIDs are URL-safe
+// base64. Every untagged field of the version is required.
 //
 //	kgen decode request.bin -format json | kgen encode -format raw >again.bin
 //	kgen encode -message HeartbeatRequest -version 4 -frame heartbeat.json
@@ -504,8 +501,7 @@
 //	    only warn about the mistakes in LIST: releases, none or all, and ids
 //	    of rules (default releases)
 //	-format hex|raw|base64
-//	    print hexadecimal digits, the bytes themselves, or base64 (default
-//	    hex)
+//	    output format (default hex)
 //	-frame
 //	    write a whole frame: size, header and body
 //	-header
@@ -520,8 +516,8 @@
 //	    replace schemas with those of the same file name in the files or
 //	    folders in LIST
 //	-schemas LIST
-//	    use the schemas in LIST, separated by commas, each source as a set
-//	    of its own; may be repeated (default all sets that come with kgen)
+//	    load each source in the comma-separated LIST as a schema set; may be
+//	    repeated (default all built-in sets)
 //	-version N
 //	    encode version N (default the latest stable one)
 //
@@ -571,14 +567,13 @@
 //
 //	kgen tap -to ADDRESS [flags]
 //
-// Tap forwards the connections of clients to a broker, and prints each call as
-// decode -pcap does. It replaces the brokers' addresses in responses with its own,
-// and listens on another port for each broker, so that clients reach every broker
-// through it. It changes nothing else. It forwards TLS unchanged and cannot decode
-// it.
+// Tap is a proxy that prints each call, in the format of "kgen decode -pcap". It
+// opens a port for every broker and rewrites the broker addresses in responses, so
+// that clients reach the whole cluster through it. Everything else is forwarded
+// unchanged, including TLS, which tap cannot decode.
 //
-// Forwarding does not wait for the output. If the output falls behind by more than
-// 256 MiB, tap leaves out calls and prints how many bytes they had.
+// Printing never blocks forwarding. If the output falls more than 256 MiB behind,
+// tap skips calls and reports the number of bytes skipped.
 //
 //	kgen tap -listen :19092 -to broker:9092
 //	kgen tap -to localhost:9092 -only Fetch,Produce -v
@@ -590,45 +585,43 @@
 //	    only warn about the mistakes in LIST: releases, none or all, and ids
 //	    of rules (default releases)
 //	-color auto|always|never
-//	    use colours; auto means on a terminal, unless the environment has
-//	    NO_COLOR or TERM=dumb (default auto)
+//	    when to use color; auto requires a terminal, and honors NO_COLOR and
+//	    TERM=dumb (default auto)
 //	-format text|json
-//	    print calls as text or JSON, as decode -pcap does (default text)
+//	    output format (default text)
 //	-full
-//	    print all of long arrays and strings
+//	    do not truncate long arrays and strings
 //	-listen ADDRESS
-//	    listen for clients on ADDRESS; further brokers get the next ports
+//	    listen for clients on ADDRESS; other brokers get the following ports
 //	    (default localhost:19092)
 //	-only LIST
-//	    print only the calls of the APIs in LIST, separated by commas; all
-//	    calls are forwarded
+//	    print only the APIs in the comma-separated LIST; all calls are still
+//	    forwarded
 //	-overlay LIST
 //	    replace schemas with those of the same file name in the files or
 //	    folders in LIST
 //	-schemas LIST
-//	    use the schemas in LIST, separated by commas, each source as a set
-//	    of its own; may be repeated (default all sets that come with kgen)
+//	    load each source in the comma-separated LIST as a schema set; may be
+//	    repeated (default all built-in sets)
 //	-to ADDRESS
 //	    forward to the broker at ADDRESS
 //	-v
-//	    print the trees of all messages
+//	    print every message as a tree
 //	-write FILE
-//	    write everything that is forwarded to the capture FILE (pcapng)
+//	    record all traffic in the pcapng FILE
 //
-// # Write a website about all messages
+// # Generate an HTML reference for all messages
 //
 // Usage:
 //
 //	kgen docs -out DIR [flags]
 //
-// Docs writes a website about all messages: an index with a search, and a page for
-// each API or message with the bytes of an example in each version, the fields, the
-// versions of each field, the history and the schema. The pages work from any web
-// server and from a disk.
+// Docs generates a static site with a searchable index and a page for each API or
+// message. A page shows the byte layout of every version, the fields, the version
+// history and the schema. The site works from a web server or straight from disk.
 //
-// With -decoder the site also has a page that explains bytes, captures and files of
-// brokers in the browser, as decode does, with the schemas that come with kgen.
-// Nothing leaves the user's machine.
+// The -decoder flag adds a page that runs "kgen decode" in the browser with the
+// built-in schemas. Its input never leaves the user's machine.
 //
 //	kgen docs -out site
 //	kgen docs -out site -decoder
@@ -640,19 +633,19 @@
 //	    only warn about the mistakes in LIST: releases, none or all, and ids
 //	    of rules (default releases)
 //	-decoder
-//	    add a page that decodes bytes. This compiles a program, which needs
-//	    Go, and takes a minute the first time
+//	    add the in-browser decoder; requires the go command, and the first
+//	    build takes about a minute
 //	-history
 //	    add the versions that Kafka 4 dropped from APIs that still exist,
 //	    such as Produce 0-2 and Fetch 0-3
 //	-out DIR
-//	    write the site to the folder DIR, which is created if it is missing
+//	    write the site to DIR, creating it if necessary
 //	-overlay LIST
 //	    replace schemas with those of the same file name in the files or
 //	    folders in LIST
 //	-schemas LIST
-//	    use the schemas in LIST, separated by commas, each source as a set
-//	    of its own; may be repeated (default all sets that come with kgen)
+//	    load each source in the comma-separated LIST as a schema set; may be
+//	    repeated (default all built-in sets)
 //
 // # Print a script for tab completion in a shell
 //

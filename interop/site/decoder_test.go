@@ -112,7 +112,7 @@ func TestDecoderLink(t *testing.T) {
 	// OffsetDeleteRequest has a single version: group g, no topics.
 	b.decoder(t, "#d=AAFnAAAAAA&m=OffsetDeleteRequest&p=0")
 	b.wantAnswer(t, "a body", "OffsetDeleteRequest message v0", "OffsetDeleteRequest struct", `GroupId string = "g" (int16 len=1)`)
-	for fragment, want := range map[string]string{"#d=!": "damaged", "#d=AAFnAAAAAA&m=Nothing": `unknown message "Nothing"`, "#d=AAFn": "not a known request"} {
+	for fragment, want := range map[string]string{"#d=!": "corrupt", "#d=AAFnAAAAAA&m=Nothing": `unknown message "Nothing"`, "#d=AAFn": "not a known request"} {
 		b.decoder(t, fragment)
 		if lines, problem := b.answer(t); len(lines) > 0 || !strings.Contains(problem, want) {
 			t.Errorf("%s: result %q, error %q, want only an error with %q", fragment, lines, problem, want)

@@ -327,7 +327,7 @@ func TestWidths(t *testing.T) {
 	b.checkPages(t)
 }
 
-// picture writes a screenshot to the folder in the environment variable
+// picture writes a screenshot to the directory in the environment variable
 // KGEN_SCREENSHOTS, if it is set.
 func (b *browser) picture(t *testing.T, name string) {
 	t.Helper()

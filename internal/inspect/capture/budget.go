@@ -12,14 +12,14 @@ const (
 	// maxHeld limits the memory for incomplete frames, unanswered requests and
 	// early packets of all connections together, in bytes.
 	maxHeld = 512 << 20
-	// The costs are the memory, in bytes, that calls, TCP segments and packet
-	// starts need besides their data.
+	// The memory overhead of a call, a TCP segment and a packet boundary, in
+	// bytes.
 	callCost    = 384
 	segmentCost = 64
 	startCost   = 32
 )
 
-// budget limits the memory for data that waits for other data.
+// A budget limits the memory of reassembly buffers and pending calls.
 type budget struct {
 	held, limit int // in bytes
 	open        map[*conversation]bool

@@ -1,9 +1,8 @@
-// Package capture finds the Kafka calls in packet captures. It assembles the
-// TCP streams of a pcap or pcapng file, splits them into frames and matches
-// each response with its request.
+// Package capture finds Kafka calls in packet captures. It reassembles TCP
+// streams, splits them into frames and matches responses to requests.
 //
-// Data that is missing, damaged or not from Kafka is reported in notes. Reading
-// returns an error only if the file is not a packet capture.
+// Missing, corrupt and non-Kafka data is reported to [Handler.Note] rather than
+// as an error.
 package capture
 
 import (
@@ -20,8 +19,7 @@ import (
 	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
-// Call is a request and its response. It can also be a token of an
-// authentication and the broker's answer, neither of which has a header.
+// A Call is a request and its response, or an exchange of raw SASL tokens.
 type Call struct {
 	// Client and Server are addresses with ports.
 	Client, Server string
@@ -43,8 +41,8 @@ type Call struct {
 	Version int16
 	APIKey  int16
 	Outcome Outcome
-	// Token is set if the frames are tokens of an authentication. These follow a
-	// SaslHandshake of version 0, and only their bytes are known.
+	// Token marks raw SASL tokens, which follow SaslHandshake v0 and have no
+	// headers.
 	Token bool
 
 	number int // of the request within its connection, from 1
@@ -67,7 +65,7 @@ const (
 type Handler interface {
 	// Call receives a call as soon as its outcome is known.
 	Call(c *Call) error
-	// Note receives a message about missing, damaged or foreign data.
+	// Note receives a message about missing, corrupt or foreign data.
 	Note(text string) error
 }
 
@@ -105,7 +103,7 @@ func read(r io.Reader, catalog *layout.Catalog, h Handler, limit int) error {
 		out.note("%s skipped: not TCP over IP", phrase.Count(p.notTCP, "packet"))
 	}
 	if p.truncated > 0 {
-		out.note("%s truncated by the capturing program", phrase.Count(p.truncated, "packet"))
+		out.note("%s truncated by the snapshot length", phrase.Count(p.truncated, "packet"))
 	}
 	switch {
 	case errors.Is(readErr, io.ErrUnexpectedEOF):
@@ -137,7 +135,7 @@ func (o *output) call(c *Call) {
 // unknownRequest reports that the API or the version of a call is unknown, once
 // for each.
 func (o *output) unknownRequest(connection string, call *Call) {
-	const maxRemembered = 1000 // damaged data may contain any number
+	const maxRemembered = 1000 // corrupt data may contain any number
 	id := [2]int16{call.APIKey, call.Version}
 	if o.unknown[id] {
 		return

@@ -221,9 +221,9 @@ func TestCompressed(t *testing.T) {
 	}
 }
 
-// TestDamagedFiles cuts a capture at every byte. Only a capture without a
+// TestCorruptFiles cuts a capture at every byte. Only a capture without a
 // complete file header may cause an error.
-func TestDamagedFiles(t *testing.T) {
+func TestCorruptFiles(t *testing.T) {
 	known := catalog(t)
 	for _, ng := range []bool{false, true} {
 		n := newNetwork(t, ng)

@@ -27,7 +27,7 @@ type conversation struct {
 	sides  [2]side
 	client *side // the side that sends requests, or nil if unknown
 	opener *side // the side that opened the connection, or nil if unknown
-	// pending has the requests without a response, by correlation id.
+	// pending has the requests without a response, by correlation ID.
 	pending map[int32]*Call
 	// order has the pending requests in the order they were sent. It may also
 	// contain some that have been answered since.
@@ -38,7 +38,7 @@ type conversation struct {
 	// lost is the value of requests at the last gap in the responses. The
 	// responses to requests up to this number may be in the gap.
 	lost   int
-	tokens []*Call // unanswered tokens of an authentication
+	tokens []*Call // unanswered SASL tokens
 	sasl   bool    // the client sends tokens, not requests
 	atEnd  bool    // nothing follows the data, so decide with what is there
 	held   int     // memory in use, in bytes
@@ -62,7 +62,7 @@ type side struct {
 	ignore    int           // bytes to ignore: the rest of an abandoned frame
 	discarded int           // bytes that are not part of a complete frame
 	kind      string        // name of another protocol, if the first bytes show one
-	clientID  string        // client id of the last request, with its length prefix
+	clientID  string        // client ID of the last request, with its length prefix
 	gap       *gap          // the last gap, until it is reported
 	gapEnd    time.Time     // when the data after the last gap was captured
 	gaps      int           // number of gaps so far
@@ -180,7 +180,7 @@ func (c *conversation) complete(call *Call, e earlyResponse, early int) {
 	c.answered(call, early)
 }
 
-// done removes a call from the pending ones and passes it on.
+// done removes a call from the pending ones and reports it.
 func (c *conversation) done(call *Call) {
 	delete(c.pending, call.CorrelationID)
 	c.addHeld(-len(call.Request) - callCost)
@@ -188,10 +188,11 @@ func (c *conversation) done(call *Call) {
 	c.oldest() // to clean up c.order
 }
 
-// unanswered passes on a call without a response. The outcome is Missing if the
+// unanswered reports a call without a response. The outcome is Missing if the
 // response may be in a gap, and why otherwise.
 func (c *conversation) unanswered(call *Call, why Outcome) {
-	if call.Outcome = why; call.number <= c.lost || call.Time.Before(c.other(c.client).gapEnd) {
+	call.Outcome = why
+	if call.number <= c.lost || call.Time.Before(c.other(c.client).gapEnd) {
 		call.Outcome = Missing
 	}
 	c.done(call)
@@ -237,9 +238,9 @@ func (c *conversation) dropOrphans(n int) {
 		}
 		ids = append(ids, fmt.Sprint(correlationID(e.frame)))
 	}
-	text := "response with correlation id %s: its request is"
+	text := "response with correlation ID %s: its request is"
 	if n > 1 {
-		text = "responses with correlation ids %s: their requests are"
+		text = "responses with correlation IDs %s: their requests are"
 	}
 	c.out.note("%s: "+text+" not in the capture", c.name(c.other(c.client)), strings.Join(ids, ", "))
 	c.dropEarly(n)
@@ -253,18 +254,18 @@ func (c *conversation) dropEarly(n int) {
 	c.early = slices.Delete(c.early, 0, n)
 }
 
-// endCalls passes on all unanswered calls with the given outcome.
+// endCalls reports all unanswered calls with the given outcome.
 func (c *conversation) endCalls(why Outcome) {
 	for call := c.oldest(); call != nil; call = c.oldest() {
 		c.unanswered(call, why)
 	}
 	for len(c.tokens) > 0 {
 		c.tokens[0].Outcome = why
-		c.tokenAnswer(nil, time.Time{})
+		c.completeToken(nil, time.Time{})
 	}
 }
 
-// finish ends the connection. It passes on the unanswered calls and reports the
+// finish ends the connection. It reports the unanswered calls and reports the
 // data that is left.
 func (c *conversation) finish() {
 	delete(c.out.open, c)

@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	// maxFrame limits the size of a frame. Larger sizes are taken for damage.
+	// maxFrame limits the size of a frame. Larger sizes are taken for corruption.
 	// Brokers reject requests above 100 MiB, unless configured otherwise.
 	maxFrame = 256 << 20
 	// minRequest is the size of a request header v0.
@@ -19,15 +19,15 @@ const (
 	// minResponse is the size of a response header v0.
 	minResponse = 4
 	// requestPrefix is the number of bytes that identify a request: the size, the
-	// API key, the version and the correlation id.
+	// API key, the version and the correlation ID.
 	requestPrefix = 12
-	// requestStart also includes the length of the client id.
+	// requestStart also includes the length of the client ID.
 	requestStart = 14
 	// responsePrefix is the number of bytes that identify a response: the size and
-	// the correlation id.
+	// the correlation ID.
 	responsePrefix = 8
-	// minCopy is the number of consumed bytes from which on the rest of a buffer
-	// is copied, to free its start.
+	// minCopy is the number of consumed bytes above which a buffer is
+	// compacted.
 	minCopy = 4 << 10
 )
 
@@ -39,7 +39,8 @@ func (c *conversation) receive(s *side, sent []byte, at time.Time) {
 	}
 	n := min(s.ignore, len(sent))
 	s.ignore -= n
-	if sent = sent[n:]; len(sent) == 0 {
+	sent = sent[n:]
+	if len(sent) == 0 {
 		return
 	}
 	if !s.synced || len(s.starts) > 0 {
@@ -96,7 +97,7 @@ func (c *conversation) readFrame(s *side) bool {
 		s.clientID = clientID(frame)
 		c.request(c.newCall(frame, whole), at)
 	case len(c.tokens) > 0 && (whole < responsePrefix || c.pending[correlationID(frame)] == nil):
-		c.tokenAnswer(frame, at)
+		c.completeToken(frame, at)
 	default:
 		c.response(frame, at)
 	}
@@ -142,7 +143,8 @@ func (c *conversation) consume(s *side, n int) {
 	}
 	gone := 0
 	for i := range s.starts {
-		if s.starts[i].offset -= n; s.starts[i].offset <= 0 {
+		s.starts[i].offset -= n
+		if s.starts[i].offset <= 0 {
 			gone = i // only the last packet that begins before data has bytes in it
 		}
 	}
@@ -165,10 +167,10 @@ func (c *conversation) discard(s *side, n int) {
 	s.scanned = max(s.scanned-n, 0)
 }
 
-// correlationID returns the correlation id of a response.
+// correlationID returns the correlation ID of a response.
 func correlationID(frame []byte) int32 { return int32(binary.BigEndian.Uint32(frame[4:])) }
 
-// clientID returns the client id of a request with its length prefix, or "" if
+// clientID returns the client ID of a request with its length prefix, or "" if
 // there is none.
 func clientID(frame []byte) string {
 	if len(frame) < requestStart {
@@ -210,7 +212,7 @@ const acksPrefix = 1 << 17
 // isFireAndForget reports whether the call is a Produce request with acks=0,
 // which brokers do not answer.
 func isFireAndForget(catalog *layout.Catalog, call *Call, frame []byte) bool {
-	const produce, transactions = 0, 3 // before version 3, acks follows the client id
+	const produce, transactions = 0, 3 // before version 3, acks follows the client ID
 	if call.APIKey == produce && call.Version >= 0 && call.Version < transactions && call.Message == nil {
 		at := requestPrefix + max(2, len(clientID(frame)))
 		return len(frame) >= at+2 && binary.BigEndian.Uint16(frame[at:]) == 0

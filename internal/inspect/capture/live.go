@@ -6,15 +6,15 @@ import (
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 )
 
-// Live finds the calls in open connections. Its caller forwards the data
-// between clients and servers and passes on a copy. A Live and its connections
-// are not safe for concurrent use.
+// Live finds calls in the traffic that a proxy forwards. A Live and its
+// connections are not safe for concurrent use.
 type Live struct{ out *output }
 
 // NewLive returns a Live that passes its results to h. Its memory is limited
 // like that of [Read].
 func NewLive(catalog *layout.Catalog, h Handler) *Live {
-	return &Live{&output{budget: newBudget(maxHeld), catalog: catalog, handler: h, missing: "not shown, because they arrived too fast"}}
+	const missing = "not shown, because they arrived too fast"
+	return &Live{&output{budget: newBudget(maxHeld), catalog: catalog, handler: h, missing: missing}}
 }
 
 // Err returns the first error of the handler. After an error, no more calls are
@@ -44,7 +44,7 @@ func (c *Connection) Sent(byClient bool, data []byte, at time.Time) {
 // Lost records that the next n bytes of the client or the server are missing.
 func (c *Connection) Lost(byClient bool, n int, at time.Time) { c.lose(c.side(byClient), n, at) }
 
-// Close ends the connection. It passes on the unanswered calls.
+// Close ends the connection. It reports the unanswered calls.
 func (c *Connection) Close() { c.finish() }
 
 func (c *Connection) side(byClient bool) *side {

@@ -288,9 +288,9 @@ func heartbeats(from, to int) []string {
 func TestRandomLosses(t *testing.T) {
 	known := catalog(t)
 	for seed := range uint64(40) {
-		whole, damaged := newNetwork(t, false), newNetwork(t, false)
+		whole, corrupt := newNetwork(t, false), newNetwork(t, false)
 		runs, last := 0, false
-		damaged.drop = func(number int) bool {
+		corrupt.drop = func(number int) bool {
 			drop := number > 3 && number%17 == int(seed)%17
 			if drop && !last {
 				runs++
@@ -298,7 +298,7 @@ func TestRandomLosses(t *testing.T) {
 			last = drop
 			return drop
 		}
-		for _, n := range []*network{whole, damaged} {
+		for _, n := range []*network{whole, corrupt} {
 			rnd := rand.New(rand.NewPCG(seed, 2))
 			client, server := n.connect(4000)
 			for id := uint32(1); id < 300; id += 3 {
@@ -331,7 +331,7 @@ func TestRandomLosses(t *testing.T) {
 		if len(all) != 300 || notes != nil {
 			t.Fatalf("seed %d: the complete capture has %d calls and the notes %q, want 300 and none", seed, len(all), notes)
 		}
-		some, notes := lines(damaged)
+		some, notes := lines(corrupt)
 		for line := range some {
 			// Incomplete calls are marked, and are not in the complete capture.
 			if !all[line] && !strings.Contains(line, "not whole") && !strings.Contains(line, "missing") {

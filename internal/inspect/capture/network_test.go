@@ -35,7 +35,7 @@ type network struct {
 	ng     bool // write a pcapng file
 	frames []pcap.Packet
 	now    time.Time
-	// drop reports whether to leave out the packet with the given number, from 0.
+	// drop reports whether to omit the packet with the given number, from 0.
 	// If it is nil, all packets are written.
 	drop    func(number int) bool
 	packets int

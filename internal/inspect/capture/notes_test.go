@@ -16,7 +16,7 @@ import (
 // Read must report what it cannot read in a capture.
 func TestNotes(t *testing.T) {
 	section := []byte("\x0a\x0d\x0d\x0a\x1c\x00\x00\x00\x4d\x3c\x2b\x1a\x09\x00\x00\x00\xff\xff\xff\xff\xff\xff\xff\xff\x1c\x00\x00\x00") // of version 9.0
-	for want, damage := range map[string]func(n *network) []byte{
+	for want, corruption := range map[string]func(n *network) []byte{
 		"note: stopped reading after 6 packets: block of 33554432 bytes exceeds": func(n *network) []byte {
 			return append(n.bytes(), 6, 0, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0)
 		},
@@ -35,7 +35,7 @@ func TestNotes(t *testing.T) {
 			whole := n.bytes()
 			return whole[:len(whole)-3]
 		},
-		"note: 1 packet truncated by the capturing program": func(n *network) []byte {
+		"note: 1 packet truncated by the snapshot length": func(n *network) []byte {
 			last := &n.frames[len(n.frames)-1]
 			last.Data = last.Data[:len(last.Data)-3]
 			return n.bytes()
@@ -50,7 +50,7 @@ func TestNotes(t *testing.T) {
 		server.send(answer(1))
 		client.send(heartbeat(2))
 		l := &log{}
-		if err := capture.Read(bytes.NewReader(damage(n)), catalog(t), l); err != nil {
+		if err := capture.Read(bytes.NewReader(corruption(n)), catalog(t), l); err != nil {
 			t.Fatal(err)
 		}
 		if found := strings.Join(l.lines, "\n"); !strings.HasPrefix(found, heartbeats(1, 2)[0]) || !strings.Contains(found, want) {
@@ -100,7 +100,7 @@ func TestHandlerError(t *testing.T) {
 	}
 }
 
-// After SaslHandshake v0, the frames of the login have no header.
+// After SaslHandshake v0, the SASL frames have no header.
 func TestTokens(t *testing.T) {
 	n := newNetwork(t, false)
 	client, server := n.connect(4000)
@@ -117,7 +117,7 @@ func TestTokens(t *testing.T) {
 }
 
 // Brokers do not answer a Produce request with acks 0. Before version 3, acks comes after
-// the client id, where a damaged request can end.
+// the client ID, where a corrupt request can end.
 func TestOldProduce(t *testing.T) {
 	for body, want := range map[string]string{"\x00\x00": ", none expected", "\xff\xff": "", "\x00": "", "": ""} {
 		n := newNetwork(t, false)
@@ -160,7 +160,7 @@ func TestLatency(t *testing.T) {
 		{capture.Call{Outcome: capture.Answered, Time: at}, false},
 		{capture.Call{Outcome: capture.Answered, ResponseTime: at}, false},
 	} {
-		if latency, known := test.call.Latency(); known != test.known || known && latency != time.Second {
+		if latency, known := test.call.Latency(); known != test.known || (known && latency != time.Second) {
 			t.Errorf("%+v: got %v, %v", test.call, latency, known)
 		}
 	}
@@ -180,10 +180,10 @@ func TestResponsesWithoutRequest(t *testing.T) {
 	const way = "note: 10.0.0.2:9092 -> 10.0.0.1:4000: "
 	want := []string{
 		requestWay + " #0 Heartbeat v0 26, 10 after 1ms",
-		way + "response with correlation id 1: its request is not in the capture",
-		way + "response with correlation id 2: its request is not in the capture",
+		way + "response with correlation ID 1: its request is not in the capture",
+		way + "response with correlation ID 2: its request is not in the capture",
 		way + "invalid frame size 3; skipping to the next valid frame",
-		way + "responses with correlation ids 3, 4, 5, 6, 7, ...: their requests are not in the capture",
+		way + "responses with correlation IDs 3, 4, 5, 6, 7, ...: their requests are not in the capture",
 		way + "7 bytes are not complete frames",
 	}
 	if d := cmp.Diff(want, linesOf(t, n.bytes())); d != "" {

@@ -12,8 +12,8 @@ import (
 )
 
 const (
-	// maxConnections limits the open connections. Above it, the half that has been
-	// silent for longest is ended.
+	// maxConnections limits the tracked connections. At the limit, the least
+	// recently active half is closed.
 	maxConnections = 1 << 16
 	// maxEnded is the number of closed connections that are kept for late packets.
 	maxEnded = 256
@@ -38,8 +38,7 @@ type packets struct {
 	unknownLinks map[pcap.LinkType]int
 }
 
-// readAll reads all packets. It returns an error if the capture ends within a
-// packet.
+// readAll processes packets until the end of the capture or the first error.
 func (p *packets) readAll(source *pcap.Reader) error {
 	for p.out.err == nil {
 		found, err := source.Next()
@@ -72,7 +71,8 @@ func (p *packets) addSegment(tcp *packet.Segment, at time.Time) {
 	key, from := connectionKey{tcp.From, tcp.To}, 0
 	c := p.connections[key]
 	if c == nil {
-		if c = p.connections[key.reverse()]; c != nil {
+		c = p.connections[key.reverse()]
+		if c != nil {
 			from = 1
 		}
 	}
@@ -87,7 +87,8 @@ func (p *packets) addSegment(tcp *packet.Segment, at time.Time) {
 	c.addSegment(from, tcp, at)
 	if c.ended && !c.listed {
 		c.listed = true
-		if p.ended = append(p.ended, c); len(p.ended) > maxEnded {
+		p.ended = append(p.ended, c)
+		if len(p.ended) > maxEnded {
 			p.end(p.ended[0])
 		}
 	}
@@ -114,7 +115,7 @@ func (p *packets) end(c *tcpConnection) {
 	}
 }
 
-// endIdle ends the half of the connections that has been silent for longest.
+// endIdle closes the least recently active half of the connections.
 func (p *packets) endIdle() {
 	list := p.list(func(c *tcpConnection) int { return c.lastPacket })
 	for _, c := range list[:len(list)/2] {

@@ -11,11 +11,9 @@ import (
 )
 
 const (
-	// maxUnconfirmed limits the wait for the end of a possible frame that does not
-	// begin with a packet. Only a complete frame shows whether it is one.
+	// maxUnconfirmed limits the bytes buffered to confirm a candidate frame.
 	maxUnconfirmed = 1 << 20
-	// minPartial is the size from which on a part of a response is enough to
-	// recognize it, if the rest is missing.
+	// minPartial is the shortest prefix that identifies a truncated response.
 	minPartial = 24
 	// maxUnidentified limits the data kept for each end while it is not known which
 	// end is the client, or which requests the server answers.
@@ -169,7 +167,7 @@ func (s *side) startsPacket(offset int) bool {
 }
 
 // looksLikeRequest reports whether data may begin with a request: it has the
-// header of a known request and a valid client id. For ApiVersions, unknown
+// header of a known request and a valid client ID. For ApiVersions, unknown
 // versions are accepted too.
 func (c *conversation) looksLikeRequest(data []byte) bool {
 	if len(data) < requestStart {
@@ -182,7 +180,7 @@ func (c *conversation) looksLikeRequest(data []byte) bool {
 }
 
 // looksOutdated reports whether data may begin with a request in a version that
-// is older than the known ones. It must have a client id, because the other
+// is older than the known ones. It must have a client ID, because the other
 // bytes prove little.
 func (c *conversation) looksOutdated(data []byte) bool {
 	if len(data) < requestStart {
@@ -190,7 +188,8 @@ func (c *conversation) looksOutdated(data []byte) bool {
 	}
 	key, version := keyAndVersion(data)
 	m := c.out.message(key)
-	return m != nil && version >= 0 && version < m.Valid.Low && binary.BigEndian.Uint16(data[requestPrefix:]) > 0 && hasClientID(data)
+	tooOld := m != nil && version >= 0 && version < m.Valid.Low
+	return tooOld && binary.BigEndian.Uint16(data[requestPrefix:]) > 0 && hasClientID(data)
 }
 
 // isOutdated decides whether a frame in an outdated version begins at the given
@@ -203,13 +202,13 @@ func (c *conversation) isOutdated(s *side, at int) verdict {
 		return no // servers do not open connections
 	case end > len(s.data) && end-at < maxUnconfirmed && !c.atEnd:
 		return unsure
-	case end == len(s.data) || end < len(s.data) && s.startsPacket(end):
+	case end == len(s.data) || (end < len(s.data) && s.startsPacket(end)):
 		return yes
 	}
 	return no
 }
 
-// hasClientID reports whether the size and the client id in the header of a
+// hasClientID reports whether the size and the client ID in the header of a
 // request are valid.
 func hasClientID(data []byte) bool {
 	size := int64(int32(binary.BigEndian.Uint32(data)))
@@ -221,7 +220,7 @@ func hasClientID(data []byte) bool {
 		return false
 	}
 	end := min(int64(len(data)), requestStart+max(length, 0))
-	// An incomplete client id may end within a character.
+	// An incomplete client ID may end within a character.
 	return end < requestStart+length || utf8.Valid(data[requestStart:end])
 }
 
@@ -270,8 +269,9 @@ func (c *conversation) looksLikeResponse(data []byte) bool {
 // startsPacket is set if a packet begins with data.
 func (c *conversation) isResponse(data []byte, startsPacket bool) verdict {
 	size := 4 + int(binary.BigEndian.Uint32(data))
-	v := c.canRead(data, size, model.Response, c.pending[correlationID(data)])
-	if v == no && len(data) < size && startsPacket && len(data) >= minPartial && c.mayBeResponse(data, c.pending[correlationID(data)]) {
+	call := c.pending[correlationID(data)]
+	v := c.canRead(data, size, model.Response, call)
+	if v == no && len(data) < size && startsPacket && len(data) >= minPartial && c.mayBeResponse(data, call) {
 		return yes
 	}
 	return v
@@ -298,7 +298,7 @@ func (c *conversation) canRead(data []byte, size int, t model.MessageType, call 
 // call.
 func (c *conversation) mayBeResponse(data []byte, call *Call) bool {
 	d := c.decode(data, model.Response, call)
-	return d == nil || d.Fault != nil && d.Fault.Short
+	return d == nil || (d.Fault != nil && d.Fault.Short)
 }
 
 // decode decodes a frame as the request or response of a call. It returns nil

@@ -7,9 +7,8 @@ import (
 	"time"
 )
 
-// isHandshake reports whether the call is a SaslHandshake of version 0. After
-// it, the client sends tokens of the authentication: frames without a header,
-// which may be empty.
+// isHandshake reports whether the call is SaslHandshake v0, which is followed
+// by raw tokens: frames that have no header and may be empty.
 func isHandshake(call *Call) bool {
 	const saslHandshake = 17
 	return call.APIKey == saslHandshake && call.Version == 0
@@ -32,13 +31,13 @@ func (c *conversation) token(frame []byte, at time.Time) {
 	c.addHeld(len(frame) + callCost)
 	if len(c.tokens) > maxPending {
 		c.tokens[0].Outcome = GivenUp
-		c.tokenAnswer(nil, time.Time{})
+		c.completeToken(nil, time.Time{})
 	}
 }
 
-// tokenAnswer completes the oldest token. answer is nil if the token was not
+// completeToken completes the oldest token. answer is nil if the token was not
 // answered.
-func (c *conversation) tokenAnswer(answer []byte, at time.Time) {
+func (c *conversation) completeToken(answer []byte, at time.Time) {
 	call := c.tokens[0]
 	c.tokens = slices.Delete(c.tokens, 0, 1)
 	c.addHeld(-len(call.Request) - callCost)
@@ -60,7 +59,10 @@ func protocol(first []byte) string {
 	if IsTLS(first) {
 		return "TLS"
 	}
-	for _, start := range []string{"GET ", "POST ", "PUT ", "HEAD ", "DELETE ", "OPTIONS ", "CONNECT ", "PATCH ", "HTTP/", "PRI * HTTP/2"} {
+	httpPrefixes := []string{
+		"GET ", "POST ", "PUT ", "HEAD ", "DELETE ", "OPTIONS ", "CONNECT ", "PATCH ", "HTTP/", "PRI * HTTP/2",
+	}
+	for _, start := range httpPrefixes {
 		if bytes.HasPrefix(first, []byte(start)) {
 			return "HTTP"
 		}

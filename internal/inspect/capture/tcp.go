@@ -10,17 +10,16 @@ import (
 )
 
 const (
-	// maxWindow limits the distance of sequence numbers in one connection. TCP does
-	// not allow more data in transit.
+	// maxWindow is the largest TCP window.
 	maxWindow = 1 << 30
-	// lateWindow is the distance from the end of a closed connection up to which a
-	// packet still belongs to it, and not to the next one.
+	// lateWindow is the sequence distance within which a segment still belongs
+	// to a closed connection rather than to its successor.
 	lateWindow = 1 << 20
-	// maxLatePackets is the number of packets after which bytes count as missing
-	// if the receiver has acknowledged them. Until then, they may be stored late.
+	// maxLatePackets is how many packets to wait for data that has been
+	// acknowledged but not captured.
 	maxLatePackets = 8
-	// maxWaiting and maxSegments limit the bytes and segments that wait for earlier
-	// ones. Above them, the earlier ones count as missing.
+	// maxWaiting and maxSegments limit out-of-order data. Beyond them, the gap
+	// counts as lost.
 	maxWaiting  = 8 << 20
 	maxSegments = 1 << 14
 )
@@ -82,7 +81,7 @@ func (c *tcpConnection) isNewConnection(from int, tcp *packet.Segment) bool {
 	if d < 0 {
 		d = -d
 	}
-	return c.ended && d > lateWindow || !s.syn && d > maxWindow
+	return (c.ended && d > lateWindow) || (!s.syn && d > maxWindow)
 }
 
 // addSegment adds a segment that was sent by the given end.
@@ -97,7 +96,8 @@ func (c *tcpConnection) addSegment(from int, tcp *packet.Segment, at time.Time) 
 			c.sides[from].fromStart = true
 		}
 		s.syn = true
-		if c.opener = &c.sides[from]; tcp.ACK {
+		c.opener = &c.sides[from]
+		if tcp.ACK {
 			c.opener = &c.sides[1-from]
 		}
 		if tcp.ACK && !opposite.known {
@@ -121,7 +121,7 @@ func (c *tcpConnection) addSegment(from int, tcp *packet.Segment, at time.Time) 
 	if tcp.FIN {
 		s.end, s.hasEnd = seq+uint32(len(tcp.Data)), true
 	}
-	c.ended = c.ended || tcp.RST || s.hasEnd && opposite.hasEnd
+	c.ended = c.ended || tcp.RST || (s.hasEnd && opposite.hasEnd)
 	for i := range c.streams {
 		c.skipLost(i)
 	}
@@ -172,7 +172,7 @@ func (c *tcpConnection) addData(from int, seq uint32, data []byte, at time.Time)
 	c.deliver(from)
 }
 
-// deliver passes on the waiting segments up to the next gap.
+// deliver consumes the waiting segments up to the next gap.
 func (c *tcpConnection) deliver(from int) {
 	s := &c.streams[from]
 	n := 0
@@ -200,7 +200,9 @@ func (c *tcpConnection) skipLost(from int) {
 	s := &c.streams[from]
 	for len(s.waiting) > 0 {
 		received := s.hasAck && distance(s.acked, s.waiting[0].seq) >= 0
-		if !(received && c.packets-s.gapSince >= maxLatePackets) && s.bytes <= maxWaiting && len(s.waiting) <= maxSegments {
+		overdue := received && c.packets-s.gapSince >= maxLatePackets
+		full := s.bytes > maxWaiting || len(s.waiting) > maxSegments
+		if !overdue && !full {
 			return
 		}
 		c.skipTo(from, s.waiting[0].seq, s.waiting[0].at)

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"unicode"
 )
 
 // wrappers lists what programs and tools print before and after bytes. The bytes
@@ -20,7 +21,8 @@ var wrappers = []struct{ before, after string }{
 var (
 	// declaration matches the start of a declaration or an assignment. A value must
 	// follow, so base64 with an equals sign does not match.
-	declaration = regexp.MustCompile("^[A-Za-z_][\\w\\s\\[\\]:;&*<>.,]*=\\s*(?:[\\[{(\"'&<]|new |b['\"]|bytes|bytearray|byteArrayOf|Array|Buffer|Uint8Array|vec)")
+	declaration = regexp.MustCompile("^[A-Za-z_][\\w\\s\\[\\]:;&*<>.,]*=\\s*(?:[\\[{(\"'&<]|" +
+		"new |b['\"]|bytes|bytearray|byteArrayOf|Array|Buffer|Uint8Array|vec)")
 	// xxd -i also declares the number of bytes, and Node prints it before them.
 	lengths = regexp.MustCompile(`;\s*unsigned int \w+_len = \d+;$|^(?:Uint8Array|Buffer)\(\d+\)\s*`)
 	// Node writes a Buffer as an object in JSON.
@@ -33,8 +35,8 @@ var (
 	character = regexp.MustCompile(`'(?:[^'\\]|\\[^x]|\\x[0-9a-fA-F]{2})'`)
 )
 
-// unwrapCode returns the bytes in a piece of a program, without the declaration
-// and the type around them. Other text stays as it is.
+// unwrapCode strips the declaration, type and comments from pasted source code.
+// Other text is unchanged.
 func unwrapCode(text string) string {
 	if strings.ContainsAny(text, "[{(") && !inQuotes.MatchString(text) {
 		text = strings.TrimSpace(comment.ReplaceAllString(text, ""))
@@ -53,7 +55,8 @@ func unwrapCode(text string) string {
 			continue
 		}
 		inner, found = strings.CutSuffix(strings.TrimSuffix(inner, ";"), w.after)
-		if inner = strings.TrimSpace(inner); !found {
+		inner = strings.TrimSpace(inner)
+		if !found {
 			continue
 		}
 		if strings.IndexAny(inner, `[{"'b`) == 0 {
@@ -64,8 +67,9 @@ func unwrapCode(text string) string {
 	return text
 }
 
-// numberCharacters replaces bytes in single quotes by numbers, in the given format.
-func numberCharacters(text, format string) string {
+// replaceCharLiterals rewrites character literals as numbers in the given
+// format.
+func replaceCharLiterals(text, format string) string {
 	if !strings.Contains(text, "'") {
 		return text
 	}
@@ -78,12 +82,13 @@ func numberCharacters(text, format string) string {
 	})
 }
 
-// areDecimals reports whether numbers without brackets can only be decimal. They
+// isDecimalList reports whether numbers without brackets can only be decimal. They
 // are not hexadecimal if one has three digits or a sign. Another must have a single
 // digit, so that a missing space between hexadecimal digits is not mistaken for it.
-func areDecimals(text string) bool {
+func isDecimalList(text string) bool {
 	long, short := false, false
-	for word := range strings.FieldsFuncSeq(text, func(c rune) bool { return c == ',' || c == ' ' || c == '\n' || c == '\t' || c == '\r' }) {
+	isSeparator := func(c rune) bool { return c == ',' || unicode.IsSpace(c) }
+	for word := range strings.FieldsFuncSeq(text, isSeparator) {
 		if _, err := strconv.Atoi(word); err != nil {
 			return false
 		}

@@ -47,7 +47,7 @@ func readRun(text string) ([]byte, error) {
 	for _, base := range []int{16, 8, 10} {
 		b, err := readRows(lines, base)
 		switch {
-		case errors.Is(err, errLeftOut):
+		case errors.Is(err, errTooManyRepeats):
 			return nil, err
 		case err == nil && found != nil && !bytes.Equal(b, found):
 			return nil, errors.New("the offsets may be hexadecimal, octal or decimal; dump all lines, without asterisks (-v)")
@@ -66,8 +66,9 @@ func readRun(text string) ([]byte, error) {
 	return found, nil
 }
 
-// errLeftOut means that asterisks replace too many lines.
-var errLeftOut = fmt.Errorf("asterisks replace more than %d bytes of the dump; use the original bytes instead", maxRepeated)
+// errTooManyRepeats means that asterisks replace too many lines.
+var errTooManyRepeats = fmt.Errorf("asterisks replace more than %d bytes of the dump; use the original bytes instead",
+	maxRepeated)
 
 // readRows parses the lines, with offsets of the given base.
 func readRows(lines []dumpLine, base int) ([]byte, error) {
@@ -92,7 +93,7 @@ func readRows(lines []dumpLine, base int) ([]byte, error) {
 			case i == len(lines)-1 || len(last) == 0 || offsets[i+1] < have || more%uint64(len(last)) != 0:
 				return nil, fmt.Errorf("line %d: the next line must show how often the previous line is repeated", line.number)
 			case more > maxRepeated-repeated:
-				return nil, fmt.Errorf("line %d: %w", line.number, errLeftOut)
+				return nil, fmt.Errorf("line %d: %w", line.number, errTooManyRepeats)
 			}
 			repeated += more
 			dst = append(dst, bytes.Repeat(last, int(more)/len(last))...)
@@ -115,8 +116,9 @@ func readRows(lines []dumpLine, base int) ([]byte, error) {
 		b, text, separate := rowBytes(line.rest, want)
 		text = withoutGap(text, len(b))
 		switch {
-		case hasWords(line.rest, len(b)) && (!line.colon || text != "" && visible(text) != visible(string(b))):
-			return nil, fmt.Errorf("line %d: the digits are grouped into words of unknown byte order; use hexdump -C or od -tx1", line.number)
+		case hasWords(line.rest, len(b)) && (!line.colon || (text != "" && visible(text) != visible(string(b)))):
+			return nil, fmt.Errorf("line %d: the digits are grouped into words of unknown byte order; use hexdump -C or od -tx1",
+				line.number)
 		case !isLast && !lines[i+1].repeat && len(b) != want:
 			return nil, fmt.Errorf("line %d: found %d bytes, but the next offset is %d higher", line.number, len(b), want)
 		case isLast && len(b) == 0 && strings.TrimSpace(line.rest) != "":
@@ -140,22 +142,25 @@ func readRows(lines []dumpLine, base int) ([]byte, error) {
 func looksLikeDump(text string) bool {
 	lines, _, err := dumpLines(text)
 	if err != nil {
-		// The text is a damaged dump if its first line has the marks of one.
+		// The text is a corrupt dump if its first line has the marks of one.
 		return strings.HasPrefix(text, "+--") || strings.HasPrefix(text, "|") || strings.Contains(text, "0x0000:")
 	}
 	if len(lines) > 1 {
 		for _, base := range []int{16, 8, 10} {
 			first, err1 := strconv.ParseUint(lines[0].offset, base, 48)
 			second, err2 := strconv.ParseUint(lines[1].offset, base, 48)
-			if lines[1].repeat || err1 == nil && err2 == nil && second-first <= maxRow*4 {
+			if lines[1].repeat || (err1 == nil && err2 == nil && second-first <= maxRow*4) {
 				return true
 			}
 		}
 		return false
 	}
 	after := strings.TrimPrefix(text, lines[0].offset)
-	return lines[0].rest != "" && (lines[0].number > 1 || strings.HasPrefix(text, "|") || strings.HasPrefix(after, "  ") || strings.HasPrefix(after, " |") ||
-		strings.Contains(strings.Fields(text)[0], ":") || strings.HasPrefix(text, "+"))
+	hasHeading := lines[0].number > 1
+	hasBorder := strings.HasPrefix(text, "|") || strings.HasPrefix(text, "+")
+	hasSeparator := strings.HasPrefix(after, "  ") || strings.HasPrefix(after, " |") ||
+		strings.Contains(strings.Fields(text)[0], ":")
+	return lines[0].rest != "" && (hasHeading || hasBorder || hasSeparator)
 }
 
 // rowBytes parses up to want bytes of a line. They end at a gap, a bar or
@@ -169,7 +174,7 @@ func rowBytes(rest string, want int) (dst []byte, text string, separate bool) {
 	for rest != "" {
 		if len(dst) == want {
 			// Some tools write a single space after a full row.
-			return dst, rest, isBorder(rest[0]) || want == maxRow && isTextOf(rest, dst)
+			return dst, rest, isBorder(rest[0]) || (want == maxRow && isTextOf(rest, dst))
 		}
 		group, after, _ := strings.Cut(rest, " ")
 		b, err := hex.DecodeString(group)

@@ -13,7 +13,7 @@ func dumpLines(text string) (lines []dumpLine, packets bool, err error) {
 	for line := range strings.Lines(text) {
 		number++
 		trimmed := strings.TrimSpace(line)
-		if strings.Trim(trimmed, "+-") == "" || len(lines) == 0 && isHeading(trimmed) {
+		if strings.Trim(trimmed, "+-") == "" || (len(lines) == 0 && isHeading(trimmed)) {
 			continue
 		}
 		if trimmed == "*" && len(lines) > 0 {
@@ -37,11 +37,12 @@ func dumpLines(text string) (lines []dumpLine, packets bool, err error) {
 		offset, colon := strings.CutSuffix(strings.TrimSuffix(offset, "|"), ":")
 		if digits, found := strings.CutPrefix(offset, "0x"); found {
 			offset = digits
-			if packets = true; strings.Trim(digits, "0") == "" && len(lines) > 0 {
+			packets = true
+			if strings.Trim(digits, "0") == "" && len(lines) > 0 {
 				return nil, true, errors.New("there are several packets; write them to a file with tcpdump -w, and decode the file")
 			}
 		} else if packets && len(lines) > 0 {
-			return nil, true, fmt.Errorf("line %d is not part of the packet; to decode several packets, write them to a file with tcpdump -w", number)
+			return nil, true, fmt.Errorf("line %d is not part of the packet; to decode several, use tcpdump -w", number)
 		}
 		if strings.Trim(offset, hexDigits) != "" || len(offset) < 4 {
 			if len(lines) == 0 && strings.Contains(text, "0x0000:") {

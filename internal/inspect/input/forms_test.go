@@ -198,8 +198,8 @@ func TestForms(t *testing.T) {
 	}
 }
 
-// TestRefused: text that may mean different bytes, or none, must be rejected.
-func TestRefused(t *testing.T) {
+// TestRejected: text that may mean different bytes, or none, must be rejected.
+func TestRejected(t *testing.T) {
 	for text, want := range map[string]string{
 		"10, 20, 30, 40":  "may be decimal",
 		"0, 0, 21, 2":     "may be decimal",

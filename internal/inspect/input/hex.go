@@ -80,7 +80,8 @@ func readSeparated(text, separator string) ([]byte, error) {
 // They may be in the notation of a programming language, with commas, casts and
 // braces.
 func readMarked(text, mark string) ([]byte, error) {
-	if digits, found := strings.CutPrefix(text, mark); found && len(digits) > 2 && strings.Trim(digits, hexDigits) == "" && mark != `\x` {
+	digits, found := strings.CutPrefix(text, mark)
+	if found && len(digits) > 2 && strings.Trim(digits, hexDigits) == "" && mark != `\x` {
 		b, err := hex.DecodeString(digits)
 		if err != nil {
 			return nil, fmt.Errorf("odd number of digits: %d", len(digits))
@@ -92,7 +93,7 @@ func readMarked(text, mark string) ([]byte, error) {
 		if text, err = unwrap(text); err != nil {
 			return nil, err
 		}
-		text = numberCharacters(text, "0x%02x")
+		text = replaceCharLiterals(text, "0x%02x")
 	}
 	text = strings.ReplaceAll(text, "(byte)", "")
 	if mark == `\x` {
@@ -104,7 +105,7 @@ func readMarked(text, mark string) ([]byte, error) {
 	for _, word := range strings.Fields(text) {
 		digits, found := strings.CutPrefix(word, mark)
 		n, err := strconv.ParseUint(digits, 16, 8)
-		if !found || err != nil || len(digits) > 2 || mark == `\x` && len(digits) != 2 {
+		if !found || err != nil || len(digits) > 2 || (mark == `\x` && len(digits) != 2) {
 			return nil, fmt.Errorf("found %.30q, want a byte such as %s0f", word, mark)
 		}
 		dst = append(dst, byte(n))
@@ -136,7 +137,7 @@ func readBase64(text string) ([]byte, error) {
 func joinLines(text string) (string, error) {
 	lines := strings.Fields(text)
 	for i, line := range lines {
-		if len(line) != len(lines[0]) && i < len(lines)-1 || len(line) > len(lines[0]) {
+		if (len(line) != len(lines[0]) && i < len(lines)-1) || len(line) > len(lines[0]) {
 			return "", errors.New("not base64: the lines have different lengths")
 		}
 	}

@@ -1,7 +1,5 @@
-// Package input parses bytes in the forms in which people have them: raw, as
-// hexadecimal digits, numbers in brackets, a string literal, base64 or a dump
-// with offsets. If a text could mean different bytes, it returns an error
-// instead of guessing.
+// Package input parses pasted bytes: hex, base64, hex dumps, byte arrays and
+// string literals. It rejects ambiguous text instead of guessing.
 package input
 
 import (
@@ -51,12 +49,12 @@ func Read(text []byte, form Form) ([]byte, error) {
 		return nil, err
 	case kind == binaryData && form == Auto:
 		return text, nil
-	case kind == foreignText && (form == Dump || form == Auto && looksLikeDump(strings.TrimSpace(plain))):
+	case kind == nonASCIIText && (form == Dump || (form == Auto && looksLikeDump(strings.TrimSpace(plain)))):
 		return readDump(plain) // the text after the bytes may have any character
-	case kind == foreignText && form == Auto:
+	case kind == nonASCIIText && form == Auto:
 		return nil, errors.New("the text has characters that are not valid in any form")
 	case kind != asciiText:
-		return nil, errors.New("not an ASCII text")
+		return nil, errors.New("the input is not ASCII text")
 	}
 	switch form {
 	case Hex:
@@ -80,9 +78,9 @@ func Read(text []byte, form Form) ([]byte, error) {
 	return b, nil
 }
 
-// readAuto detects the form of text and parses it. Each form has a mark that no
-// other form has. So a mistake in a text is reported, and does not make it look
-// like another form.
+// readAuto detects the form of text and parses it. Detection relies on syntax
+// unique to each form, so that a typo causes an error rather than a different
+// reading.
 func readAuto(text string) ([]byte, error) {
 	text = strings.TrimSpace(text)
 	isDump := looksLikeDump(text)
@@ -102,7 +100,7 @@ func readAuto(text string) ([]byte, error) {
 		b, err := readDump(text)
 		return b, inForm(err, "a dump")
 	}
-	if list := numberCharacters(text, "%d"); areDecimals(list) {
+	if list := replaceCharLiterals(text, "%d"); isDecimalList(list) {
 		if b, err := readNumbers(list); err == nil {
 			return b, nil
 		}
@@ -123,13 +121,13 @@ func readAuto(text string) ([]byte, error) {
 	case err != nil:
 		return nil, asHex(hexErr)
 	case looksLikeDigits(text):
-		return nil, fmt.Errorf("this may be base64, or hex with a mistake (%w)", hexErr)
+		return nil, fmt.Errorf("this may be base64, or hex with a typo (%w)", hexErr)
 	}
 	return b, nil
 }
 
 // looksLikeDigits reports whether text, which is valid base64, may be
-// hexadecimal digits with a mistake. Usually about a third of the characters in
+// hexadecimal digits with a typo. Usually about a third of the characters in
 // base64 are such digits. The letter A does not count, because base64 writes
 // zeros with it.
 func looksLikeDigits(text string) bool {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
 	"github.com/kgen-go/kgen/internal/inspect/input"
 )
 
@@ -115,7 +116,7 @@ func TestEscapes(t *testing.T) {
 		if err != nil {
 			got = []byte(err.Error())
 		}
-		if !strings.Contains(string(got), want) || err == nil && string(got) != want {
+		if !strings.Contains(string(got), want) || (err == nil && string(got) != want) {
 			t.Errorf("%s: found %q, want %q", text, got, want)
 		}
 	}

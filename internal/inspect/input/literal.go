@@ -29,7 +29,7 @@ func readLiteral(text string) ([]byte, error) {
 	var dst []byte
 	for text != "" {
 		text = strings.TrimPrefix(text, "b")
-		if text == "" || text[0] != '"' && text[0] != '\'' {
+		if text == "" || (text[0] != '"' && text[0] != '\'') {
 			return nil, errors.New("unexpected text after the closing quote")
 		}
 		end := closingQuote(text)
@@ -43,7 +43,8 @@ func readLiteral(text string) ([]byte, error) {
 		dst = append(dst, piece...)
 		text = strings.TrimSpace(text[end+1:])
 		if next, joined := strings.CutPrefix(text, "+"); joined {
-			if text = strings.TrimSpace(next); text == "" {
+			text = strings.TrimSpace(next)
+			if text == "" {
 				return nil, errors.New("a string must follow the plus sign")
 			}
 		}
@@ -121,7 +122,7 @@ func unescape(text string) ([]byte, error) {
 			return nil, fmt.Errorf(`invalid escape \%s`, printable.Line(text[i:i+1]))
 		}
 		n, err := strconv.ParseUint(digits, base, bits)
-		if err != nil || base == 16 && len(digits) != bits/4 {
+		if err != nil || (base == 16 && len(digits) != bits/4) {
 			return nil, fmt.Errorf("invalid escape with the digits %q", digits)
 		}
 		if bits == 16 {

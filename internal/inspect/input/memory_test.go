@@ -10,7 +10,7 @@ import (
 	"github.com/kgen-go/kgen/internal/inspect/input"
 )
 
-// TestMemory parses large texts in each form, and the same texts with a mistake
+// TestMemory parses large texts in each form, and the same texts with a typo
 // at the end. The memory in use must stay below the documented limit.
 func TestMemory(t *testing.T) {
 	b := make([]byte, 1<<16)
@@ -25,7 +25,7 @@ func TestMemory(t *testing.T) {
 	for _, name := range names {
 		print := printers[name]
 		texts[name] = print(b)
-		texts[name+" with a mistake at the end"] = print(b) + "?"
+		texts[name+" with a typo at the end"] = print(b) + "?"
 	}
 	for name, text := range texts {
 		var before, after runtime.MemStats

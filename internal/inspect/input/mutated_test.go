@@ -83,7 +83,7 @@ var (
 func canBe(text string, b []byte) bool {
 	lower := strings.ToLower(text)
 	for _, print := range printers {
-		if again := strings.ToLower(print(b)); squeeze(again) == squeeze(lower) || isDump(text) && squeeze(rowsOnly(again)) == squeeze(rowsOnly(lower)) {
+		if again := strings.ToLower(print(b)); squeeze(again) == squeeze(lower) || (isDump(text) && squeeze(rowsOnly(again)) == squeeze(rowsOnly(lower))) {
 			return true
 		}
 	}

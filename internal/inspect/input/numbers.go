@@ -27,13 +27,14 @@ func unwrap(text string) (string, error) {
 	text = strings.TrimSuffix(strings.TrimSpace(text), ";")
 	for _, prefix := range prefixes {
 		if rest, found := strings.CutPrefix(text, prefix); found {
-			if text = strings.TrimSpace(rest); strings.HasSuffix(prefix, "(") {
+			text = strings.TrimSpace(rest)
+			if strings.HasSuffix(prefix, "(") {
 				text = strings.TrimSuffix(text, ")")
 			}
 			break
 		}
 	}
-	if len(text) >= 2 && (text[0] == '[' && text[len(text)-1] == ']' || text[0] == '{' && text[len(text)-1] == '}') {
+	if len(text) >= 2 && ((text[0] == '[' && text[len(text)-1] == ']') || (text[0] == '{' && text[len(text)-1] == '}')) {
 		return text[1 : len(text)-1], nil
 	}
 	return "", errors.New("the brackets do not contain all of the text")
@@ -49,7 +50,7 @@ func readNumbers(text string) ([]byte, error) {
 			return nil, err
 		}
 	}
-	inner = numberCharacters(inner, "%d")
+	inner = replaceCharLiterals(inner, "%d")
 	words := strings.Fields(inner)
 	if strings.Contains(inner, ",") {
 		words = strings.Split(strings.TrimSuffix(strings.TrimSpace(inner), ","), ",")

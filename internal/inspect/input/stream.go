@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// serverStart matches the first line that a server sends in a stream that Wireshark
-// follows. Its lines are indented and have their own offsets.
+// serverStart matches the server's first line in Wireshark's Follow TCP Stream
+// view. The server's lines are indented and have their own offsets.
 var serverStart = regexp.MustCompile(`(?m)^(?:\t| {4})0{8}  `)
 
 // readDump parses lines that begin with an offset: one dump, or both sides of a stream

@@ -9,13 +9,13 @@ import (
 	"github.com/kgen-go/kgen/internal/text/charset"
 )
 
-// kind is the result of looking for text in bytes.
+// A kind classifies input as text or binary.
 type kind uint8
 
 const (
-	binaryData  kind = iota
-	asciiText        // printable ASCII, in any encoding
-	foreignText      // text with other characters
+	binaryData   kind = iota
+	asciiText         // printable ASCII, in any encoding
+	nonASCIIText      // text with other characters
 )
 
 // foreign replaces characters that are not valid in any form.
@@ -30,7 +30,7 @@ func asText(text []byte) (string, kind, error) {
 	}
 	converted, err := charset.UTF8(text)
 	if err != nil {
-		return "", foreignText, err
+		return "", nonASCIIText, err
 	}
 	if !utf8.Valid(converted) {
 		return "", binaryData, nil
@@ -41,23 +41,23 @@ func asText(text []byte) (string, kind, error) {
 		case c > 0x7f && unicode.Is(unicode.Zs, c): // web pages and chats replace spaces
 			spaces = true
 			return ' '
-		case c == '\n' || c == '\r' || c == '\t' || c >= ' ' && c < 0x7f:
+		case c == '\n' || c == '\r' || c == '\t' || (c >= ' ' && c < 0x7f):
 			return c
 		case c < ' ':
 			found = binaryData
 		case found == asciiText:
-			found = foreignText
+			found = nonASCIIText
 		}
 		return foreign
 	}, string(converted))
 	if !strings.Contains(plain, "\n") {
-		plain = strings.ReplaceAll(plain, "\r", "\n") // old Macs end lines so
+		plain = strings.ReplaceAll(plain, "\r", "\n") // classic Mac OS line endings
 	}
 	if spaces && found == asciiText && strings.ContainsAny(plain, `"'`) {
-		found = foreignText // the space may be one of the bytes
+		found = nonASCIIText // the space may be one of the bytes
 	}
 	if found == binaryData && charset.IsUTF16(text) {
-		found = foreignText // a byte order mark always means text
+		found = nonASCIIText // a byte order mark always means text
 	}
 	return plain, found, nil
 }

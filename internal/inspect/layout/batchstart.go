@@ -49,8 +49,7 @@ func (b BatchStart) IsPlausible() bool {
 	return size >= minMessage && b[magicEnd-1] <= 1 && b[magicEnd]&0xf0 == 0
 }
 
-// checksumMatches reports whether b, which must be a whole batch, has the
-// checksum that it contains.
+// checksumMatches verifies the CRC of b, which must be a whole batch.
 func (b BatchStart) checksumMatches() bool {
 	if b.magic() == 2 {
 		return binary.BigEndian.Uint32(b[17:]) == crc32.Checksum(b[21:], crc32.MakeTable(crc32.Castagnoli))

@@ -13,9 +13,9 @@ import (
 // separately. Messages are looked up in the order of the sets.
 type Catalog struct{ Sets []Set }
 
-// Set has the messages of one schema folder and their source.
+// Set has the messages of one schema directory and their source.
 type Set struct {
-	Name string // name of the folder
+	Name string // name of the directory
 	*model.Set
 	Files []*schema.File
 	// Borrowed is set if the set only provides the headers that another set does

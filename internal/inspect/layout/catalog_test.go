@@ -54,7 +54,7 @@ func TestLoad(t *testing.T) {
 		t.Errorf("invalid schema: found the error %v", err)
 	}
 	if _, err := layout.Load(unreadable{}); !errors.Is(err, fs.ErrPermission) {
-		t.Errorf("unreadable folder: found the error %v", err)
+		t.Errorf("unreadable directory: found the error %v", err)
 	}
 }
 

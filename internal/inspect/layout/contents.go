@@ -11,9 +11,8 @@ import (
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
-// Content describes the key or the value of a record that Kafka itself has
-// written. It is a message after a prefix of a few numbers, which identify the
-// message.
+// Content describes the key or value of an internal record: a message preceded
+// by its type, its version or both.
 type Content struct {
 	// Message is nil if it is unknown; Why then has the reason.
 	Message *model.Message
@@ -62,17 +61,16 @@ var metadataTopics = map[string]string{
 	"__remote_log_metadata": "RemoteLogSegmentMetadataRecord",
 }
 
-// InternalTopic returns the topic of a folder with partition logs, such as
-// "__consumer_offsets-12". found is false if the topic is not one of Kafka's
-// own. The folder may have a suffix after a dot, which brokers append before
-// they move or delete it.
-func InternalTopic(folder string) (topic string, found bool) {
-	folder, _, _ = strings.Cut(folder, ".")
-	i := strings.LastIndexByte(folder, '-')
+// InternalTopic returns the topic of a partition directory such as
+// "__consumer_offsets-12", and whether it is internal. It ignores the suffix
+// that brokers add before moving or deleting the directory.
+func InternalTopic(dir string) (topic string, found bool) {
+	dir, _, _ = strings.Cut(dir, ".")
+	i := strings.LastIndexByte(dir, '-')
 	if i < 0 {
 		return "", false
 	}
-	topic, partition := folder[:i], folder[i+1:]
+	topic, partition := dir[:i], dir[i+1:]
 	if _, err := strconv.ParseUint(partition, 10, 31); err != nil {
 		return "", false
 	}
@@ -130,7 +128,8 @@ func versionBefore(m *model.Message, data []byte) *Content {
 	if !m.Valid.Contains(version) {
 		return unknown("unknown version %d of %s (known: %s)", version, m.Name, m.Valid)
 	}
-	return &Content{Message: m, Version: version, prefix: []prefix{{"version", "int16", "version of the message", 2, int64(version)}}}
+	p := prefix{"version", "int16", "version of the message", 2, int64(version)}
+	return &Content{Message: m, Version: version, prefix: []prefix{p}}
 }
 
 // metadataContent describes a metadata record. There are three varints before

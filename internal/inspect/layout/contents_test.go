@@ -82,7 +82,7 @@ func TestContents(t *testing.T) {
 			batch := batchOf(t, &records.BuilderOptions{Control: test.control}, unhexOrNil(t, test.key), unhexOrNil(t, test.value))
 			tree := catalog.Batches(batch, test.topic, layout.Options{})
 			if !tree.OK() {
-				t.Errorf("unexpected damage: %v", tree.Damaged)
+				t.Errorf("unexpected corruption: %v", tree.Damaged)
 			}
 			checkNodes(t.Errorf, tree.Root, len(tree.Bytes))
 			var text strings.Builder
@@ -96,9 +96,9 @@ func TestContents(t *testing.T) {
 	}
 }
 
-// TestDamagedContents: values that do not fit their schema must be reported.
+// TestCorruptContents: values that do not fit their schema must be reported.
 // Unknown versions and types must be ignored.
-func TestDamagedContents(t *testing.T) {
+func TestCorruptContents(t *testing.T) {
 	catalog := embedded(t)
 	key := hextest.Bytes(t, "0001 0001 67 0001 74 00000003")
 	for value, want := range map[string]string{
@@ -171,14 +171,14 @@ func TestContentsWithoutSchemas(t *testing.T) {
 }
 
 func TestInternalTopic(t *testing.T) {
-	for folder, want := range map[string]string{
+	for dir, want := range map[string]string{
 		"__consumer_offsets-12": "__consumer_offsets", "__cluster_metadata-0": "__cluster_metadata", "orders-3": "", "__consumer_offsets": "",
 		"__consumer_offsets-a": "", "__consumer_offsets-9": "__consumer_offsets", "__consumer_offsets-2147483647": "__consumer_offsets", "__consumer_offsets-2147483648": "",
 		"__consumer_offsets-12.0123456789abcdef0123456789abcdef-future": "__consumer_offsets", "orders-3.0123456789abcdef0123456789abcdef-delete": "",
 	} {
-		topic, found := layout.InternalTopic(folder)
-		if found != (want != "") || found && topic != want {
-			t.Errorf("%s: %q, %v, want %q", folder, topic, found, want)
+		topic, found := layout.InternalTopic(dir)
+		if found != (want != "") || (found && topic != want) {
+			t.Errorf("%s: %q, %v, want %q", dir, topic, found, want)
 		}
 	}
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // Encode encodes a message with the given parts. If header is nil, the header
-// has correlation id 0, an empty client id and no tagged fields.
+// has correlation ID 0, an empty client ID and no tagged fields.
 func (c *Catalog) Encode(m *model.Message, version int16, parts Parts, header, body *value.Struct) ([]byte, error) {
 	if parts == BodyOnly {
 		return value.Append(nil, m, body, version)

@@ -10,8 +10,8 @@ import (
 	"github.com/kgen-go/kgen/internal/model/value"
 )
 
-// partsWords has the names of [Parts] in envelopes.
-var partsWords = []string{BodyOnly: "body", WithHeader: "header", WholeFrame: "frame"}
+// partsNames has the names of [Parts] in envelopes.
+var partsNames = []string{BodyOnly: "body", WithHeader: "header", WholeFrame: "frame"}
 
 // envelope is a message as JSON, with everything that is needed to encode it.
 type envelope struct {
@@ -26,14 +26,14 @@ type envelope struct {
 // the inverse. d must have been decoded with Options.Values.
 func (d *Decoded) Envelope() ([]byte, error) {
 	if d.Fault != nil {
-		return nil, fmt.Errorf("%s v%d is damaged: %v", d.Message.Name, d.Version, d.Fault)
+		return nil, fmt.Errorf("%s v%d is corrupt: %v", d.Message.Name, d.Version, d.Fault)
 	}
 	body, err := value.JSON(d.Message, d.Body, d.Version)
 	if err != nil {
 		return nil, err
 	}
 	// Written without package json, because bodies may be large. Names are ASCII.
-	text := fmt.Appendf(nil, `{"message":"%s","version":%d,"parts":"%s",`, d.Message.Name, d.Version, partsWords[d.Parts])
+	text := fmt.Appendf(nil, `{"message":"%s","version":%d,"parts":"%s",`, d.Message.Name, d.Version, partsNames[d.Parts])
 	if d.Parts != BodyOnly {
 		header, err := value.JSON(d.HeaderMessage, d.Header, d.HeaderVersion)
 		if err != nil {
@@ -44,10 +44,9 @@ func (d *Decoded) Envelope() ([]byte, error) {
 	return append(append(append(text, `"body":`...), body...), '}'), nil
 }
 
-// Reversible reports whether [Catalog.Open] restores the same bytes from the
-// message's envelope. It does not if they are encoded differently than Kafka
-// does it, for example with a tagged field at its default, or if a string is
-// not valid UTF-8.
+// Reversible reports whether the message round-trips through its envelope.
+// Invalid UTF-8 does not, nor do non-canonical encodings such as a tagged field
+// that holds its default.
 func (c *Catalog) Reversible(d *Decoded) bool {
 	again, err := c.Encode(d.Message, d.Version, d.Parts, d.Header, d.Body)
 	return err == nil && bytes.Equal(again, d.Bytes[:len(d.Bytes)-d.Leftover]) && value.FitsJSON(d.Header) && value.FitsJSON(d.Body)
@@ -68,7 +67,7 @@ func (c *Catalog) Open(text []byte) ([]byte, error) {
 		}
 		return nil, fmt.Errorf("invalid %q: found %s", wrong.Field, wrong.Value)
 	}
-	parts := slices.Index(partsWords, e.Parts)
+	parts := slices.Index(partsNames, e.Parts)
 	m := c.Message(e.Message)
 	switch {
 	case e.Message == "":

@@ -14,7 +14,7 @@ import (
 // The parts of a MetadataRequest v9 as bytes and as JSON.
 const (
 	metadataSize   = "00000016"
-	metadataHeader = "0003 0009 00000007 0002 6d65 00" // API key, version, correlation id, client id, no tags
+	metadataHeader = "0003 0009 00000007 0002 6d65 00" // API key, version, correlation ID, client ID, no tags
 	metadataBody   = "02 03 6162 00 01 00 00 00"       // one topic, three flags, no tags
 
 	metadataHeaderJSON = `{"requestApiKey":3,"requestApiVersion":9,"correlationId":7,"clientId":"me"}`
@@ -58,8 +58,8 @@ func TestEnvelope(t *testing.T) {
 			t.Errorf("Reversible returned false for %s", test.digits)
 		}
 	}
-	if _, err := decodeValues(t, layout.BodyOnly, "02").Envelope(); err == nil || !strings.HasPrefix(err.Error(), "MetadataRequest v9 is damaged: want ") {
-		t.Errorf("damaged message: found the error %v", err)
+	if _, err := decodeValues(t, layout.BodyOnly, "02").Envelope(); err == nil || !strings.HasPrefix(err.Error(), "MetadataRequest v9 is corrupt: want ") {
+		t.Errorf("corrupt message: found the error %v", err)
 	}
 }
 
@@ -68,7 +68,7 @@ func TestEnvelope(t *testing.T) {
 func TestNotReversible(t *testing.T) {
 	for name, digits := range map[string]string{
 		"needless zeros in a varint": metadataHeader + "02 8300 6162 00 01 00 00 00",
-		"a client id not in UTF-8":   "0003 0009 00000007 0002 6dff 00" + metadataBody,
+		"a client ID not in UTF-8":   "0003 0009 00000007 0002 6dff 00" + metadataBody,
 		"a topic not in UTF-8":       metadataHeader + "02 03 61ff 00 01 00 00 00",
 	} {
 		if d := decodeValues(t, layout.WithHeader, digits); d.Fault != nil || embedded(t).Reversible(d) {
@@ -80,8 +80,8 @@ func TestNotReversible(t *testing.T) {
 	}
 }
 
-// TestOpenRefusals changes one thing in a valid envelope. Opening it must fail.
-func TestOpenRefusals(t *testing.T) {
+// TestOpenRejections changes one thing in a valid envelope. Opening it must fail.
+func TestOpenRejections(t *testing.T) {
 	tooLong := strings.Repeat("x", 32768)
 	good := `{"message":"MetadataRequest","version":9,"parts":"header","header":` + metadataHeaderJSON + `,"body":` + metadataBodyJSON + `}`
 	for _, test := range []struct{ old, new, want string }{
@@ -132,7 +132,7 @@ func TestIdentify(t *testing.T) {
 		} else {
 			got = m.Name
 		}
-		if got != test.want || err == nil && version != 9 {
+		if got != test.want || (err == nil && version != 9) {
 			t.Errorf("%s: %s v%d, want %s", test.digits, got, version, test.want)
 		}
 	}

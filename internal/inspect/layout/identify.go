@@ -33,7 +33,7 @@ func (c *Catalog) Identify(src []byte, parts Parts) (m *model.Message, version i
 	return m, version, nil
 }
 
-// ErrNoVersion means that the version of a message cannot be found out.
+// ErrNoVersion reports that the input does not determine the message version.
 var ErrNoVersion = errors.New("the bytes do not contain the version")
 
 // VersionOf returns the version of the message m in src, if there is only one or

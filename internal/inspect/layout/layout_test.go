@@ -13,7 +13,7 @@ import (
 
 // TestFrames: a frame size that does not match the content must be reported.
 func TestFrames(t *testing.T) {
-	// HeartbeatRequest v0: key, version, correlation id, client id; group, generation, member.
+	// HeartbeatRequest v0: key, version, correlation ID, client ID; group, generation, member.
 	const content = "000c 0000 00000007 ffff  0001 67 00000001 0001 6d"
 	for _, test := range []struct {
 		digits, want string // the fault

@@ -10,8 +10,8 @@ import (
 	"github.com/kgen-go/kgen/internal/schema"
 )
 
-// Load reads schemas from the folders of fsys, such as the embedded schemas.
-// Each folder becomes a set. Without names, Load reads all of them, in the
+// Load reads schemas from the directories of fsys, such as the embedded schemas.
+// Each directory becomes a set. Without names, Load reads all of them, in the
 // order of [SetNames].
 func Load(fsys fs.FS, names ...string) (*Catalog, error) {
 	return load(fsys, names, false)
@@ -39,7 +39,8 @@ func load(fsys fs.FS, names []string, withHistory bool) (*Catalog, error) {
 			findings = append(findings, history.Restore(files)...)
 		}
 		set, more := model.Build(files, model.Options{})
-		if findings = append(findings, more...); schema.HasErrors(findings) {
+		findings = append(findings, more...)
+		if schema.HasErrors(findings) {
 			return nil, fmt.Errorf("%s: %v", name, findings)
 		}
 		c.Sets = append(c.Sets, Set{Name: name, Set: set, Files: files})
@@ -47,7 +48,7 @@ func load(fsys fs.FS, names []string, withHistory bool) (*Catalog, error) {
 	return c, nil
 }
 
-// SetNames returns the names of the folders in fsys. The client protocol comes
+// SetNames returns the names of the directories in fsys. The client protocol comes
 // first, because a catalog searches its sets in order and most users look for
 // messages of that protocol.
 func SetNames(fsys fs.FS) ([]string, error) {

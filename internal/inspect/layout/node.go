@@ -40,7 +40,7 @@ func (t *Tree) Problem() string {
 	case t.Leftover > 0:
 		return phrase.Count(t.Leftover, "byte") + " left over"
 	}
-	return fmt.Sprintf("damaged records at byte 0x%04x: %v", t.Damaged[0].Offset, t.Damaged[0])
+	return fmt.Sprintf("corrupt records at byte 0x%04x: %v", t.Damaged[0].Offset, t.Damaged[0])
 }
 
 // Node is a range of bytes with a meaning. Its children cover it in order, unless
@@ -78,8 +78,7 @@ type Fault struct {
 	Offset int
 	// Want and Have describe the expected and the actual bytes.
 	Want, Have string
-	// Short is set if the bytes may be the start of a valid message that was cut
-	// off.
+	// Short is set if the input may be a truncated but otherwise valid message.
 	Short bool
 }
 

@@ -35,7 +35,9 @@ func (c *Catalog) ExamplePage(name string, messages []*model.Message, version in
 	return c.page(name, messages, version, func(m *model.Message) *value.Struct { return value.Example(m, version) }, opts)
 }
 
-func (c *Catalog) page(name string, messages []*model.Message, version int16, body func(*model.Message) *value.Struct, opts Options) (*Page, error) {
+func (c *Catalog) page(name string, messages []*model.Message, version int16,
+	body func(*model.Message) *value.Struct, opts Options,
+) (*Page, error) {
 	page := &Page{Name: name, Version: version, catalog: c}
 	for _, m := range messages {
 		if err := CheckVersion(m, version); err != nil {

@@ -2,8 +2,8 @@ package layout
 
 import "github.com/kgen-go/kgen/kwire/records"
 
-// ReadBatch reads the first batch in src. It returns a wrong checksum apart from the
-// other errors, because the records may still be readable.
+// ReadBatch reads the first batch in src. It reports a checksum mismatch
+// separately, because the records may still be readable.
 func ReadBatch(src []byte) (b records.Batch, rest []byte, checksum, err error) {
 	if b, rest, checksum = records.ReadBatch(src, nil); checksum == nil {
 		return b, rest, nil, nil

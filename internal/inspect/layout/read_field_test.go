@@ -107,7 +107,7 @@ tagged_fields uvarint = 0 [0x0032, 1B]
 	}
 }
 
-// TestCutValues: a value that is cut off must not be shown as 0 or null.
+// TestCutValues: a value that is truncated must not be shown as 0 or null.
 func TestCutValues(t *testing.T) {
 	catalog := own(t, map[string]string{"kafka/Test.json": kinds})
 	for version, rest := range []string{"0001 61 00000001 ff 00000001 ff 00000002 05 fb", "02 61 02 ff 02 ff 03 05 fb 00"} {

@@ -73,7 +73,7 @@ func (r *reader) varBytes(name, typ string, nullable bool) bytesPart {
 	defer r.end(n)
 	start := r.at
 	length := r.zigzag(5)
-	if length < -1 || length < 0 && !nullable {
+	if length < -1 || (length < 0 && !nullable) {
 		r.fail(start, "a valid "+name+" length", strconv.FormatInt(length, 10))
 	}
 	contentAt := r.at
@@ -103,7 +103,7 @@ func (r *reader) contentText(content []byte) string {
 func isText(content []byte) bool {
 	for len(content) > 0 {
 		c, size := utf8.DecodeRune(content)
-		if c == utf8.RuneError && size == 1 || !unicode.IsPrint(c) && !unicode.IsSpace(c) {
+		if (c == utf8.RuneError && size == 1) || (!unicode.IsPrint(c) && !unicode.IsSpace(c)) {
 			return false
 		}
 		content = content[size:]

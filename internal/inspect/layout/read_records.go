@@ -52,11 +52,11 @@ func (r *reader) within(n *Node, start, end int) *reader {
 // join adds the results of a reader that within has returned.
 func (r *reader) join(inside *reader) {
 	r.nodes, r.inflated = inside.nodes, inside.inflated
-	r.damaged = append(r.damaged, inside.damaged...)
+	r.corrupt = append(r.corrupt, inside.corrupt...)
 	if inside.fault == nil {
 		return
 	}
-	r.damaged = append(r.damaged, inside.fault)
+	r.corrupt = append(r.corrupt, inside.fault)
 	n := inside.open[0]
 	if rest := inside.src[inside.at:]; len(rest) > 0 {
 		n.Children = append(n.Children, &Node{
@@ -81,7 +81,7 @@ func (r *reader) batches(depth int) {
 		rest := BatchStart(r.src[r.at:])
 		size, _ := rest.Size()
 		if len(rest) < magicEnd {
-			r.cutBatch(i, rest)
+			r.truncatedBatch(i, rest)
 			return
 		}
 		switch magic := rest.magic(); {
@@ -90,7 +90,7 @@ func (r *reader) batches(depth int) {
 		case size < magicEnd:
 			r.fail(r.at+8, "a valid batch length", strconv.FormatInt(size-batchPrefix, 10))
 		case size > int64(len(rest)):
-			r.cutBatch(i, rest)
+			r.truncatedBatch(i, rest)
 		case magic == 2:
 			r.batch(i, int(size))
 		default:
@@ -99,12 +99,12 @@ func (r *reader) batches(depth int) {
 	}
 }
 
-// cutBatch reads the start of an incomplete batch. This is not an error,
+// truncatedBatch reads the start of an incomplete batch. This is not an error,
 // because brokers fill responses up to their size limit.
-func (r *reader) cutBatch(i int, start BatchStart) {
+func (r *reader) truncatedBatch(i int, start BatchStart) {
 	n := r.begin(fmt.Sprintf("RecordBatch[%d]", i), "", "")
 	r.at = len(r.src)
-	r.set(n, "cut off", "")
+	r.set(n, "truncated", "")
 	n.About = fmt.Sprintf("%s of a batch", phrase.Count(len(start), "byte"))
 	if size, ok := start.Size(); ok {
 		n.About += fmt.Sprintf(" of %d", size)
@@ -179,7 +179,7 @@ func (r *reader) compressed(name string, codec records.Codec, batch []byte, end 
 		return
 	case err != nil:
 		n.Fault = &Fault{Offset: n.Offset, Want: "records compressed with " + codec.String(), Have: err.Error()}
-		r.damaged = append(r.damaged, n.Fault)
+		r.corrupt = append(r.corrupt, n.Fault)
 		return
 	}
 	r.inflated += len(unpacked)
@@ -212,7 +212,7 @@ func (r *reader) crc(table *crc32.Table, about string) {
 		r.set(n, fmt.Sprintf("0x%08x", stored), "")
 		if computed := crc32.Checksum(r.src[r.at:], table); stored != computed {
 			n.Fault = &Fault{Offset: n.Offset, Want: fmt.Sprintf("checksum 0x%08x", computed), Have: fmt.Sprintf("0x%08x", stored)}
-			r.damaged = append(r.damaged, n.Fault)
+			r.corrupt = append(r.corrupt, n.Fault)
 		}
 	}
 	r.end(n)

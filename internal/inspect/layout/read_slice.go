@@ -16,7 +16,7 @@ const maxChecksums = 64
 func (r *reader) skipBatchEnd() {
 	rest := r.src[r.at:]
 	if len(rest) == 0 || mayBeSnapshotBatch(rest) {
-		return // the slice begins with a batch, even if it is damaged or incomplete
+		return // the slice begins with a batch, even if it is corrupt or incomplete
 	}
 	part := rest[:findBatch(rest)]
 	r.category = RecordBatch
@@ -39,7 +39,8 @@ func findBatch(data []byte) int {
 		if rest[:size].checksumMatches() {
 			return i
 		}
-		if checks++; checks == maxChecksums {
+		checks++
+		if checks == maxChecksums {
 			break
 		}
 	}

@@ -53,7 +53,7 @@ func TestTags(t *testing.T) {
 		if d.Fault != nil {
 			f, got = d.Fault, d.Fault.String()
 		}
-		if got != test.want || f.Offset != test.at || d.Fault == nil && d.Leftover > 0 {
+		if got != test.want || f.Offset != test.at || (d.Fault == nil && d.Leftover > 0) {
 			t.Errorf("%s: found at %d: %q, want at %d: %q", test.digits, f.Offset, got, test.at, test.want)
 		}
 		if n := named(d.Root, "tagged_fields")[0]; n.Fault != nil && n.Value != "" {

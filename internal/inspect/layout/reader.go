@@ -32,9 +32,9 @@ const (
 	maxText = 64
 )
 
-// reader reads bytes in order and builds a tree. After a fault, its methods read
-// nothing more. So callers must check for a fault only before they decide what to
-// read next.
+// A reader consumes bytes and builds a tree. Faults are sticky: after the
+// first, reads return zero values, so callers check only before branching on a
+// value.
 type reader struct {
 	src      []byte
 	at       int // offset of the next byte
@@ -51,7 +51,7 @@ type reader struct {
 	hidden int
 	fault  *Fault
 
-	damaged  []*Fault // errors within records, which do not end reading
+	corrupt  []*Fault // errors within records, which do not end reading
 	inflated int      // total size of decompressed records
 	// topic is the topic of the next records, and protocol the type of the group
 	// that the message is about. Both are empty if unknown.

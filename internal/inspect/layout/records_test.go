@@ -92,7 +92,7 @@ func TestBatches(t *testing.T) {
 			}
 			d := produce(t, content, layout.Options{})
 			if !d.OK() {
-				t.Errorf("found the fault %v, %d bytes left over and the damage %v", d.Fault, d.Leftover, d.Damaged)
+				t.Errorf("found the fault %v, %d bytes left over and the corruption %v", d.Fault, d.Leftover, d.Damaged)
 			}
 			checkNodes(t.Errorf, d.Root, len(d.Bytes))
 			got := map[string][]string{}
@@ -122,7 +122,7 @@ func TestMessageSets(t *testing.T) {
 			}
 			d := produce(t, content, layout.Options{})
 			if !d.OK() {
-				t.Errorf("magic %d, %v: found the fault %v and the damage %v", magic, codec, d.Fault, d.Damaged)
+				t.Errorf("magic %d, %v: found the fault %v and the corruption %v", magic, codec, d.Fault, d.Damaged)
 			}
 			checkNodes(t.Errorf, d.Root, len(d.Bytes))
 			var got []string
@@ -161,9 +161,9 @@ func TestEmptyBatch(t *testing.T) {
 	}
 }
 
-// TestDamagedRecords changes a batch within a message. The faults must be
+// TestCorruptRecords changes a batch within a message. The faults must be
 // reported, and the rest of the message must be decoded.
-func TestDamagedRecords(t *testing.T) {
+func TestCorruptRecords(t *testing.T) {
 	b, err := records.NewBuilder(nil, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -189,7 +189,7 @@ func TestDamagedRecords(t *testing.T) {
 		"negative length":  {changed(func(b []byte) { copy(b[8:], "\xff\xff\xff\xf0") }), "a valid batch length"},
 		"too many records": {changed(func(b []byte) { copy(b[57:], "\x00\x00\x00\x02") }), "1 byte"},
 		"no compression":   {changed(func(b []byte) { b[22] = 1 }), "records compressed with gzip"},
-		"cut off":          {batch[:len(batch)-3], ""},
+		"truncated":        {batch[:len(batch)-3], ""},
 		"very short":       {batch[:5], ""},
 	}
 	for name, test := range tests {
@@ -200,8 +200,8 @@ func TestDamagedRecords(t *testing.T) {
 			}
 			checkNodes(t.Errorf, d.Root, len(d.Bytes))
 			if test.want == "" {
-				if len(d.Damaged) > 0 || !strings.Contains(values(named(d.Root, "RecordBatch[0]"))[0], "cut off") {
-					t.Errorf("found the damage %v, want an incomplete batch", d.Damaged)
+				if len(d.Damaged) > 0 || !strings.Contains(values(named(d.Root, "RecordBatch[0]"))[0], "truncated") {
+					t.Errorf("found the corruption %v, want an incomplete batch", d.Damaged)
 				}
 				return
 			}

@@ -19,21 +19,21 @@ const (
 	segmentBuffer = 1 << 16
 )
 
-// SegmentReader has functions that receive the contents of a log segment.
+// SegmentReader holds the callbacks of [ReadSegment].
 type SegmentReader struct {
 	// Batch receives each batch and its offset in bytes. If it returns an error,
 	// reading ends.
 	Batch func(at int64, batch []byte) error
 	// Damage receives a description of each fault in the segment.
 	Damage func(text string)
-	// Zeros receives the offset of the zeros at the end of the segment. Brokers
-	// leave them if they allocate segments in advance.
+	// Zeros receives the offset of the trailing zeros in a preallocated
+	// segment.
 	Zeros func(at int64)
 }
 
-// ReadSegment reads a log segment batch by batch, so the segment may be larger
-// than the memory. If there are zeros between batches, it reports them as
-// damage and continues. It returns the errors of src and of r.Batch.
+// ReadSegment streams a log segment batch by batch. It reports zeros between
+// batches as corruption and continues. It returns only errors from src and
+// r.Batch.
 func ReadSegment(src io.Reader, r *SegmentReader) error {
 	b := bufio.NewReaderSize(src, segmentBuffer)
 	for at := int64(0); ; {
@@ -73,7 +73,8 @@ func ReadSegment(src io.Reader, r *SegmentReader) error {
 			return err
 		}
 		if int64(len(batch)) < size {
-			r.Damage(fmt.Sprintf("at byte %d: the segment ends within a batch, with %d of %d bytes%s", at, len(batch), size, offsetOf(batch)))
+			r.Damage(fmt.Sprintf("at byte %d: the segment ends within a batch, with %d of %d bytes%s",
+				at, len(batch), size, offsetOf(batch)))
 			return nil
 		}
 		if err := r.Batch(at, batch); err != nil {

@@ -56,8 +56,8 @@ func files(texts map[string]string) fstest.MapFS {
 	return fsys
 }
 
-// folder returns a catalog of the schemas in one folder.
-func folder(t testing.TB, dir string) *layout.Catalog {
+// loadDir returns a catalog of the schemas in one directory.
+func loadDir(t testing.TB, dir string) *layout.Catalog {
 	t.Helper()
 	return &layout.Catalog{Sets: []layout.Set{load(t, filepath.Base(dir), dir)}}
 }

@@ -73,7 +73,7 @@ func (n *Node) Heading() string {
 // maxAbout limits the length of a description in the tree, in bytes.
 const maxAbout = 80
 
-// shortened cuts a long text off after a word.
+// shortened truncates long text at a word boundary.
 func shortened(text string) string {
 	if len(text) <= maxAbout {
 		return text

@@ -58,8 +58,8 @@ func TestTexts(t *testing.T) {
 	rec := records.Record{Timestamp: 1000, Key: []byte("k"), Value: []byte("a value"), Headers: []records.Header{{Key: "h", Value: []byte{1, 2}}, {Key: "null"}}}
 	long := records.Record{Timestamp: 990, Value: bytes.Repeat([]byte("0123456789"), 20)}
 	plain := build(records.BuilderOptions{BaseOffset: 7, Producer: &records.Producer{ID: 5, Epoch: 1, BaseSequence: 9}, Transactional: true}, rec, long)
-	damaged := bytes.Clone(plain)
-	damaged[len(damaged)-1] ^= 1
+	corrupt := bytes.Clone(plain)
+	corrupt[len(corrupt)-1] ^= 1
 	miscounted := bytes.Clone(plain)
 	miscounted[60] = 3
 	negative := bytes.Clone(plain)
@@ -69,7 +69,7 @@ func TestTexts(t *testing.T) {
 		"batch":          batches(plain, layout.Options{}),
 		"batch-in-full":  batches(plain, layout.Options{Full: true}),
 		"two-batches":    batches(append(bytes.Clone(plain), build(records.BuilderOptions{BaseOffset: 9}, rec)...), layout.Options{}),
-		"damaged":        batches(damaged, layout.Options{}),
+		"corrupt":        batches(corrupt, layout.Options{}),
 		"miscounted":     batches(miscounted, layout.Options{}),
 		"negative-count": batches(negative, layout.Options{}),
 		"cut-in-header":  batches(plain[:40], layout.Options{}),
@@ -87,7 +87,7 @@ func TestTexts(t *testing.T) {
 		"long-string": decode("MetadataRequest", 9, layout.BodyOnly, "02 818002"+strings.Repeat("61", 32768)+"00 00 00 00 00"),
 	} {
 		var got bytes.Buffer
-		palette := layout.Palette{Coloured: name == "request" || name == "damaged" || name == "messages-1"}
+		palette := layout.Palette{Coloured: name == "request" || name == "corrupt" || name == "messages-1"}
 		if len(tree.Bytes) <= 64 {
 			if err := tree.WriteHex(&got, palette); err != nil {
 				t.Fatal(err)
@@ -243,7 +243,7 @@ func TestFull(t *testing.T) {
 	}
 }
 
-// TestLongAbout: a description of more than 80 bytes must be cut off after a
+// TestLongAbout: a description of more than 80 bytes must be truncated after a
 // word.
 func TestLongAbout(t *testing.T) {
 	long := strings.Repeat("a", 76)

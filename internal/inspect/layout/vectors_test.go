@@ -17,7 +17,7 @@ import (
 
 // TestVectors compares this package with Kafka's vectors: values, bytes, sizes
 // and frames. Every incomplete message must have a fault. The generated code is
-// tested with the same vectors. KGEN_SCHEMAS and KGEN_VECTORS can name folders
+// tested with the same vectors. KGEN_SCHEMAS and KGEN_VECTORS can name directories
 // with more of them.
 func TestVectors(t *testing.T) {
 	stored, err := vectors.All()
@@ -39,7 +39,7 @@ func TestVectors(t *testing.T) {
 		name := strings.TrimSuffix(filepath.Base(file), ".jsonl.gz")
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			catalog := folder(t, filepath.Join(schemas, name))
+			catalog := loadDir(t, filepath.Join(schemas, name))
 			list, err := vectors.ReadFile(file)
 			if err != nil {
 				t.Fatal(err)

@@ -43,6 +43,6 @@ func (r *reader) checkCRC(body *Node) {
 	if stored != computed {
 		n := body.Children[0]
 		n.Fault = &Fault{Offset: at, Want: fmt.Sprintf("checksum %d", computed), Have: fmt.Sprint(stored)}
-		r.damaged = append(r.damaged, n.Fault)
+		r.corrupt = append(r.corrupt, n.Fault)
 	}
 }

@@ -26,7 +26,7 @@ var bytesMessages = func() map[bytesField]embedded.Field {
 func (r *reader) bytesContent(f *model.Field, content []byte) *Content {
 	known := bytesMessages[bytesField{r.message.Name, f.Name}]
 	m := r.catalog.Message(known.Holds)
-	if m == nil || r.protocol != "" && r.protocol != embedded.ConsumerGroups {
+	if m == nil || (r.protocol != "" && r.protocol != embedded.ConsumerGroups) {
 		return nil
 	}
 	found := versionInside(m, content)
@@ -38,7 +38,8 @@ func (r *reader) bytesContent(f *model.Field, content []byte) *Content {
 	}
 	body := found.Body(content)
 	trial := &reader{src: body, catalog: r.catalog, message: found.Message, version: found.Version, hidden: 1}
-	if trial.structure(found.Message.Body); trial.fault != nil || trial.left() > 0 {
+	trial.structure(found.Message.Body)
+	if trial.fault != nil || trial.left() > 0 {
 		return nil
 	}
 	return found
@@ -90,7 +91,8 @@ func (r *reader) openRequest(n *Node, f *model.Field, start int, content []byte)
 		r.end(body)
 	}
 	trial := &reader{src: content, catalog: r.catalog, hidden: 1}
-	if read(trial); trial.fault != nil || trial.left() > 0 {
+	read(trial)
+	if trial.fault != nil || trial.left() > 0 {
 		return
 	}
 	part := r.newBytesPart(n, f, start, content)

@@ -86,7 +86,7 @@ func TestBytesWithin(t *testing.T) {
 		{"streams in version 65537", "JoinGroupRequest", 1, join("consumer", with("00010001"+process)), []string{"SubscriptionInfoData"}, true},
 		{"streams in a negative version", "JoinGroupRequest", 1, join("consumer", with("ffff0001"+process)), []string{"SubscriptionInfoData"}, true},
 		{"streams without a version", "JoinGroupRequest", 1, join("consumer", with("000001")), []string{"SubscriptionInfoData"}, true},
-		{"cut off", "JoinGroupRequest", 1, join("consumer", "0001 00000001 0001"), []string{"ConsumerProtocolSubscription"}, true},
+		{"truncated", "JoinGroupRequest", 1, join("consumer", "0001 00000001 0001"), []string{"ConsumerProtocolSubscription"}, true},
 		{"in an unknown version", "JoinGroupRequest", 1, join("consumer", "7fff 00000000"), []string{"ConsumerProtocolSubscription"}, true},
 		{"assignment", "SyncGroupRequest", 0,
 			fmt.Sprintf(`{"groupId":"g","generationId":1,"memberId":"m","assignments":[{"memberId":"m","assignment":%q}]}`, base64Of(t, assignment)),
@@ -95,14 +95,14 @@ func TestBytesWithin(t *testing.T) {
 		{"forwarded request", "EnvelopeRequest", 0, forward(heartbeat),
 			[]string{"HeartbeatRequest struct", "correlation_id int32 = 7", "length uvarint = 12 (compact, n+1)", "DefaultPrincipalData struct", `Name string = "a" (compact, len+1=2)`}, false},
 		{"forwarded request with a byte too many", "EnvelopeRequest", 0, forward(heartbeat + "00"), []string{"HeartbeatRequest struct"}, true},
-		{"forwarded request that is cut off", "EnvelopeRequest", 0, forward("000c 0000 00000007"), []string{"HeartbeatRequest struct"}, true},
+		{"forwarded request that is truncated", "EnvelopeRequest", 0, forward("000c 0000 00000007"), []string{"HeartbeatRequest struct"}, true},
 		{"forwarded request of an unknown API", "EnvelopeRequest", 0, forward("7fff 0000 00000007"), []string{"correlation_id"}, true},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			d, text := decodeJSON(t, test.message, test.version, test.json)
 			if !d.OK() {
-				t.Errorf("found the fault %v and the damage %v", d.Fault, d.Damaged)
+				t.Errorf("found the fault %v and the corruption %v", d.Fault, d.Damaged)
 			}
 			for _, want := range test.want {
 				if strings.Contains(text, " "+want) == test.closed {
@@ -119,7 +119,7 @@ func TestForwardedRecords(t *testing.T) {
 	const request = "0000 0003 00000007 ffff" + "ffff 0001 00000001 00000001 0001 74 00000001 00000000 00000011" + "0707070707070707070707070707070707"
 	d, text := decodeJSON(t, "EnvelopeRequest", 0, fmt.Sprintf(`{"requestData":%q,"requestPrincipal":null,"clientHostAddress":""}`, base64Of(t, request)))
 	if len(d.Damaged) != 1 || d.Damaged[0].String() != "want a magic of 0, 1 or 2, have 7" {
-		t.Errorf("found the damage %v\n%s", d.Damaged, text)
+		t.Errorf("found the corruption %v\n%s", d.Damaged, text)
 	}
 	if body := named(d.Root, "ProduceRequest"); len(body) != 1 || body[0].Category != layout.RequestBody {
 		t.Errorf("want the body of a request in\n%s", text)

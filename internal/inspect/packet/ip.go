@@ -24,7 +24,7 @@ func ipv4(d *decoder, b []byte) (layer, []byte) {
 	}
 	header, size := int(b[0]&15)*4, uint16At(b, 2)
 	if size == 0 {
-		size = len(b) // the network card splits the packet later
+		size = len(b) // TCP segmentation offload
 	}
 	if header < 20 || size < header || len(b) < header {
 		return nil, nil
@@ -54,7 +54,7 @@ func ipv6(d *decoder, b []byte) (layer, []byte) {
 	return protocol(b[6]), b[header:]
 }
 
-// protocol returns the layer for a number that follows an IP header.
+// protocol returns the layer for an IP protocol number.
 func protocol(number byte) layer {
 	switch number {
 	case 6:
@@ -81,8 +81,8 @@ func protocol(number byte) layer {
 	return nil
 }
 
-// extension returns a layer for a header that begins with the number of the next
-// one and its own size, in the given units and without the first bytes.
+// extension returns the layer for an extension header whose size is first plus
+// its length field times unit.
 func extension(unit, first int) layer {
 	return func(_ *decoder, b []byte) (layer, []byte) {
 		if len(b) < 2 {

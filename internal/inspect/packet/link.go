@@ -119,7 +119,8 @@ func vlan(_ *decoder, b []byte) (layer, []byte) {
 	return etherType(uint16At(b, 2), b[4:])
 }
 
-// llc reads the headers LLC and SNAP. Only with both is the type known.
+// llc parses an LLC header with the SNAP extension, which carries the
+// EtherType.
 func llc(_ *decoder, b []byte) (layer, []byte) {
 	if !isSNAP(b) {
 		return nil, nil
@@ -136,7 +137,7 @@ func fddi(_ *decoder, b []byte) (layer, []byte) {
 	return llc, b[13:]
 }
 
-// firewallLog reads a header of BSD's pf. Its length is without padding.
+// firewallLog skips a pflog header, whose length field excludes padding.
 func firewallLog(_ *decoder, b []byte) (layer, []byte) {
 	if len(b) == 0 {
 		return nil, nil
@@ -144,8 +145,7 @@ func firewallLog(_ *decoder, b []byte) (layer, []byte) {
 	return ip, after(b, (int(b[0])+3)&^3)
 }
 
-// netfilterLog reads the attributes of a packet that a rule of Linux's firewall
-// has logged. One of them is the packet.
+// netfilterLog finds the payload among the attributes of an NFLOG message.
 func netfilterLog(d *decoder, b []byte) (layer, []byte) {
 	const payload = 9
 	for b = after(b, 4); len(b) >= 4; {

@@ -1,5 +1,5 @@
-// Package packet finds the TCP segment in a packet, and builds packets with a
-// segment.
+// Package packet extracts TCP segments from captured packets, and wraps
+// segments in IP packets.
 package packet
 
 import (
@@ -41,14 +41,13 @@ type decoder struct {
 	declared, captured int // see Guess
 }
 
-// A layer reads a header. It returns the layer after it with its data, or nil if
-// the rest does not matter.
+// A layer parses one header. It returns the next layer and its data, or nil to
+// stop.
 type layer func(d *decoder, b []byte) (layer, []byte)
 
-// Decode returns the TCP segment in a packet. The segment in a tunnel has the
-// addresses of the connection, not those of the tunnel. Its data may be a part of
-// the packet's data. If the packet is a fragment, Decode adds it to f, and returns
-// the segment with the last missing fragment.
+// Decode returns the innermost TCP segment of a packet. It adds IP fragments to
+// f and returns their segment once it is complete. The segment's data aliases
+// p.Data or f, and is valid until the next call.
 func Decode(p pcap.Packet, f *Fragments) (Segment, Result) {
 	d := decoder{order: p.Order, time: p.Time, fragments: f}
 	next := linkLayer(p.Link)

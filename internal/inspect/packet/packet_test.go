@@ -102,7 +102,7 @@ func TestOthers(t *testing.T) {
 	}
 	for _, test := range tests {
 		data := hextest.Bytes(t, test.packet)
-		if got, result := packet.Decode(pcap.Packet{Link: test.link, Data: data, Size: len(data), Order: binary.LittleEndian}, &packet.Fragments{}); result != test.want || result == packet.TCP && !cmp.Equal(got, segment(), compareAddresses) {
+		if got, result := packet.Decode(pcap.Packet{Link: test.link, Data: data, Size: len(data), Order: binary.LittleEndian}, &packet.Fragments{}); result != test.want || (result == packet.TCP && !cmp.Equal(got, segment(), compareAddresses)) {
 			t.Errorf("%s: got result %d, want %d, with %v", test.name, result, test.want, got)
 		}
 	}
@@ -213,7 +213,7 @@ func FuzzDecode(f *testing.F) {
 			t.Errorf("Sniff returned the payload %x, which is not in the packet", guess.Payload)
 		}
 		s, result := packet.Decode(pcap.Packet{Link: pcap.LinkType(link), Data: data, Size: len(data), Order: binary.BigEndian}, &packet.Fragments{})
-		if len(s.Data) > len(data) || result != packet.TCP && s.Data != nil {
+		if len(s.Data) > len(data) || (result != packet.TCP && s.Data != nil) {
 			t.Errorf("got result %d with %d bytes", result, len(s.Data))
 		}
 	})

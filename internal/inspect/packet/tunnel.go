@@ -2,8 +2,7 @@ package packet
 
 import "encoding/binary"
 
-// udp reads UDP. Of the protocols over UDP, only tunnels matter. They are known
-// by the port of the receiver, or else of the sender.
+// udp recognizes tunnels by their destination port, or else their source port.
 func udp(_ *decoder, b []byte) (layer, []byte) {
 	if len(b) < 8 {
 		return nil, nil
@@ -41,20 +40,22 @@ func geneve(_ *decoder, b []byte) (layer, []byte) {
 	return etherType(uint16At(b, 2), after(b, 8+options))
 }
 
-// gtp reads the header that mobile networks add to users' packets.
+// gtp parses a GTP-U header and its extensions.
 func gtp(_ *decoder, b []byte) (layer, []byte) {
 	const userData = 255
 	if len(b) < 8 || b[1] != userData {
 		return nil, nil
 	}
 	flags := b[0]
-	if b = b[8:]; flags&7 == 0 {
+	b = b[8:]
+	if flags&7 == 0 {
 		return ipOrPPP(b)
 	}
 	// The last byte of each header is the type of the next one, or 0.
 	for size := 4; size > 0 && size <= len(b); {
 		next := b[size-1]
-		if b = b[size:]; next == 0 || flags&4 == 0 {
+		b = b[size:]
+		if next == 0 || flags&4 == 0 {
 			return ipOrPPP(b)
 		}
 		if len(b) == 0 {
@@ -108,7 +109,8 @@ func gre(_ *decoder, b []byte) (layer, []byte) {
 	b = after(b, size)
 	for flags&routing != 0 && len(b) >= 4 {
 		family, length := uint16At(b, 0), int(b[3])
-		if b = after(b, 4+length); family == 0 && length == 0 {
+		b = after(b, 4+length)
+		if family == 0 && length == 0 {
 			break
 		}
 	}
@@ -141,11 +143,13 @@ func erspan3(_ *decoder, b []byte) (layer, []byte) {
 	return nil, nil
 }
 
-// mpls reads labels. The packet after the last one has no type.
+// mpls skips a label stack. MPLS does not identify its payload, so IP is
+// assumed.
 func mpls(_ *decoder, b []byte) (layer, []byte) {
 	for len(b) >= 4 {
 		isLast := b[2]&1 != 0
-		if b = b[4:]; isLast {
+		b = b[4:]
+		if isLast {
 			return ip, b
 		}
 	}

@@ -10,8 +10,7 @@ import (
 const (
 	microseconds = 0xa1b2c3d4
 	nanoseconds  = 0xa1b23c4d
-	// modified is the number of a variant of old Linux systems, whose packets have
-	// a longer header.
+	// modified marks an old Linux variant with longer packet headers.
 	modified = 0xa1b2cd34
 )
 

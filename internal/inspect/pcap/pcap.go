@@ -12,8 +12,7 @@ import (
 	"time"
 )
 
-// A LinkType is the protocol with which a packet begins. The numbers are those
-// of the list of link-layer header types on tcpdump.org.
+// A LinkType identifies a link-layer header, as registered at tcpdump.org.
 type LinkType uint16
 
 // The link types that kgen writes.
@@ -27,7 +26,7 @@ type Packet struct {
 	Link LinkType
 	Time time.Time // in UTC; zero if the file does not have it
 	Data []byte
-	Size int // as it was sent; greater than len(Data) if the capture has only the start
+	Size int // on the wire; exceeds len(Data) if the packet is truncated
 	// Order is the byte order of the machine that wrote the file. Some link types
 	// have numbers in this order.
 	Order binary.ByteOrder
@@ -45,14 +44,14 @@ type Reader struct {
 
 	// The following fields are for pcap.
 	link       LinkType
-	tick       time.Duration // unit of the part of a timestamp below one second
+	tick       time.Duration // timestamp resolution
 	headerSize int           // of each packet
 	oldVersion bool          // the two sizes of a packet may be swapped
 
 	interfaces []networkInterface // of the current pcapng section
 }
 
-// maxPacket limits the size of a packet in bytes, because a damaged file may
+// maxPacket limits the size of a packet in bytes, because a corrupt file may
 // claim any size. Packets on the loopback interface can be larger than the
 // 64 KiB of IP.
 const maxPacket = 16 << 20
@@ -94,8 +93,7 @@ func unsupportedFormat(r *bufio.Reader) string {
 	return unsupportedFormats[string(head[:min(4, len(head))])]
 }
 
-// unsupportedFormats has the programs that write captures in other formats, by the first
-// bytes of these.
+// unsupportedFormats maps magic numbers to program names.
 var unsupportedFormats = map[string]string{
 	"GMBU":    "Microsoft Network Monitor",
 	"RTSS":    "Microsoft Network Monitor",
@@ -120,23 +118,24 @@ func IsCapture(head []byte) bool {
 		unsupportedFormat(plain) != ""
 }
 
-// Next returns the next packet. Its data is valid until the following call. The
-// error is [io.EOF] after the last packet, and another one if the file is
-// damaged or ends within a packet.
+// Next returns the next packet, whose data is valid until the following call.
+// It returns [io.EOF] at the end of the file and [io.ErrUnexpectedEOF] if the
+// file is truncated.
 func (r *Reader) Next() (Packet, error) { return r.next() }
 
 // read returns the next n bytes of the file. They are valid until the next
 // call.
 func (r *Reader) read(n int) ([]byte, error) {
 	r.data.Reset()
-	// The buffer grows with the data, so a wrong size needs no memory.
+	// Grow the buffer as data arrives, so that a corrupt size allocates
+	// nothing.
 	if _, err := io.CopyN(&r.data, r.r, int64(n)); err != nil {
 		return nil, noEOF(err)
 	}
 	return r.data.Bytes(), nil
 }
 
-// noEOF returns the error for a file that ends where more bytes are needed.
+// noEOF converts io.EOF to io.ErrUnexpectedEOF.
 func noEOF(err error) error {
 	if errors.Is(err, io.EOF) {
 		return io.ErrUnexpectedEOF

@@ -100,9 +100,9 @@ func TestVersions(t *testing.T) {
 	}
 }
 
-// TestDamage: a file that claims too much or ends too early must return the
+// TestCorruptFiles: a file that claims too much or ends too early must return the
 // packets before that place and an error.
-func TestDamage(t *testing.T) {
+func TestCorruptFiles(t *testing.T) {
 	src := file(t, "microseconds.hex")
 	first := list(src)[:1]
 	large := bytes.Clone(src)
@@ -128,7 +128,7 @@ func TestDamage(t *testing.T) {
 	}
 }
 
-// TestBlocks reads a section with the given blocks. Damaged ones must be reported.
+// TestBlocks reads a section with the given blocks. Corrupt ones must be reported.
 func TestBlocks(t *testing.T) {
 	const (
 		section  = "0a0d0d0a 1c000000 4d3c2b1a 01000000 ffffffffffffffff 1c000000"
@@ -140,7 +140,7 @@ func TestBlocks(t *testing.T) {
 		{"picoseconds", section + "01000000 1c000000 65000000 00000000 09000100 0c000000 1c000000" +
 			"06000000 24000000 00000000 90000000 15d35028 04000000 09000000 61626364 24000000", "00:00:00.619151676 link 101, 4 of 9"},
 		{"limited simple packet", section + "01000000 14000000 65000000 04000000 14000000 03000000 18000000 09000000 6162636465666768 18000000", "no time link 101, 4 of 9"},
-		{"byte order", strings.Replace(section, "4d3c2b1a", "4d3c2b1b", 1), "invalid byte order in the header of a section"},
+		{"byte order", strings.Replace(section, "4d3c2b1a", "4d3c2b1b", 1), "invalid byte order in a section header"},
 		{"short block", section + "06000000 08000000 08000000", "invalid block length 8"},
 		{"large block", section + "06000000 00000002 00000000", "block of 33554432 bytes exceeds the packet size limit of 16 MiB"},
 		{"length swallows a packet", section + link + strings.Replace(enhanced, "24", "48", 1) + enhanced,
@@ -149,8 +149,8 @@ func TestBlocks(t *testing.T) {
 			"block length is 48 in the header but 36 in the trailer"},
 		{"too many interfaces", section + strings.Repeat(link, 65537), "section exceeds the limit of 65536 interfaces"},
 		{"cut block", section + "06000000 24000000 0000", "unexpected EOF"},
-		{"short interface", section + "01000000 10000000 65000000 10000000", "invalid description of an interface"},
-		{"short packet", section + link + "06000000 10000000 00000000 10000000", "a packet has an incomplete header"},
+		{"short interface", section + "01000000 10000000 65000000 10000000", "invalid interface description"},
+		{"short packet", section + link + "06000000 10000000 00000000 10000000", "truncated packet header"},
 		{"no interface", section + enhanced, "a packet belongs to interface 0, which is not described"},
 		{"large packet", section + link + strings.Replace(enhanced, "04000000 09", "05000000 09", 1), "a packet claims to have 5 bytes, but its block has 4"},
 	} {

@@ -74,7 +74,7 @@ func (r *Reader) nextNG() (Packet, error) {
 		case !known:
 		case kind == interfaceDescription:
 			if len(body) < 8 {
-				return Packet{}, errors.New("invalid description of an interface")
+				return Packet{}, errors.New("invalid interface description")
 			}
 			if len(r.interfaces) == maxInterfaces {
 				return Packet{}, fmt.Errorf("section exceeds the limit of %d interfaces", maxInterfaces)
@@ -101,7 +101,7 @@ func (r *Reader) block() (kind uint32, body []byte, err error) {
 		if binary.BigEndian.Uint32(start[8:]) == byteOrderMagic {
 			r.order = binary.BigEndian
 		} else if binary.LittleEndian.Uint32(start[8:]) != byteOrderMagic {
-			return 0, nil, errors.New("invalid byte order in the header of a section")
+			return 0, nil, errors.New("invalid byte order in a section header")
 		}
 	}
 	kind = r.order.Uint32(start)
@@ -146,7 +146,7 @@ func (r *Reader) blockTrailer(length uint32) error {
 	return err
 }
 
-// startSection reads the header of a section. It returns false if the version
+// startSection reads a section header. It returns false if the version
 // is unknown, and then the section must be skipped.
 func (r *Reader) startSection(header []byte) bool {
 	r.interfaces = nil
@@ -163,7 +163,8 @@ func (r *Reader) describe(body []byte) networkInterface {
 	for options := body[8:]; len(options) >= 4; {
 		code, size := r.order.Uint16(options), int(r.order.Uint16(options[2:]))
 		padded := (size + 3) &^ 3
-		if options = options[4:]; code == 0 || len(options) < size {
+		options = options[4:]
+		if code == 0 || len(options) < size {
 			break
 		}
 		switch {
@@ -184,7 +185,7 @@ func (r *Reader) packet(kind uint32, body []byte) (Packet, error) {
 		headerSize = 4
 	}
 	if len(body) < headerSize {
-		return Packet{}, errors.New("a packet has an incomplete header")
+		return Packet{}, errors.New("truncated packet header")
 	}
 	header, data := body[:headerSize], body[headerSize:]
 	number := 0
@@ -202,7 +203,8 @@ func (r *Reader) packet(kind uint32, body []byte) (Packet, error) {
 	captured := 0
 	if kind == simplePacket {
 		p.Size = int(r.order.Uint32(header))
-		if captured = min(p.Size, len(data)); i.maxSize > 0 {
+		captured = min(p.Size, len(data))
+		if i.maxSize > 0 {
 			captured = min(captured, i.maxSize)
 		}
 	} else {

@@ -25,7 +25,7 @@ func NewWriter(w io.Writer) *Writer {
 	return ng
 }
 
-// Write writes a packet. It ignores the order. Flush returns the error.
+// Write writes a packet, ignoring p.Order. Errors are deferred to Flush.
 func (w *Writer) Write(p Packet) {
 	number, found := w.interfaces[p.Link]
 	if !found {
@@ -43,8 +43,7 @@ func (w *Writer) Write(p Packet) {
 	w.writeBlock(enhancedPacket, w.block)
 }
 
-// describe writes the description of an interface. Its packets have timestamps
-// in nanoseconds.
+// describe writes an interface description with nanosecond resolution.
 func (w *Writer) describe(link LinkType) {
 	body := binary.LittleEndian.AppendUint32(nil, uint32(link))
 	body = binary.LittleEndian.AppendUint32(body, 0) // packets of any size

@@ -67,7 +67,10 @@ func Single(w io.Writer, catalog *layout.Catalog, one *layout.Page) error {
 	part := newVersionPart(one)
 	part.Latest = true
 	p := page{
-		Title: one.Name, About: firstSentence(one.Examples[0].Message.Comments), Style: template.CSS(asset("style.css")), Script: template.JS(asset("script.js")),
+		Title:    one.Name,
+		About:    firstSentence(one.Examples[0].Message.Comments),
+		Style:    template.CSS(asset("style.css")),
+		Script:   template.JS(asset("script.js")),
 		Versions: []versionPart{part},
 	}
 	for _, d := range one.Examples {

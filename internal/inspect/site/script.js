@@ -3,7 +3,10 @@
 // by keyboard, and searches the index. All content can be read without it.
 document.documentElement.classList.add("scripted");
 
-// prepare adds the highlighting to an example.
+/**
+ * Links the bytes of an example to the lines of its tree.
+ * @param {HTMLElement} example
+ */
 const prepare = (example) => {
   const bytes = [...example.querySelectorAll(".bytes b")];
   const lines = [...example.querySelectorAll(".tree li")];
@@ -47,7 +50,7 @@ const prepare = (example) => {
       ? { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -16, ArrowDown: 16, Home: -inBytes, End: bytes.length - 1 - inBytes }
       : { ArrowUp: -1, ArrowDown: 1, Home: -inLines, End: lines.length - 1 - inLines };
     const step = steps[e.key];
-    if (inBytes < 0 && inLines < 0 || step === undefined) return;
+    if ((inBytes < 0 && inLines < 0) || step === undefined) return;
     if (move(inBytes >= 0 ? bytes : lines, Math.max(inBytes, inLines), step)) e.preventDefault();
   });
 };

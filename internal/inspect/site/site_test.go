@@ -59,7 +59,7 @@ func TestSite(t *testing.T) {
 			if target != "" {
 				page = files[target]
 			}
-			if page == "" || fragment != "" && !strings.Contains(page, ` id="`+fragment+`"`) {
+			if page == "" || (fragment != "" && !strings.Contains(page, ` id="`+fragment+`"`)) {
 				t.Errorf("%s links to %s, which does not exist", name, link[1])
 			}
 		}

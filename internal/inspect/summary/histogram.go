@@ -2,10 +2,8 @@ package summary
 
 import "math"
 
-// Histogram counts numbers in classes of similar size. Each class is about 9 %
-// wider than the previous one, so the memory does not depend on how many
-// numbers are added. Quantiles are off by up to half a class, or 5 %; the
-// smallest and the largest number are exact.
+// A Histogram counts samples in logarithmic buckets, each about 9% wider than
+// the last. Quantiles are accurate to 5%; the minimum and maximum are exact.
 type Histogram struct {
 	Count    int
 	Sum      float64
@@ -14,10 +12,9 @@ type Histogram struct {
 }
 
 const (
-	// PerDouble is the number of classes between a number and its double.
+	// PerDouble is the number of buckets per power of two.
 	PerDouble = 8
-	// Least is the smallest number with a class of its own. All smaller numbers
-	// share that class.
+	// Least is the value to which smaller samples are rounded up for bucketing.
 	Least = 1e-9
 )
 
@@ -34,29 +31,29 @@ func (h *Histogram) Add(n float64) {
 	h.classes[class(n)]++
 }
 
-// class returns the class of a number.
+// class returns the bucket index of a sample.
 func class(n float64) int { return int(math.Floor(math.Log2(max(n, Least)) * PerDouble)) }
 
-// Quantile returns the number that is not exceeded by the given share of all
-// numbers, from 0 to 1.
+// Quantile returns the given quantile, from 0 to 1.
 func (h *Histogram) Quantile(share float64) float64 {
 	rank := int(math.Ceil(share * float64(h.Count)))
 	seen := 0
 	for _, c := range h.Classes() {
-		if seen += c.Count; seen >= rank {
+		seen += c.Count
+		if seen >= rank {
 			return min(max(c.Middle, h.Min), h.Max)
 		}
 	}
 	return h.Max
 }
 
-// Class is a class of numbers that has been counted.
+// A Class is a histogram bucket.
 type Class struct {
 	Low, Middle float64
 	Count       int
 }
 
-// Classes returns the classes that contain numbers, the smallest first.
+// Classes returns the non-empty buckets in ascending order.
 func (h *Histogram) Classes() []Class {
 	if h.Count == 0 {
 		return nil

@@ -34,7 +34,7 @@ type Summary struct {
 }
 
 // maxUnknown limits the number of entries for calls and for errors. Above it,
-// unknown APIs and codes share one entry, because damaged data could create any
+// unknown APIs and codes share one entry, because corrupt data could create any
 // number of them.
 const maxUnknown = 1000
 
@@ -99,10 +99,16 @@ type Batches struct {
 
 // New returns an empty Summary. It calls report for each problem in the data.
 func New(catalog *layout.Catalog, report func(text string)) *Summary {
-	return &Summary{catalog: catalog, report: report, calls: map[callKey]*Calls{}, errors: map[errorKey]int{}, batches: map[batchKey]*Batches{}}
+	return &Summary{
+		catalog: catalog,
+		report:  report,
+		calls:   map[callKey]*Calls{},
+		errors:  map[errorKey]int{},
+		batches: map[batchKey]*Batches{},
+	}
 }
 
-// Remark counts and reports a problem: data that is missing or damaged.
+// Remark counts and reports a problem: data that is missing or corrupt.
 func (s *Summary) Remark(text string) {
 	s.notes++
 	s.report(text)
@@ -111,7 +117,7 @@ func (s *Summary) Remark(text string) {
 // Call counts a call with its errors and batches. The error is always nil.
 func (s *Summary) Call(c *capture.Call) error {
 	counted := s.countersFor(c)
-	if s.first.IsZero() || !c.Time.IsZero() && c.Time.Before(s.first) {
+	if s.first.IsZero() || (!c.Time.IsZero() && c.Time.Before(s.first)) {
 		s.first = c.Time
 	}
 	if c.Time.After(s.last) {
@@ -172,7 +178,7 @@ func (s *Summary) message(c *capture.Call, api string, frame []byte, m *model.Me
 	if err != nil {
 		return
 	}
-	name := fmt.Sprintf("%s v%d, correlation id %d", m.Name, version, c.CorrelationID)
+	name := fmt.Sprintf("%s v%d, correlation ID %d", m.Name, version, c.CorrelationID)
 	if !d.OK() {
 		s.Remark(name + ": " + d.Problem())
 	}
@@ -220,10 +226,10 @@ func (s *Summary) error(key errorKey) {
 }
 
 // Records counts the record batches in src. name is their source in reports. An
-// incomplete batch at the end is ignored, because brokers cut batches off in
+// incomplete batch at the end is ignored, because brokers truncate batches in
 // responses.
 func (s *Summary) Records(name string, src []byte) {
-	for len(src) > 0 && !isCut(src) {
+	for len(src) > 0 && !isTruncated(src) {
 		b, rest, checksum, err := layout.ReadBatch(src)
 		if err != nil {
 			s.Remark(name + ": " + err.Error())
@@ -239,8 +245,8 @@ func (s *Summary) Records(name string, src []byte) {
 	}
 }
 
-// isCut reports whether src ends within its first batch.
-func isCut(src []byte) bool {
+// isTruncated reports whether src ends within its first batch.
+func isTruncated(src []byte) bool {
 	size, ok := layout.BatchStart(src).Size()
 	return !ok || size > int64(len(src))
 }
@@ -278,7 +284,7 @@ type Report struct {
 	Calls   []*Calls   `json:"calls,omitempty"`
 	Errors  []Error    `json:"errors,omitempty"`
 	Batches []*Batches `json:"batches,omitempty"`
-	// Notes is the number of problems: missing or damaged data.
+	// Notes is the number of problems: missing or corrupt data.
 	Notes int `json:"notes,omitempty"`
 }
 

@@ -175,9 +175,9 @@ func TestOtherNames(t *testing.T) {
 	}
 }
 
-// TestDamagedBatches: damaged batches must be reported, but not an incomplete
+// TestCorruptBatches: corrupt batches must be reported, but not an incomplete
 // one at the end.
-func TestDamagedBatches(t *testing.T) {
+func TestCorruptBatches(t *testing.T) {
 	whole := []byte(batch(t, records.None, "one"))
 	changed := func(at int) []byte {
 		b := slices.Clone(whole)

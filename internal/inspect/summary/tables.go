@@ -50,11 +50,11 @@ var batchColumns = []column[*Batches]{
 	number("Batches", func(b *Batches) int { return b.Count }),
 	number("Records", func(b *Batches) int64 { return b.Records }),
 	number("Bytes", func(b *Batches) int64 { return b.Bytes }),
-	number("Of keys, values, headers", func(b *Batches) int64 { return b.Unpacked }),
+	number("Payload bytes", func(b *Batches) int64 { return b.Unpacked }),
 	number("Batch p50", func(b *Batches) float64 { return b.Sizes.Median }),
 	number("p99", func(b *Batches) float64 { return b.Sizes.P99 }),
 	number("Max", func(b *Batches) float64 { return b.Sizes.Max }),
-	number("Damaged", func(b *Batches) int { return b.Damaged }),
+	number("Corrupt", func(b *Batches) int { return b.Damaged }),
 }
 
 // A column is a column of the table of Ts.

@@ -12,7 +12,8 @@ import (
 func (r *Report) WriteText(w io.Writer) error {
 	var b bytes.Buffer
 	if r.First != nil {
-		fmt.Fprintf(&b, "from %s, for %v\n", r.First.UTC().Format("2006-01-02 15:04:05.000 UTC"), r.Last.Sub(*r.First).Round(time.Millisecond))
+		fmt.Fprintf(&b, "from %s, for %v\n",
+			r.First.UTC().Format("2006-01-02 15:04:05.000 UTC"), r.Last.Sub(*r.First).Round(time.Millisecond))
 	}
 	for _, table := range r.Tables() {
 		if b.Len() > 0 {

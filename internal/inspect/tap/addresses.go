@@ -13,7 +13,7 @@ import (
 	"github.com/kgen-go/kgen/internal/model/value"
 )
 
-// addressAPIs lists the APIs whose responses contain the addresses of brokers
+// addressAPIs lists the APIs whose responses contain broker addresses
 // for clients. Responses of other APIs may have addresses of controllers or
 // applications.
 var addressAPIs = []string{"Metadata", "FindCoordinator", "DescribeCluster", "Produce", "Fetch", "ShareFetch", "ShareAcknowledge"}
@@ -23,7 +23,7 @@ func hasAddresses(catalog *layout.Catalog, key int16) bool {
 	return m != nil && slices.Contains(addressAPIs, m.APIName())
 }
 
-// rewriteAddresses returns the response to r with the addresses of brokers
+// rewriteAddresses returns the response to r with broker addresses
 // replaced by those of the tap. If there are none, it returns frame.
 func (f *forwarder) rewriteAddresses(frame []byte, r request) []byte {
 	m, version := f.tap.catalog.ResponseTo(r.key, r.version, frame)
@@ -36,7 +36,8 @@ func (f *forwarder) rewriteAddresses(frame []byte, r request) []byte {
 	}
 	// Encoding must not change any other byte.
 	if again, err := f.encode(d); err != nil || !bytes.Equal(again, frame) {
-		f.tap.log(fmt.Sprintf("%v: kept the addresses in a %s, because replacing them would change other bytes", f.client.RemoteAddr(), m.Name))
+		f.tap.log(fmt.Sprintf("%v: did not rewrite the addresses in a %s, because replacing them would change other bytes",
+			f.client.RemoteAddr(), m.Name))
 		return frame
 	}
 	f.replaceAddresses(d.Body)
@@ -87,7 +88,7 @@ func eachAddress(v any, visit func(s *value.Struct, host, port int)) {
 	}
 }
 
-// replaceAddresses replaces the addresses of brokers with those of the tap. The
+// replaceAddresses replaces broker addresses with those of the tap. The
 // host is the one at which the client has already reached the tap.
 func (f *forwarder) replaceAddresses(body *value.Struct) {
 	own := f.client.LocalAddr().(*net.TCPAddr)

@@ -17,16 +17,15 @@ const (
 	// chunk is the largest number of bytes forwarded at a time.
 	chunk = 256 << 10
 	// requestPrefix is the number of bytes that identify a request: the size, the
-	// API key, the version and the correlation id.
+	// API key, the version and the correlation ID.
 	requestPrefix = 12
 	// responsePrefix is the number of bytes that identify a response: the size and
-	// the correlation id.
+	// the correlation ID.
 	responsePrefix = 8
 	// maxRewritten limits the responses in which addresses are replaced, because
 	// these must be in memory as a whole. Larger ones are forwarded unchanged.
 	maxRewritten = 64 << 20
-	// maxAwaited limits the requests of a connection that wait for a response with
-	// addresses.
+	// maxAwaited is the size of one generation of forwarder.awaited.
 	maxAwaited = 1 << 16
 )
 
@@ -90,7 +89,8 @@ func (f *forwarder) responses() {
 		head, size := s.head(responsePrefix)
 		r, found := f.awaitedRequest(head)
 		if found && size > maxRewritten {
-			f.tap.log(fmt.Sprintf("%v: kept the addresses in a response of %d bytes, because it is too large", f.client.RemoteAddr(), size))
+			f.tap.log(fmt.Sprintf("%v: did not rewrite the addresses in a response of %d bytes, because it is too large",
+				f.client.RemoteAddr(), size))
 			found = false
 		}
 		switch {
@@ -147,15 +147,15 @@ func (s *stream) head(n int) (head []byte, size int64) {
 		return nil, -1
 	}
 	size += 4
-	// Tokens of an authentication may be shorter than n, and their sender waits for
-	// an answer. So do not read beyond the frame.
+	// Do not read past the frame: a SASL token may be shorter than n, and its
+	// sender is waiting for a response.
 	if head, err = s.r.Peek(int(min(int64(n), size))); err != nil {
 		return nil, size
 	}
 	return head, size
 }
 
-// close ends the data for the receiver.
+// close half-closes the connection to the receiver.
 func (s *stream) close() {
 	if tcp, ok := s.to.(*net.TCPConn); ok {
 		tcp.CloseWrite()
@@ -198,8 +198,8 @@ func (s *stream) rewrite(n int, change func(frame []byte) []byte) bool {
 	return s.send(frame, change(frame))
 }
 
-// send sends forwarded to the receiver. The watcher gets received, the original
-// data. It gets them first, so that it sees the receiver's reaction later.
+// send reports the original data to the watcher and then writes forwarded. This
+// order ensures that the watcher sees a request before its response.
 func (s *stream) send(received, forwarded []byte) bool {
 	s.f.tap.watch.sent(s.f.number, s.byClient, received, time.Now())
 	_, err := s.to.Write(forwarded)

@@ -14,8 +14,8 @@ import (
 // hold up to 64 KiB.
 const maxPayload = 32 << 10
 
-// PacketWriter is a [Watcher] that writes the data to a pcapng file. It makes
-// up the packets, because the tap sees only their data.
+// PacketWriter is a [Watcher] that writes a pcapng file. It synthesizes the IP
+// and TCP headers, which the tap never sees.
 type PacketWriter struct {
 	w           *pcap.Writer
 	connections map[int]*[2]end // the client comes first

@@ -1,7 +1,6 @@
-// Package tap forwards connections between Kafka clients and brokers and
-// reports the data. It changes only the addresses of brokers in responses: it
-// replaces them with its own, so that clients reach every broker through the
-// tap.
+// Package tap is a Kafka proxy that reports the traffic it forwards. It
+// rewrites only the broker addresses in responses, so that clients reach every
+// broker through it.
 package tap
 
 import (
@@ -52,16 +51,14 @@ type Tap struct {
 	running   sync.WaitGroup
 }
 
-// Start listens at one address and forwards connections to the broker at
-// another.
+// Start listens on an address and forwards connections to a broker.
 //
-// The tap keeps up to 256 MiB of data for the Watcher and 512 KiB for each
-// connection. A response that may have addresses is decoded as a whole, if it
-// has at most 64 MiB. This takes about ten times its size in memory, or 75
-// times for a response made to cost as much as possible.
+// The tap buffers up to 256 MiB for the Watcher, and 512 KiB per connection. It
+// decodes responses of up to 64 MiB that may contain addresses, which typically
+// takes 10 times their size in memory, and 75 times at worst.
 //
-// log receives errors and the ports that are opened. It may be called at any
-// time and from any goroutine.
+// log receives errors and newly opened ports. It must be safe for concurrent
+// use.
 func Start(catalog *layout.Catalog, listen, broker string, w Watcher, log func(text string)) (*Tap, error) {
 	host, _, err := net.SplitHostPort(listen)
 	if err != nil {

@@ -194,7 +194,7 @@ func TestTwoBrokers(t *testing.T) {
 	}
 }
 
-// TestTokens: tokens of an authentication must be forwarded at once, even if
+// TestTokens: SASL tokens must be forwarded at once, even if
 // they are shorter than a header. Each end waits for the other.
 func TestTokens(t *testing.T) {
 	step := 0

@@ -10,16 +10,16 @@ import (
 // [Smallest]. Its values are plausible and distinct, so that readers can find
 // each of them in the bytes.
 func Example(m *model.Message, version int16) *Struct {
-	e := &exampleMaker{version: version}
+	e := &exampleBuilder{version: version}
 	return e.structure(Smallest(m, version))
 }
 
-type exampleMaker struct {
+type exampleBuilder struct {
 	version int16
 	count   int64 // number of integers so far
 }
 
-func (e *exampleMaker) structure(s *Struct) *Struct {
+func (e *exampleBuilder) structure(s *Struct) *Struct {
 	for i, f := range s.Type.Fields {
 		if f.Versions.Contains(e.version) {
 			s.Fields[i] = e.value(f, s.Fields[i])
@@ -29,7 +29,7 @@ func (e *exampleMaker) structure(s *Struct) *Struct {
 }
 
 // value replaces v, a value of [Smallest]. Records stay empty.
-func (e *exampleMaker) value(f *model.Field, v any) any {
+func (e *exampleBuilder) value(f *model.Field, v any) any {
 	switch v := v.(type) {
 	case bool:
 		return true
@@ -49,7 +49,7 @@ func (e *exampleMaker) value(f *model.Field, v any) any {
 	return v
 }
 
-func (e *exampleMaker) integer(f *model.Field) int64 {
+func (e *exampleBuilder) integer(f *model.Field) int64 {
 	switch {
 	case f.Name == "Version":
 		return int64(e.version) // some messages begin with their own version

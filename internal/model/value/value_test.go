@@ -154,9 +154,9 @@ func TestIntegers(t *testing.T) {
 	}
 }
 
-// TestRefusals changes one value of a valid example, or the version. Parsing or
+// TestRejections changes one value of a valid example, or the version. Parsing or
 // encoding it must fail.
-func TestRefusals(t *testing.T) {
+func TestRejections(t *testing.T) {
 	m := everything(t)
 	tests := []struct {
 		old, new string
@@ -301,7 +301,7 @@ func TestDefaults(t *testing.T) {
 			t.Errorf("%s: encoded as %x, error %v, want %s", text, got, err, want)
 		}
 		shown, err := value.JSON(m, s, 0)
-		if wantText := text; want != "00" && (err != nil || len(shown) != len(wantText)) || want == "00" && string(shown) != "{}" {
+		if wantText := text; (want != "00" && (err != nil || len(shown) != len(wantText))) || (want == "00" && string(shown) != "{}") {
 			t.Errorf("%s: written as %s, error %v", text, shown, err)
 		}
 	}
@@ -351,7 +351,7 @@ func TestPartialJSON(t *testing.T) {
 	}
 }
 
-// nested returns a message in which mistakes can be below an array and a
+// nested returns a message in which errors can occur below an array and a
 // struct.
 func nested(t testing.TB) *model.Message {
 	t.Helper()
@@ -363,8 +363,8 @@ func nested(t testing.TB) *model.Message {
 	]}`)
 }
 
-// TestPlaceOfMistakes: errors of encoding must have the full path to the field.
-func TestPlaceOfMistakes(t *testing.T) {
+// TestErrorPaths: errors of encoding must have the full path to the field.
+func TestErrorPaths(t *testing.T) {
 	m := nested(t)
 	read := func(deep string) *value.Struct {
 		s, err := value.FromPartialJSON(m, []byte(`{"boxes":[{},{"deep":`+deep+`}]}`))

@@ -20,13 +20,15 @@ import (
 
 // catalogFlags adds the flags of commands that read any number of schema sets.
 func catalogFlags(flags *flag.FlagSet, opts *base.ReadOptions) {
-	flags.Var(&opts.Sources, "schemas", "use the schemas in `LIST`, separated by commas, each source as a set of its own; may be repeated (default all sets that come with kgen)")
+	flags.Var(&opts.Sources, "schemas",
+		"load each source in the comma-separated `LIST` as a schema set; may be repeated (default all built-in sets)")
 	base.AcceptFlag(flags, &opts.Accept)
 	base.OverlayFlag(flags, &opts.Overlay, "overlay", "")
 }
 
-// LoadCatalog reads each of opts.sources as a set, or all sets that come with kgen.
-// If no set has the headers of requests and responses, it adds kgen's own.
+// LoadCatalog loads each of opts.Sources as a separate set, or all built-in
+// sets by default. It adds the built-in request and response headers if no set
+// defines them.
 func LoadCatalog(opts base.ReadOptions, std base.Stdio) (*layout.Catalog, error) {
 	// Nearly everything that is allocated here stays in use. Collecting garbage
 	// less often saves a sixth of the CPU time.
@@ -96,7 +98,7 @@ func loadSet(opts base.ReadOptions, std base.Stdio) (layout.Set, error) {
 		if err := findings.Print(std.Err, found, base.FormatText); err != nil {
 			return layout.Set{}, err
 		}
-		return layout.Set{}, fmt.Errorf("%s: the schemas have mistakes", source)
+		return layout.Set{}, fmt.Errorf("%s: the schemas have errors", source)
 	}
 	name, embedded := strings.CutPrefix(source, schema.EmbeddedPrefix)
 	if !embedded {
@@ -109,8 +111,8 @@ func loadSet(opts base.ReadOptions, std base.Stdio) (layout.Set, error) {
 	return layout.Set{Name: name, Set: set, Files: files}, nil
 }
 
-// findMessages returns the messages of the API or the message called name. The name
-// can also be an API key, which logs have. An error suggests a similar name.
+// findMessages looks up a message name, an API name or an API key. The error
+// suggests a similar name.
 func findMessages(catalog *layout.Catalog, name string) ([]*model.Message, error) {
 	if found := catalog.Messages(name); len(found) > 0 {
 		return found, nil

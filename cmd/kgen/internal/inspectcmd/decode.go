@@ -13,36 +13,35 @@ import (
 
 var DecodeCommand = base.Command{
 	Usage: "decode [flags] [FILE]",
-	Short: "explain the bytes of messages",
-	Long: `Decode explains the bytes in FILE or standard input: every part of a message with
-its name, type, value, offset and length. The input can be raw bytes, hexadecimal
-digits, base64, a dump, or bytes as most languages print them. Text that could
-mean different bytes is refused. If the bytes are damaged, the tree ends with what
-was expected and what was found.
+	Short: "explain encoded messages, captures and log files",
+	Long: `Decode reads messages from FILE or standard input and prints the name, type,
+value, offset and length of every field. The input may be raw bytes, hex, base64,
+a hex dump, or a byte array or string literal from most languages. Ambiguous text
+is rejected. For malformed input, the tree shows where decoding failed and why.
 
 	kgen decode request.bin
 	pbpaste | kgen decode -message OffsetCommitValue -version 3
 
-A request frame names its own API and version. A response needs no flags if its
-request comes before it. For anything else use -message and -version, and -frame or
--header if there is more than the body:
+A request frame identifies its API and version, and a response is matched to the
+request before it. For anything else, use -message and -version, plus -frame or
+-header if the input is more than the body:
 
 	kgen decode -message FetchResponse -version 12 -frame fetch.hex
 
-Decode also recognises packet captures and the files in the data folder of a broker:
-log segments, indexes, snapshots, checkpoints and others. It lists the calls of a
-capture, and the batches and records of a segment. It opens the records of Kafka's
-own topics, which it knows by the name of the folder, or by -topic.
+Decode also recognizes packet captures and the files in a broker's data directory,
+such as log segments, indexes, snapshots and checkpoints. It lists the calls in a
+capture, and the batches and records in a segment. Records of Kafka's internal
+topics are decoded too; the topic comes from the directory name or from -topic.
 
 	kgen decode kafka.pcapng
 	kgen decode kafka.pcapng -summary -format html >kafka.html
 	kgen decode /var/lib/kafka/__consumer_offsets-12/00000000000000000000.log
 
-With -format json it prints messages in the form of Kafka's JSON converters, with
-unknown tagged fields and the contents of records. "kgen encode" turns them into
-the same bytes again.
+With -format json, decode prints messages in Kafka's JSON format, extended with
+unknown tagged fields and record data. "kgen encode" converts that output back to
+the original bytes.
 
-The exit code is 1 if something is wrong with the bytes.
+The exit code is 1 if any data is malformed, missing or skipped.
 `,
 	Options: func() base.Options { return &decodeOptions{} },
 }
@@ -65,24 +64,30 @@ type decodeOptions struct {
 
 func (opts *decodeOptions) AddFlags(flags *flag.FlagSet) {
 	catalogFlags(flags, &opts.schemas)
-	base.ChoiceFlag(flags, &opts.in, "in", string(input.Auto), "read the input in this form: a dump can come from xxd, hexdump -C, od -tx1, Wireshark and others, "+
-		`numbers look like [0, 10, -1], and a literal like "\x00"`, input.Forms()...)
+	base.ChoiceFlag(flags, &opts.in, "in", string(input.Auto),
+		"input notation: a dump is the output of xxd, hexdump -C, od -tx1, Wireshark and the like, "+
+			`numbers look like [0, 10, -1], and a literal like "\x00"`, input.Forms()...)
 	flags.StringVar(&opts.pcap, "pcap", "", "list the calls in the packet capture `FILE` (pcap or pcapng)")
-	flags.StringVar(&opts.log, "log", "", "list the batches and records of the log segment `FILE`, or the entries of another file in the data folder of a broker")
-	base.ChoiceFlag(flags, &opts.topic, "topic", "", "open the records of a log segment as those of a topic, instead of the one in the name of the folder",
+	flags.StringVar(&opts.log, "log", "",
+		"list the contents of `FILE`, a log segment or another file in a broker's data directory")
+	base.ChoiceFlag(flags, &opts.topic, "topic", "",
+		"decode records as those of this topic, overriding the directory name",
 		"__consumer_offsets", "__transaction_state", "__share_group_state", layout.MetadataTopic, "__remote_log_metadata")
-	flags.BoolVar(&opts.verbose, "v", false, "print the trees of all messages in a capture, or of all batches in a log segment")
-	flags.BoolVar(&opts.summary, "summary", false, "print tables for a capture or a log segment: calls by API and version with their latencies, errors by code, and batches by codec")
-	flags.StringVar(&opts.message, "message", "", "decode the body of message `NAME` (default frames of requests)")
-	flags.Var(&opts.version, "version", "the version `N` of the body; a request with a header has it")
+	flags.BoolVar(&opts.verbose, "v", false, "print every message of a capture or batch of a log segment as a tree")
+	flags.BoolVar(&opts.summary, "summary", false,
+		"summarize a capture or log segment: calls and latencies by API, errors by code, and batches by codec")
+	flags.StringVar(&opts.message, "message", "", "decode the body of message `NAME` (default: detect request frames)")
+	flags.Var(&opts.version, "version", "decode version `N` (default: from the request header)")
 	flags.BoolVar(&opts.header, "header", false, "the input has a header before the body")
 	flags.BoolVar(&opts.frame, "frame", false, "the input is a whole frame: size, header and body")
-	base.ChoiceFlag(flags, &opts.format, "format", base.FormatText, "print text, JSON or, with -summary, a page for a browser", base.FormatText, base.FormatJSON, base.FormatHTML)
+	base.ChoiceFlag(flags, &opts.format, "format", base.FormatText,
+		"output format; html requires -summary", base.FormatText, base.FormatJSON, base.FormatHTML)
 	opts.printOptions.AddFlags(flags)
 }
 
 func (opts *decodeOptions) Complete(files []string) error {
-	if opts.file = "-"; len(files) > 0 {
+	opts.file = "-"
+	if len(files) > 0 {
 		opts.file = files[0]
 	}
 	switch {
@@ -119,7 +124,7 @@ func (opts *decodeOptions) Run(std base.Stdio) error {
 	}
 	switch {
 	case opts.summary:
-		return summarise(opts, catalog, std, in)
+		return summarize(opts, catalog, std, in)
 	case in.kind == datadir.Capture:
 		return printCapture(opts, catalog, std, in)
 	case in.kind != datadir.Unknown:

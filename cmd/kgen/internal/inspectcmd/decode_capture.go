@@ -15,7 +15,7 @@ import (
 
 // printCapture prints the calls in the capture r.
 func printCapture(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, r io.Reader) error {
-	p := &capturePrinter{opts: &opts.printOptions, catalog: catalog, std: std, palette: palette(opts.colour, std.Out)}
+	p := &capturePrinter{opts: &opts.printOptions, catalog: catalog, std: std, palette: palette(opts.color, std.Out)}
 	out := bufio.NewWriter(std.Out)
 	p.std.Out = out
 	if err := capture.Read(r, catalog, p); err != nil {
@@ -37,8 +37,8 @@ type capturePrinter struct {
 	catalog   *layout.Catalog
 	std       base.Stdio
 	palette   layout.Palette
-	linesOnly bool // print only the lines, without decoding messages to find damage
-	found     bool // something was damaged
+	linesOnly bool // print only the lines, without decoding messages to find corruption
+	found     bool // something was corrupt
 }
 
 // Note implements capture.Handler.
@@ -86,19 +86,19 @@ func (p *capturePrinter) Call(c *capture.Call) error {
 
 // check reports the problem of a message, if there is one. The message may be nil.
 func (p *capturePrinter) check(c *capture.Call, d *layout.Decoded) {
-	var wrong string
+	var problem string
 	switch {
 	case d == nil:
 		return
 	case !d.OK():
-		wrong = d.Problem()
+		problem = d.Problem()
 	case p.opts.format == base.FormatJSON && !p.catalog.Reversible(d):
-		wrong = notReversible
+		problem = notReversible
 	default:
 		return
 	}
 	p.found = true
-	fmt.Fprintf(p.std.Err, "%s v%d, correlation id %d: %s\n", d.Message.Name, d.Version, c.CorrelationID, wrong)
+	fmt.Fprintf(p.std.Err, "%s v%d, correlation ID %d: %s\n", d.Message.Name, d.Version, c.CorrelationID, problem)
 }
 
 func (p *capturePrinter) decode(frame []byte, m *model.Message, version int16) (*layout.Decoded, error) {
@@ -119,7 +119,7 @@ func (p *capturePrinter) response(c *capture.Call) (*layout.Decoded, error) {
 }
 
 // jsonCall is a call as a line of JSON. Scripts rely on its keys. The messages have
-// the form that encode reads. Damaged messages are missing.
+// the form that encode reads. Malformed messages are omitted.
 type jsonCall struct {
 	Time          *time.Time      `json:"time"` // null if the capture has no times
 	Client        string          `json:"client"`

@@ -17,7 +17,7 @@ import (
 	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
-// maxInput limits the size of a file or standard input that is read at once.
+// maxInput limits input that is read into memory rather than streamed.
 const maxInput = 1 << 30
 
 var errInputTooLarge = fmt.Errorf("the input is larger than %d bytes", maxInput)
@@ -67,7 +67,7 @@ type source struct {
 	io.Closer
 }
 
-// open opens the input and recognises its kind.
+// open opens the input and recognizes its kind.
 func (opts *decodeOptions) open(std base.Stdio) (*source, error) {
 	if opts.pcap != "" || opts.log != "" {
 		return opts.openStream()
@@ -93,7 +93,8 @@ func (opts *decodeOptions) open(std base.Stdio) (*source, error) {
 	return in, nil
 }
 
-// openStream opens the file of -pcap or -log, which may be larger than the memory.
+// openStream opens the file named by -pcap or -log, which need not fit in
+// memory.
 func (opts *decodeOptions) openStream() (*source, error) {
 	name := cmp.Or(opts.pcap, opts.log)
 	f, err := os.Open(name)
@@ -116,14 +117,14 @@ func (opts *decodeOptions) openStream() (*source, error) {
 	return in, nil
 }
 
-// checkKind returns an error for flags that do not fit the kind of input.
+// checkKind rejects flags that do not apply to this kind of input.
 func (opts *decodeOptions) checkKind(kind datadir.Kind) error {
 	hasBatches := kind == datadir.Segment || kind == datadir.MetadataSnapshot
 	switch {
 	case opts.summary && kind != datadir.Capture && !hasBatches:
 		return errors.New("-summary is for packet captures and log segments")
 	case opts.verbose && kind == datadir.Unknown:
-		return errors.New("-v is for packet captures and files of brokers")
+		return errors.New("-v is for packet captures and broker files")
 	case opts.topic != "" && !hasBatches:
 		return errors.New("-topic is for log segments")
 	case opts.format != base.FormatText && !opts.summary && kind != datadir.Unknown && kind != datadir.Capture:

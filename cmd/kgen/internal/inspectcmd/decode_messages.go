@@ -27,7 +27,7 @@ func printMessages(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio,
 			return err
 		}
 	}
-	p := &printer{opts: &opts.printOptions, palette: palette(opts.colour, std.Out), std: std}
+	p := &printer{opts: &opts.printOptions, palette: palette(opts.color, std.Out), std: std}
 	suggest := &suggester{catalog: catalog, hints: hints}
 	for decoded, err := range inspect.Messages(catalog, src, hints, opts.decodeOptions()) {
 		if err != nil {
@@ -43,7 +43,7 @@ func printMessages(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio,
 	return p.result()
 }
 
-// parts returns what the input has besides the bodies.
+// parts returns the framing selected by the flags.
 func (opts *decodeOptions) parts() layout.Parts {
 	switch {
 	case opts.header:
@@ -54,7 +54,7 @@ func (opts *decodeOptions) parts() layout.Parts {
 	return layout.BodyOnly
 }
 
-// A printer prints messages and remembers whether one was damaged.
+// A printer prints messages and remembers whether one was corrupt.
 type printer struct {
 	opts    *printOptions
 	palette layout.Palette
@@ -63,7 +63,7 @@ type printer struct {
 	found   bool
 }
 
-// result returns errFound if a message was damaged.
+// result returns ErrFound if a message was corrupt.
 func (p *printer) result() error {
 	if p.found {
 		return base.ErrFound
@@ -77,7 +77,7 @@ func (p *printer) report(d *layout.Decoded, problem string) {
 	fmt.Fprintf(p.std.Err, "%s v%d: %s\n", d.Message.Name, d.Version, problem)
 }
 
-// print prints a message, and its problem on standard error too.
+// print prints a message and reports any fault on standard error.
 func (p *printer) print(catalog *layout.Catalog, d *layout.Decoded) error {
 	err := p.message(catalog, d)
 	p.printed++
@@ -87,8 +87,9 @@ func (p *printer) print(catalog *layout.Catalog, d *layout.Decoded) error {
 	return err
 }
 
-// notReversible is the problem of a message that JSON does not keep completely.
-const notReversible = "the bytes are not written the way Kafka does it; encoding the JSON returns different bytes"
+// notReversible is the warning for a message that does not round-trip through
+// JSON.
+const notReversible = "non-canonical encoding; encoding the JSON returns different bytes"
 
 func (p *printer) message(catalog *layout.Catalog, d *layout.Decoded) error {
 	if p.opts.format == base.FormatJSON {

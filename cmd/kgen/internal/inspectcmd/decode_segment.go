@@ -20,10 +20,10 @@ import (
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
-// decodeFile prints a file from the data folder of a broker.
+// decodeFile prints a file from a broker's data directory.
 func decodeFile(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, in *source) error {
 	out := bufio.NewWriter(std.Out)
-	p := &segmentPrinter{opts: opts, catalog: catalog, std: std, palette: palette(opts.colour, std.Out), topic: opts.topic}
+	p := &segmentPrinter{opts: opts, catalog: catalog, std: std, palette: palette(opts.color, std.Out), topic: opts.topic}
 	p.std.Out = out
 	var err error
 	switch in.kind {
@@ -54,12 +54,12 @@ func (p *segmentPrinter) segment(kind datadir.Kind, name string, r io.Reader) er
 	if absolute, err := filepath.Abs(name); err == nil && p.topic == "" {
 		p.topic, _ = layout.InternalTopic(filepath.Base(filepath.Dir(absolute)))
 	}
-	return layout.ReadSegment(r, &layout.SegmentReader{Batch: p.batch, Damage: p.complain, Zeros: func(at int64) {
-		fmt.Fprintf(p.std.Out, "zeros from byte %d to the end, allocated beforehand\n", at)
+	return layout.ReadSegment(r, &layout.SegmentReader{Batch: p.batch, Damage: p.report, Zeros: func(at int64) {
+		fmt.Fprintf(p.std.Out, "zeros from byte %d to the end, preallocated\n", at)
 	}})
 }
 
-// producerState prints the tree of a snapshot of producers, which is one message.
+// producerState prints a producer state snapshot as a tree.
 func (p *segmentPrinter) producerState(r io.Reader) error {
 	data, err := io.ReadAll(r)
 	if err != nil {
@@ -70,7 +70,7 @@ func (p *segmentPrinter) producerState(r io.Reader) error {
 		return err
 	}
 	if !t.OK() {
-		p.complain(t.Problem())
+		p.report(t.Problem())
 	}
 	return t.WriteText(p.std.Out, p.palette)
 }
@@ -81,7 +81,7 @@ func (p *segmentPrinter) entries(kind datadir.Kind, name string, r io.Reader) er
 	if err != nil {
 		return err
 	}
-	datadir.Lines(kind, name, data, func(text string) { fmt.Fprintln(p.std.Out, text) }, p.complain)
+	datadir.Lines(kind, name, data, func(text string) { fmt.Fprintln(p.std.Out, text) }, p.report)
 	return nil
 }
 
@@ -93,10 +93,10 @@ type segmentPrinter struct {
 	std     base.Stdio
 	palette layout.Palette
 	topic   string // empty if unknown
-	found   bool   // something was damaged
+	found   bool   // something was corrupt
 }
 
-func (p *segmentPrinter) complain(text string) {
+func (p *segmentPrinter) report(text string) {
 	p.found = true
 	fmt.Fprintln(p.std.Err, text)
 }
@@ -106,7 +106,7 @@ func (p *segmentPrinter) batch(at int64, batch []byte) error {
 	if p.opts.verbose {
 		t := p.catalog.Batches(batch, p.topic, layout.Options{Full: p.opts.full})
 		if !t.OK() {
-			p.complain(fmt.Sprintf("batch at byte %d: %s", at, t.Problem()))
+			p.report(fmt.Sprintf("batch at byte %d: %s", at, t.Problem()))
 		}
 		fmt.Fprintf(p.std.Out, "at byte %d\n", at)
 		return t.WriteText(p.std.Out, p.palette)
@@ -114,18 +114,19 @@ func (p *segmentPrinter) batch(at int64, batch []byte) error {
 	b, _, checksum, err := layout.ReadBatch(batch)
 	if err == nil {
 		if checksum != nil {
-			p.complain(fmt.Sprintf("batch at byte %d: %v", at, checksum))
+			p.report(fmt.Sprintf("batch at byte %d: %v", at, checksum))
 		}
 		fmt.Fprintln(p.std.Out, batchLine(at, &b))
 		for rec, problem := range b.Records() {
-			if err = problem; err != nil {
+			if problem != nil {
+				err = problem
 				break
 			}
 			p.record(&rec)
 		}
 	}
 	if err != nil {
-		p.complain(fmt.Sprintf("batch at byte %d: %v", at, err))
+		p.report(fmt.Sprintf("batch at byte %d: %v", at, err))
 	}
 	return nil
 }
@@ -155,8 +156,8 @@ func batchLine(at int64, b *records.Batch) string {
 	return strings.Join(words, ", ")
 }
 
-// record prints the line for a record. It opens keys and values that are messages of
-// Kafka's own.
+// record prints a record on one line, decoding the keys and values of internal
+// topics.
 func (p *segmentPrinter) record(rec *records.Record) {
 	k, v := p.catalog.RecordContents(p.topic, rec.Attributes.IsControl(), rec.Key, rec.Value)
 	when := "no time"
@@ -184,12 +185,12 @@ func (p *segmentPrinter) content(rec *records.Record, data []byte, content *layo
 		if err == nil {
 			reason = d.Problem()
 		}
-		p.complain(fmt.Sprintf("record %d: %s v%d: %s", rec.Offset, content.Message.Name, content.Version, reason))
+		p.report(fmt.Sprintf("record %d: %s v%d: %s", rec.Offset, content.Message.Name, content.Version, reason))
 		return p.plain(data)
 	}
 	text, err := value.JSON(content.Message, d.Body, content.Version)
 	if err != nil {
-		p.complain(fmt.Sprintf("record %d: %v", rec.Offset, err))
+		p.report(fmt.Sprintf("record %d: %v", rec.Offset, err))
 		return p.plain(data)
 	}
 	return fmt.Sprintf("%s v%d %s", content.Message.Name, content.Version, escapeControls(text))

@@ -89,8 +89,8 @@ const produceKey = 0
 // maxSuggestions limits the number of responses that suggestResponses lists.
 const maxSuggestions = 3
 
-// suggestResponses returns advice for bytes that are not a request. If few responses fit them,
-// it contains the flags for these responses.
+// suggestResponses returns the flags that decode src as a response, or generic
+// advice if there are no candidates or too many.
 func (s *suggester) suggestResponses(src []byte) string {
 	const general = "for a response or another message, use -message and its name"
 	src = src[:layout.FrameSize(src)]

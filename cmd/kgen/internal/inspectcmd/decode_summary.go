@@ -13,8 +13,8 @@ import (
 	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
-// summarise prints tables for a capture or a log segment.
-func summarise(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, in *source) error {
+// summarize prints tables for a capture or a log segment.
+func summarize(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, in *source) error {
 	if base.IsTerminal(std.Err) {
 		defer base.Announce(std.Err, "reading "+printable.Line(in.name))()
 	}

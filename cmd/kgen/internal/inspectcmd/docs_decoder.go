@@ -13,7 +13,7 @@ import (
 	"github.com/kgen-go/kgen/internal/inspect/site"
 )
 
-// decoderPackage is the program of the page that decodes bytes.
+// decoderPackage is the main package of the browser decoder.
 const decoderPackage = "github.com/kgen-go/kgen/cmd/kgen-decoder"
 
 // buildDecoder compiles the decoder for browsers.
@@ -27,7 +27,7 @@ func buildDecoder(std base.Stdio) (*site.Program, error) {
 	file := filepath.Join(dir, "decoder.wasm")
 	build := exec.Command("go", "build", "-trimpath", "-ldflags=-s -w", "-o", file, decoderPackage)
 	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0")
-	if err := inModuleOfDecoder(build, dir); err != nil {
+	if err := selectModule(build, dir); err != nil {
 		return nil, fmt.Errorf("cannot build the decoder: %w", err)
 	}
 	if out, err := build.CombinedOutput(); err != nil {
@@ -45,10 +45,10 @@ func buildDecoder(std base.Stdio) (*site.Program, error) {
 	return program, err
 }
 
-// inModuleOfDecoder lets build run in a module that has the decoder: the one of the
-// working directory if it uses kgen, else the checkout that kgen was built from, else
-// a new module in the folder temp that requires the version of this kgen.
-func inModuleOfDecoder(build *exec.Cmd, temp string) error {
+// selectModule makes build run in a module that provides the decoder. It
+// prefers the current module, then the checkout that kgen was built from, and
+// otherwise creates a module in temp that requires this version of kgen.
+func selectModule(build *exec.Cmd, temp string) error {
 	if exec.Command("go", "list", decoderPackage).Run() == nil {
 		return nil
 	}
@@ -57,7 +57,8 @@ func inModuleOfDecoder(build *exec.Cmd, temp string) error {
 		return err
 	}
 	build.Env = append(build.Env, "GOWORK=off", "GOFLAGS=-mod=mod")
-	if build.Dir = origin.Checkout; build.Dir != "" {
+	if origin.Checkout != "" {
+		build.Dir = origin.Checkout
 		return nil
 	}
 	build.Dir = temp

@@ -17,13 +17,14 @@ import (
 
 var EncodeCommand = base.Command{
 	Usage: "encode [flags] [FILE]",
-	Short: "turn JSON into the bytes of messages",
-	Long: `Encode turns JSON from FILE or standard input into the bytes of messages. The input
-is the output of decode -format json; with -pcap, this is the request and the
-response of each call. With -message it is the body of one message, in the form of
-Kafka's JSON converters: names of fields begin with a lower-case letter, bytes and
-records are base64, and uuids have Kafka's form. All fields of the version are
-needed, except tagged fields.
+	Short: "encode messages from JSON",
+	Long: `Encode reads JSON from FILE or standard input and prints the encoded messages.
+By default the input is the output of "kgen decode -format json". For a capture,
+encode prints the request and response of each call.
+
+With -message, the input is one message body in Kafka's JSON format: field names
+start with a lowercase letter, bytes and records are base64, and UUIDs are URL-safe
+base64. Every untagged field of the version is required.
 
 	kgen decode request.bin -format json | kgen encode -format raw >again.bin
 	kgen encode -message HeartbeatRequest -version 4 -frame heartbeat.json
@@ -45,15 +46,18 @@ type encodeOptions struct {
 func (opts *encodeOptions) AddFlags(flags *flag.FlagSet) {
 	catalogFlags(flags, &opts.schemas)
 	base.HistoryFlag(flags, &opts.schemas.History)
-	flags.StringVar(&opts.message, "message", "", "the input is the body of message `NAME` (default the output of decode -format json)")
+	flags.StringVar(&opts.message, "message", "",
+		"the input is the body of message `NAME` (default the output of decode -format json)")
 	flags.Var(&opts.version, "version", "encode version `N` (default the latest stable one)")
 	flags.BoolVar(&opts.header, "header", false, "write a header before the body")
 	flags.BoolVar(&opts.frame, "frame", false, "write a whole frame: size, header and body")
-	base.ChoiceFlag(flags, &opts.format, "format", base.FormatHex, "print hexadecimal digits, the bytes themselves, or base64", base.FormatHex, base.FormatRaw, base.FormatBase64)
+	base.ChoiceFlag(flags, &opts.format, "format", base.FormatHex,
+		"output format", base.FormatHex, base.FormatRaw, base.FormatBase64)
 }
 
 func (opts *encodeOptions) Complete(files []string) error {
-	if opts.file = "-"; len(files) > 0 {
+	opts.file = "-"
+	if len(files) > 0 {
 		opts.file = files[0]
 	}
 	switch {
@@ -62,7 +66,7 @@ func (opts *encodeOptions) Complete(files []string) error {
 	case opts.frame && opts.header:
 		return errors.New("use only one of -frame and -header")
 	case opts.message == "" && (opts.frame || opts.header || opts.version.Given):
-		return errors.New("-version, -header and -frame need -message; otherwise the input has these facts")
+		return errors.New("-version, -header and -frame need -message; the output of decode already specifies them")
 	}
 	return nil
 }
@@ -116,25 +120,25 @@ func (opts *encodeOptions) body(catalog *layout.Catalog, text []byte) ([]byte, e
 // encodeEnvelopes encodes one message after another. Errors name the line where the
 // message begins, or that of a syntax error.
 func encodeEnvelopes(catalog *layout.Catalog, text []byte, format string, w io.Writer) error {
-	inLine := func(err error, offset int64) error {
+	atLine := func(err error, offset int64) error {
 		return fmt.Errorf("line %d: %w", 1+bytes.Count(text[:offset], []byte("\n")), err)
 	}
 	for d := json.NewDecoder(bytes.NewReader(text)); ; {
 		var one json.RawMessage
 		err := d.Decode(&one)
-		var wrong *json.SyntaxError
+		var syntaxErr *json.SyntaxError
 		switch {
 		case errors.Is(err, io.EOF):
 			return nil
-		case errors.As(err, &wrong):
-			return inLine(err, min(wrong.Offset, int64(len(text))))
+		case errors.As(err, &syntaxErr):
+			return atLine(err, min(syntaxErr.Offset, int64(len(text))))
 		case err != nil:
-			return inLine(err, int64(len(text)))
+			return atLine(err, int64(len(text)))
 		}
 		for _, message := range messagesIn(one) {
 			encoded, err := catalog.Open(message)
 			if err != nil {
-				return inLine(err, d.InputOffset()-int64(len(one)))
+				return atLine(err, d.InputOffset()-int64(len(one)))
 			}
 			if err := writeBytes(w, encoded, format); err != nil {
 				return err

@@ -16,9 +16,9 @@ import (
 var LayoutCommand = base.Command{
 	Usage: "layout [flags] NAME",
 	Short: "show the bytes of a message, field by field",
-	Long: `Layout shows the request and the response of an API, or one message: its versions
-and sizes, the bytes of an example, a tree that describes each byte, and the
-schema. NAME is the name of an API or a message, or an API key.
+	Long: `Layout describes a message, or the request and response of an API. It prints the
+versions, an encoded example with every byte explained, and the schema. NAME is an
+API name, a message name or an API key.
 
 	kgen layout DeleteRecords                    request and response
 	kgen layout 12                               the API with this key, Heartbeat
@@ -38,7 +38,7 @@ type layoutOptions struct {
 	kind    string
 	value   string
 	format  string
-	colour  string
+	color   string
 	full    bool
 	name    string
 }
@@ -47,12 +47,15 @@ func (opts *layoutOptions) AddFlags(flags *flag.FlagSet) {
 	catalogFlags(flags, &opts.schemas)
 	base.HistoryFlag(flags, &opts.schemas.History)
 	flags.Var(&opts.version, "version", "show version `N` (default the latest stable one)")
-	base.ChoiceFlag(flags, &opts.kind, "kind", "", "show only the message of one kind", string(model.Request), string(model.Response), string(model.Header), string(model.Data),
+	base.ChoiceFlag(flags, &opts.kind, "kind", "", "show only the message of this kind",
+		string(model.Request), string(model.Response), string(model.Header), string(model.Data),
 		string(model.Metadata), string(model.CoordinatorKey), string(model.CoordinatorValue))
-	flags.StringVar(&opts.value, "value", "", "show the message in `FILE` instead of an example; - means standard input. It has the form of Kafka's JSON converters")
-	base.ChoiceFlag(flags, &opts.format, "format", base.FormatText, "print text, JSON, or a page for a browser", base.FormatText, base.FormatJSON, base.FormatHTML)
-	colourFlag(flags, &opts.colour)
-	flags.BoolVar(&opts.full, "full", false, "show all of long arrays and strings")
+	flags.StringVar(&opts.value, "value", "",
+		"show the message in `FILE` (Kafka's JSON format; - for standard input) instead of an example")
+	base.ChoiceFlag(flags, &opts.format, "format", base.FormatText,
+		"output format", base.FormatText, base.FormatJSON, base.FormatHTML)
+	colorFlag(flags, &opts.color)
+	fullFlag(flags, &opts.full)
 }
 
 func (opts *layoutOptions) Complete(names []string) error {
@@ -78,7 +81,7 @@ func (opts *layoutOptions) Run(std base.Stdio) error {
 	case base.FormatJSON:
 		return printIndented(std.Out, page)
 	}
-	return page.WriteText(std.Out, palette(opts.colour, std.Out))
+	return page.WriteText(std.Out, palette(opts.color, std.Out))
 }
 
 // page returns the page of the API or message.

@@ -20,14 +20,13 @@ import (
 var TapCommand = base.Command{
 	Usage: "tap -to ADDRESS [flags]",
 	Short: "forward clients to brokers and print the calls",
-	Long: `Tap forwards the connections of clients to a broker, and prints each call as
-decode -pcap does. It replaces the brokers' addresses in responses with its own,
-and listens on another port for each broker, so that clients reach every broker
-through it. It changes nothing else. It forwards TLS unchanged and cannot decode
-it.
+	Long: `Tap is a proxy that prints each call, in the format of "kgen decode -pcap". It
+opens a port for every broker and rewrites the broker addresses in responses, so
+that clients reach the whole cluster through it. Everything else is forwarded
+unchanged, including TLS, which tap cannot decode.
 
-Forwarding does not wait for the output. If the output falls behind by more than
-256 MiB, tap leaves out calls and prints how many bytes they had.
+Printing never blocks forwarding. If the output falls more than 256 MiB behind,
+tap skips calls and reports the number of bytes skipped.
 
 	kgen tap -listen :19092 -to broker:9092
 	kgen tap -to localhost:9092 -only Fetch,Produce -v
@@ -47,12 +46,14 @@ type tapOptions struct {
 
 func (opts *tapOptions) AddFlags(flags *flag.FlagSet) {
 	catalogFlags(flags, &opts.schemas)
-	flags.StringVar(&opts.listen, "listen", "localhost:19092", "listen for clients on `ADDRESS`; further brokers get the next ports")
+	flags.StringVar(&opts.listen, "listen", "localhost:19092",
+		"listen for clients on `ADDRESS`; other brokers get the following ports")
 	flags.StringVar(&opts.to, "to", "", "forward to the broker at `ADDRESS`")
-	flags.Var(&opts.only, "only", "print only the calls of the APIs in `LIST`, separated by commas; all calls are forwarded")
-	flags.StringVar(&opts.write, "write", "", "write everything that is forwarded to the capture `FILE` (pcapng)")
-	flags.BoolVar(&opts.print.verbose, "v", false, "print the trees of all messages")
-	base.ChoiceFlag(flags, &opts.print.format, "format", base.FormatText, "print calls as text or JSON, as decode -pcap does", base.FormatText, base.FormatJSON)
+	flags.Var(&opts.only, "only", "print only the APIs in the comma-separated `LIST`; all calls are still forwarded")
+	flags.StringVar(&opts.write, "write", "", "record all traffic in the pcapng `FILE`")
+	flags.BoolVar(&opts.print.verbose, "v", false, "print every message as a tree")
+	base.ChoiceFlag(flags, &opts.print.format, "format", base.FormatText,
+		"output format", base.FormatText, base.FormatJSON)
 	opts.print.AddFlags(flags)
 }
 
@@ -81,7 +82,7 @@ func (opts *tapOptions) Run(std base.Stdio) error {
 		apis = append(apis, messages[0].APIName())
 	}
 	p := &tapPrinter{apis: apis, capturePrinter: capturePrinter{
-		opts: &opts.print, catalog: catalog, std: std, palette: palette(opts.print.colour, std.Out),
+		opts: &opts.print, catalog: catalog, std: std, palette: palette(opts.print.color, std.Out),
 		linesOnly: !opts.print.verbose && opts.print.format == base.FormatText,
 	}}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)

@@ -18,7 +18,7 @@ import (
 	"github.com/kgen-go/kgen/internal/model"
 )
 
-// Question has bytes to explain in a browser.
+// A Question is the input of the browser decoder.
 type Question struct {
 	// Name is the name of the file with the bytes. It is empty if they were typed
 	// or pasted.
@@ -53,7 +53,7 @@ const (
 	maxEntries = 5000
 )
 
-// Explain answers a question.
+// Explain decodes the input and renders it as HTML.
 func Explain(catalog *layout.Catalog, q *Question) *Answer {
 	a := &Answer{}
 	var out bytes.Buffer
@@ -80,7 +80,7 @@ func Explain(catalog *layout.Catalog, q *Question) *Answer {
 	return a
 }
 
-// explainMessages explains a message, or several request frames.
+// explainMessages explains a single message or a sequence of frames.
 func explainMessages(out *bytes.Buffer, catalog *layout.Catalog, q *Question, a *Answer) error {
 	data, err := input.Read(q.Data, input.Auto)
 	switch {
@@ -161,18 +161,18 @@ func ParseLink(fragment string) (*Question, error) {
 	}
 	data, err := base64.RawURLEncoding.DecodeString(values.Get("d"))
 	if err != nil {
-		return nil, fmt.Errorf("the link is damaged: %w", err)
+		return nil, fmt.Errorf("the link is corrupt: %w", err)
 	}
 	q := &Question{Message: values.Get("m"), Version: -1, Data: fmt.Appendf(nil, "%x", data)}
 	if v := values.Get("v"); v != "" {
 		if q.Version, err = strconv.Atoi(v); err != nil {
-			return nil, fmt.Errorf("the link is damaged: %w", err)
+			return nil, fmt.Errorf("the link is corrupt: %w", err)
 		}
 	}
 	if p := values.Get("p"); p != "" {
 		n, err := strconv.ParseUint(p, 10, 8)
 		if err != nil || layout.Parts(n) > layout.WholeFrame {
-			return nil, fmt.Errorf("the link is damaged: unknown parts %q", p)
+			return nil, fmt.Errorf("the link is corrupt: unknown parts %q", p)
 		}
 		q.Parts = layout.Parts(n)
 	}
@@ -217,7 +217,7 @@ func explainFile(out *bytes.Buffer, catalog *layout.Catalog, kind datadir.Kind, 
 	if kind == datadir.MetadataSnapshot {
 		topic = layout.MetadataTopic
 	}
-	data, err := beginning(q.Data)
+	data, err := leadingBatches(q.Data)
 	if err != nil {
 		return err
 	}
@@ -228,9 +228,9 @@ func explainFile(out *bytes.Buffer, catalog *layout.Catalog, kind datadir.Kind, 
 	return nil
 }
 
-// beginning returns the first batches of a file: at least one, and more up to
+// leadingBatches returns the first batches of a file: at least one, and more up to
 // the limit. It omits zeros at the end.
-func beginning(file []byte) ([]byte, error) {
+func leadingBatches(file []byte) ([]byte, error) {
 	end := 0
 	full := errors.New("enough")
 	err := layout.ReadSegment(bytes.NewReader(file), &layout.SegmentReader{
@@ -242,7 +242,7 @@ func beginning(file []byte) ([]byte, error) {
 			end = next
 			return nil
 		},
-		Damage: func(string) { end = min(len(file), end+maxShown) }, // the tree will show the damage
+		Damage: func(string) { end = min(len(file), end+maxShown) }, // the tree will show the corruption
 		Zeros:  func(int64) {},
 	})
 	if err != nil && !errors.Is(err, full) {

@@ -89,7 +89,7 @@ func TestExplain(t *testing.T) {
 		"another message": {q: markup.Question{Data: []byte(offsetDelete), Message: "FetchRequest", Version: -1, Parts: layout.WholeFrame}, problem: "the API key is that of OffsetDeleteRequest"},
 		"words":           {q: markup.Question{Data: []byte("<b>no bytes</b>")}, problem: "not hex"},
 		"a segment":       {q: markup.Question{Data: append(batch(t), make([]byte, 1000)...)}, html: []string{"<h3>log segment</h3>", "RecordBatch[0]"}},
-		"a cut segment":   {q: markup.Question{Data: append(batch(t), batch(t)[:30]...)}, html: []string{"RecordBatch[1]</b> = cut off"}},
+		"a cut segment":   {q: markup.Question{Data: append(batch(t), batch(t)[:30]...)}, html: []string{"RecordBatch[1]</b> = truncated"}},
 		"a snapshot":      {q: markup.Question{Name: "7.snapshot", Data: snapshot}, html: []string{"<h3>producer state snapshot</h3>", "ProducerEntries"}},
 		"an index":        {q: markup.Question{Name: "7.index", Data: []byte("\x00\x00\x00\x01\x00\x00\x00\x02")}, html: []string{"offset 8 at byte 2"}},
 		"a capture":       {q: markup.Question{Data: packets(t)}, html: []string{"#7 OffsetDelete v0, 23 bytes, no response</summary>", "&lt;g&gt;"}},
@@ -98,7 +98,7 @@ func TestExplain(t *testing.T) {
 		if strings.Contains(a.Problem, " -in") {
 			t.Errorf("%s: the problem mentions a flag of the command: %q", name, a.Problem)
 		}
-		if !strings.Contains(a.Problem, test.problem) || test.problem == "" && a.Problem != "" || (a.HTML == "") != (test.problem != "") {
+		if !strings.Contains(a.Problem, test.problem) || (test.problem == "" && a.Problem != "") || (a.HTML == "") != (test.problem != "") {
 			t.Errorf("%s: problem %q, want %q", name, a.Problem, test.problem)
 		}
 		for _, want := range test.html {

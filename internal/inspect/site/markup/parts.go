@@ -57,7 +57,8 @@ func byteGrid(d *layout.Tree) string {
 func asciiColumn(row []byte) string {
 	text := make([]byte, len(row))
 	for i, c := range row {
-		if text[i] = c; c < ' ' || c >= 0x7f {
+		text[i] = c
+		if c < ' ' || c >= 0x7f {
 			text[i] = '.'
 		}
 	}
