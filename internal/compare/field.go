@@ -37,8 +37,8 @@ func (c *comparer) structs(from, to *model.Struct, path string, in, omittable sc
 		if former != "" {
 			class = Source // code that uses the name still compiles
 		}
-		c.addIn(s, Finding{Kind: FieldAdded, Class: s.class(class), Struct: to.Name, Field: join(path, f.Name), Former: former,
-			New: &Place{c.new.Path, f.Pos, describeField(f, c.new)}})
+		c.addIn(s, Finding{Kind: FieldAdded, Class: s.class(class), Struct: to.Name, Field: join(path, f.Name),
+			Former: former, NewField: f, New: &Place{c.new.Path, f.Pos, describeField(f, c.new)}})
 	}
 	for _, f := range removed {
 		s := in.within(inlineVersions(f)) // tagged fields become unknown tags
@@ -104,10 +104,8 @@ func (c *comparer) field(p fieldPair, within structPair, path string, in, omitta
 	plain(ZeroCopy, Words, strconv.FormatBool(p.old.ZeroCopy), strconv.FormatBool(p.new.ZeroCopy))
 	plain(EntityType, Words, orNone(p.old.EntityType), orNone(p.new.EntityType))
 	if encodings.all.Empty() {
-		// its absence means.
 		// A tagged field is omitted if it has its default. So a changed default
 		// changes the meaning of messages without the field.
-		// its absence means.
 		omitted := tagged.or(omittable.both(p))
 		differ(Default, omitted.class(Source), omitted, defaultText(p.old), defaultText(p.new))
 	}

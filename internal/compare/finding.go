@@ -80,6 +80,11 @@ type Finding struct {
 	// Former is the new name of the field that had the name of this one in the
 	// old set. It is empty for other differences.
 	Former string
+	// NewField is the field that was added, for the kind FieldAdded.
+	NewField *model.Field
+	// GoDefault is a Go expression for the default of NewField, unless that is the zero
+	// value. Package upgrade sets it.
+	GoDefault string
 	// Old and New are the positions and values in both sets. Old is nil if
 	// something was added, and New is nil if it was removed.
 	Old, New *Place

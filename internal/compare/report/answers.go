@@ -9,6 +9,7 @@ import (
 	"github.com/kgen-go/kgen/internal/compare"
 	"github.com/kgen-go/kgen/internal/compare/upgrade"
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // An Answer is a question of the person who decides about an upgrade, with the
@@ -38,6 +39,7 @@ type listing struct {
 }
 
 func (l *listing) add(label, item string) {
+	label, item = printable.Line(label), printable.Line(item)
 	if l.items == nil {
 		l.items = map[string][]string{}
 	}
@@ -128,7 +130,7 @@ func signatures(is, was string) string {
 // meaning lists the changes that the compiler does not find. Fields that the latest
 // version does not have come first.
 func (r *Report) meaning() []string {
-	var lost, others listing // labelled by the effect
+	var lost, defaults, others listing // labeled by the effect
 	for _, v := range r.Verdicts {
 		for _, f := range v.Findings {
 			switch {
@@ -140,11 +142,13 @@ func (r *Report) meaning() []string {
 					name = f.Message
 				}
 				others.add(r.Explain(f), name)
+			case f.GoDefault != "":
+				defaults.add("new, with a non-zero default; "+defaultAdvice(f), goName(f))
 			}
 		}
 	}
 	var lines []string
-	for _, l := range []listing{lost, others} {
+	for _, l := range []listing{lost, defaults, others} {
 		for _, effect := range l.labels {
 			lines = append(lines, l.join(effect)+": "+effect)
 		}

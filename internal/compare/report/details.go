@@ -8,6 +8,7 @@ import (
 	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/compare"
 	"github.com/kgen-go/kgen/internal/compare/upgrade"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // A Group has the differences in an API, or those that several APIs have in
@@ -64,7 +65,18 @@ func (r *Report) Groups() []Group {
 	if len(last.Details) > 0 {
 		groups = append(groups, last)
 	}
+	for i := range groups {
+		groups[i].escape()
+	}
 	return groups
+}
+
+// escape replaces control characters, which schemas and file names can contain.
+func (g *Group) escape() {
+	g.Name = printable.Line(g.Name)
+	for i, d := range g.Details {
+		g.Details[i] = Detail{d.Class, printable.Line(d.Subject), printable.Line(d.Text), printable.Line(d.Place)}
+	}
 }
 
 // isImplied reports whether another finding already says the same for people.

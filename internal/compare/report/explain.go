@@ -27,6 +27,9 @@ func (r *Report) Explain(f compare.Finding) string {
 		if f.Former != "" {
 			text = fmt.Sprintf("is another field now (%s); the former %s is called %s", is, lastName(f.Field), f.Former)
 		}
+		if f.GoDefault != "" {
+			text += "; " + defaultAdvice(f)
+		}
 		return text
 	case compare.MessageRemoved, compare.FieldRemoved:
 		return fmt.Sprintf("gone (%s)", was)
@@ -79,6 +82,11 @@ func (r *Report) Explain(f compare.Finding) string {
 		return "== no longer compiles"
 	}
 	return f.Text()
+}
+
+// defaultAdvice says how to keep the meaning of a literal whose struct has gained a field.
+func defaultAdvice(f compare.Finding) string {
+	return fmt.Sprintf("add %s: %s to struct literals", gogen.FieldName(f.NewField.Name), f.GoDefault)
 }
 
 // isRedescribed reports whether new schemas describe the key of a coordinator record in

@@ -11,6 +11,7 @@ import (
 	"github.com/kgen-go/kgen/internal/compare"
 	"github.com/kgen-go/kgen/internal/compare/upgrade"
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // The formats.
@@ -41,7 +42,7 @@ type Report struct {
 
 // New returns the report on the differences between two packages.
 func New(title string, from, to *upgrade.Package, findings []compare.Finding) *Report {
-	return &Report{Title: title, Verdicts: compare.Verdicts(findings), findings: findings,
+	return &Report{Title: printable.Line(title), Verdicts: compare.Verdicts(findings), findings: findings,
 		sets: [2]*model.Set{from.Set, to.Set}, goTypes: [2]map[string]string{from.Types, to.Types}}
 }
 
@@ -90,7 +91,7 @@ func (r *Report) Summary() string {
 	case len(apis) == 0:
 		return "no difference with an effect on an API"
 	case len(apis) == 1:
-		text = apis[0] + " differs"
+		text = printable.Line(apis[0]) + " differs"
 	}
 	if without > 0 {
 		text += fmt.Sprintf(", %d more without effect", without)

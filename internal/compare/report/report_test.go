@@ -93,3 +93,51 @@ func TestMeaning(t *testing.T) {
 		}
 	}
 }
+
+func TestControlCharactersAreEscaped(t *testing.T) {
+	const raw = "a\x1b[2J\n::error::\u202e"
+	const field = `{"name": "A", "type": "string", "versions": "0"}`
+	before, after := setOf(t, field), setOf(t, field)
+	after.Messages[0].Path = raw
+	after.Messages[0].Body.Fields[0].EntityType = raw
+	from, to := upgrade.Declared(before), upgrade.Declared(after)
+	r := New(raw, from, to, upgrade.Compare(from, to))
+	for _, format := range []string{Text, Markdown, HTML} {
+		var b strings.Builder
+		if err := r.Write(&b, format); err != nil {
+			t.Fatal(err)
+		}
+		got := b.String()
+		if strings.ContainsAny(got, "\x1b\u202e") || strings.Contains(got, "\n::") || !strings.Contains(got, `\x1b`) {
+			t.Errorf("%s: got %q", format, got)
+		}
+	}
+}
+
+func TestWrapPreservesValues(t *testing.T) {
+	long := strings.Repeat("x", width)
+	for line, want := range map[string]string{
+		long + " b":           "  " + long + "\n    b\n",
+		long + " ::error::b":  "  " + long + " ::error::b\n",
+		long + "  ::error::b": "  " + long + "  ::error::b\n",
+		`"a  b"`:              `  "a  b"` + "\n",
+	} {
+		if got := wrap(line); got != want {
+			t.Errorf("wrap(%q) = %q, want %q", line, got, want)
+		}
+	}
+}
+
+func TestEscapeMarkdown(t *testing.T) {
+	for text, want := range map[string]string{
+		"[]int32, versions 1+":    "[]int32, versions 1+",
+		"![a](b) ![](c)":          `!\[a]\(b) ![]\(c)`,
+		"`a` *b* _c_ ~d~ $e$":     "\\`a\\` \\*b\\* \\_c\\_ \\~d\\~ \\$e\\$",
+		`\| &lt; <b>`:             `\\\| &amp;lt; &lt;b>`,
+		"https://www.example.com": `https\://www\.example.com`,
+	} {
+		if got := escapeMarkdown(text); got != want {
+			t.Errorf("escapeMarkdown(%q) = %q, want %q", text, got, want)
+		}
+	}
+}

@@ -50,12 +50,14 @@ func (r *Report) text(w io.Writer) error {
 func wrap(line string) string {
 	var b strings.Builder
 	column := 0
-	for i, word := range strings.Fields(line) {
+	for i, word := range strings.Split(line, " ") {
+		// GitHub Actions runs a line that starts with "::" as a command, even if it is indented.
+		canStartLine := strings.TrimSpace(word) != "" && !strings.Contains(word, "::")
 		switch {
 		case i == 0:
 			b.WriteString("  ")
 			column = 2
-		case column+1+len(word) > width:
+		case column+1+len(word) > width && canStartLine:
 			b.WriteString("\n    ")
 			column = 4
 		default:
@@ -66,35 +68,4 @@ func wrap(line string) string {
 		column += len(word)
 	}
 	return b.String() + "\n"
-}
-
-// markdownCell escapes text in a cell of a table.
-var markdownCell = strings.NewReplacer("|", `\|`, "\n", " ", "<", "&lt;")
-
-func (r *Report) markdown(w io.Writer) error {
-	var b strings.Builder
-	fmt.Fprintf(&b, "# %s\n\n%s\n", markdownCell.Replace(r.Title), r.Summary())
-	if advice := r.Advice(); advice != "" {
-		fmt.Fprintf(&b, "\n%s\n", advice)
-	}
-	if len(r.Verdicts) > 0 {
-		for _, a := range r.Answers() {
-			fmt.Fprintf(&b, "\n## %s\n\n", a.Question)
-			for _, line := range a.Lines {
-				fmt.Fprintf(&b, "- %s\n", markdownCell.Replace(line))
-			}
-			if len(a.Lines) == 0 {
-				b.WriteString("Nothing.\n")
-			}
-		}
-		b.WriteString("\n## Details\n")
-	}
-	for _, g := range r.Groups() {
-		fmt.Fprintf(&b, "\n### %s\n\n| class | what | difference |\n|---|---|---|\n", g.Name)
-		for _, d := range g.Details {
-			fmt.Fprintf(&b, "| %s | %s | %s |\n", d.Class, d.Subject, markdownCell.Replace(d.Text))
-		}
-	}
-	_, err := io.WriteString(w, b.String())
-	return err
 }

@@ -1,6 +1,10 @@
 package upgrade
 
-import "github.com/kgen-go/kgen/internal/compare"
+import (
+	"slices"
+
+	"github.com/kgen-go/kgen/internal/compare"
+)
 
 // A Level is the part of a semantic version that must be increased.
 type Level string
@@ -28,6 +32,9 @@ func Advise(findings []compare.Finding) (level Level, why string) {
 	case compare.Source:
 		return Major, "code that uses the package may no longer compile, or may behave differently"
 	case compare.Added:
+		if slices.ContainsFunc(findings, func(f compare.Finding) bool { return f.GoDefault != "" }) {
+			return Minor, "there are only additions, but struct literals must set the new fields with non-zero defaults"
+		}
 		return Minor, "there are additions, but no other changes"
 	}
 	return Patch, "nothing changes for code that uses the package"

@@ -39,6 +39,10 @@ func Compare(from, to *Package) []compare.Finding {
 		if f.Kind == compare.StructName && sameGoName(f) {
 			findings[i].Class = compare.Words
 		}
+		if f.NewField != nil {
+			name := gogen.StructName(f.Message, f.Struct) + "." + gogen.FieldName(f.NewField.Name)
+			findings[i].GoDefault = goDefault(f.NewField, to.Types[name])
+		}
 	}
 	covered := coveredChanges(findings)
 	names := map[string]bool{}

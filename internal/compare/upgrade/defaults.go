@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"go/ast"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -65,4 +66,61 @@ func uuidOf(value ast.Expr) (id [16]byte, err error) {
 		id[i] = byte(b)
 	}
 	return id, nil
+}
+
+// goDefault returns a Go expression for the default of f, which has the given Go type.
+// It returns "" if the default is Go's zero value.
+func goDefault(f *model.Field, goType string) string {
+	if hasZeroDefault(f, map[*model.Struct]bool{}) {
+		return ""
+	}
+	d, nullable := f.Default, !f.Nullable.Empty()
+	switch f.Type.Kind {
+	case model.Bool:
+		return "true"
+	case model.Float64:
+		return goFloat(d.Float)
+	case model.UUID:
+		return "kwire.UUID{" + strings.ReplaceAll(fmt.Sprintf("% #x", d.UUID), " ", ", ") + "}"
+	case model.String:
+		if nullable {
+			return fmt.Sprintf("kwire.StringOf(%q)", d.String)
+		}
+		return strconv.Quote(d.String)
+	case model.Bytes, model.Array:
+		return goType + "{}"
+	case model.StructKind:
+		if nullable {
+			return "New" + strings.TrimPrefix(goType, "*") + "()"
+		}
+		return "*New" + goType + "()"
+	}
+	return strconv.FormatInt(d.Int, 10)
+}
+
+// hasZeroDefault reports whether the default of f is Go's zero value. It skips the structs in seen.
+func hasZeroDefault(f *model.Field, seen map[*model.Struct]bool) bool {
+	d := f.Default
+	switch {
+	case d.Null, f.Type.Kind == model.Records, f.Versions.Empty():
+		return true
+	case !f.Nullable.Empty():
+		return false
+	case f.Type.Kind != model.StructKind:
+		return d == model.Default{Explicit: d.Explicit} && !math.Signbit(d.Float)
+	case f.Tagged == f.Versions, seen[f.Type.Struct]: // a tagged struct is a nil pointer
+		return true
+	}
+	seen[f.Type.Struct] = true
+	return !slices.ContainsFunc(f.Type.Struct.Fields, func(inner *model.Field) bool { return !hasZeroDefault(inner, seen) })
+}
+
+func goFloat(f float64) string {
+	text := fmt.Sprint(f)
+	for expr, special := range specialFloats {
+		if fmt.Sprint(special) == text {
+			return expr
+		}
+	}
+	return text
 }

@@ -1,0 +1,54 @@
+package report
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/kgen-go/kgen/internal/compare"
+	"github.com/kgen-go/kgen/internal/compare/upgrade"
+)
+
+func TestNewFieldWithDefault(t *testing.T) {
+	const (
+		lamp     = `{"type": "data", "name": "Lamp", "validVersions": "%s", "flexibleVersions": "0+", "fields": [%s]}`
+		nullable = `, "nullableVersions": "1+"`
+		wick     = `"Wick", "fields": [{"name": "Length", "type": "int8", "versions": "1+", "default": "3"}]`
+	)
+	// The value is empty if existing literals keep their meaning.
+	for _, test := range []struct{ typ, value string }{
+		{`"bool", "default": "true"`, "true"},
+		{`"int32", "default": "-1"`, "-1"},
+		{`"int32", "default": "0"`, ""},
+		{`"float64", "default": "0.5"`, "0.5"},
+		{`"float64", "default": "-0.0"`, "math.Copysign(0, -1)"},
+		{`"uuid", "default": "AQAAAAAAAAAAAAAAAAAAAA"`, "kwire.UUID{0x01" + strings.Repeat(", 0x00", 15) + "}"},
+		{`"string", "default": "on"`, `"on"`},
+		{`"string"`, ""},
+		{`"string"` + nullable, `kwire.StringOf("")`},
+		{`"string", "default": "null"` + nullable, ""},
+		{`"[]int32"`, ""},
+		{`"[]int32"` + nullable, "[]int32{}"},
+		{`"records"` + nullable, ""},
+		{wick, "*NewLampWick()"},
+		{wick + nullable, "NewLampWick()"},
+		{wick + `, "tag": 0, "taggedVersions": "1+"`, ""},
+		{`"Wick", "fields": [{"name": "Length", "type": "int8", "versions": "1+"}]`, ""},
+	} {
+		from := packageOf(t, fmt.Sprintf(lamp, "0", ""))
+		to := packageOf(t, fmt.Sprintf(lamp, "0-1", `{"name": "extra", "versions": "1+", "type": `+test.typ+`}`))
+		findings := upgrade.Compare(from, to)
+		r := New("", from, to, findings)
+		want := ""
+		if test.value != "" {
+			want = "Lamp.Extra: new, with a non-zero default; add Extra: " + test.value + " to struct literals"
+		}
+		if got := strings.Join(r.meaning(), "\n"); got != want {
+			t.Errorf("type %s: got %q, want %q", test.typ, got, want)
+		}
+		level, why := upgrade.Advise(findings)
+		if r.Verdicts[0].Class != compare.Added || level != upgrade.Minor || strings.Contains(why, "literals") != (want != "") {
+			t.Errorf("type %s: got class %s and advice %s (%s)", test.typ, r.Verdicts[0].Class, level, why)
+		}
+	}
+}

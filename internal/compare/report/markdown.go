@@ -1,0 +1,43 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"strings"
+)
+
+// escapeMarkdown disables inline markup, links and table separators in a line of text.
+// The brackets of a slice type are left alone, since they cannot form a link by themselves.
+var escapeMarkdown = strings.NewReplacer(
+	"[](", `[]\(`, "[]", "[]", "[", `\[`, "](", `]\(`, "://", `\://`, "www.", `www\.`,
+	`\`, `\\`, "`", "\\`", "*", `\*`, "_", `\_`, "~", `\~`, "$", `\$`, "|", `\|`,
+	"<", "&lt;", "&", "&amp;",
+).Replace
+
+func (r *Report) markdown(w io.Writer) error {
+	var b strings.Builder
+	fmt.Fprintf(&b, "# %s\n\n%s\n", escapeMarkdown(r.Title), escapeMarkdown(r.Summary()))
+	if advice := r.Advice(); advice != "" {
+		fmt.Fprintf(&b, "\n%s\n", advice)
+	}
+	if len(r.Verdicts) > 0 {
+		for _, a := range r.Answers() {
+			fmt.Fprintf(&b, "\n## %s\n\n", a.Question)
+			for _, line := range a.Lines {
+				fmt.Fprintf(&b, "- %s\n", escapeMarkdown(line))
+			}
+			if len(a.Lines) == 0 {
+				b.WriteString("Nothing.\n")
+			}
+		}
+		b.WriteString("\n## Details\n")
+	}
+	for _, g := range r.Groups() {
+		fmt.Fprintf(&b, "\n### %s\n\n| class | what | difference |\n|---|---|---|\n", escapeMarkdown(g.Name))
+		for _, d := range g.Details {
+			fmt.Fprintf(&b, "| %s | %s | %s |\n", d.Class, escapeMarkdown(d.Subject), escapeMarkdown(d.Text))
+		}
+	}
+	_, err := io.WriteString(w, b.String())
+	return err
+}
