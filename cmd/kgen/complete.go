@@ -17,18 +17,17 @@ import (
 	"github.com/kgen-go/kgen/schemas"
 )
 
-// completeCommand is the command that completion scripts call. It is not in the
-// help.
+// completeCommand is the hidden command that completion scripts call.
 const completeCommand = "__complete"
 
 // A candidate is a word that can follow on the command line.
 type candidate struct{ word, about string }
 
-// printCandidates prints the candidates for the last word in args, in the form of
-// the shell that is the first argument.
+// printCandidates prints the candidates for the last word in args, formatted for the
+// shell named by the first argument.
 func printCandidates(args []string, w io.Writer) error {
 	if len(args) < 2 {
-		return base.Usagef("%s is for the scripts of kgen completion", completeCommand)
+		return base.Usagef("%s is only for use by completion scripts", completeCommand)
 	}
 	shell, words := args[0], args[1:]
 	done := "" // the part of the last word that bash does not replace
@@ -77,11 +76,11 @@ func candidates(words []string) []candidate {
 	c := &gencmd.GenerateCommand
 	var found []candidate
 	if len(before) > 0 && !strings.HasPrefix(before[0], "-") {
-		var err error
-		if c, err = findCommand(before[0]); err != nil || c.Options == nil {
+		named, err := findCommand(before[0])
+		if err != nil || named.Options == nil {
 			return nil
 		}
-		before = before[1:]
+		c, before = named, before[1:]
 	} else if len(before) == 0 {
 		found = commandNames(false)
 	}
@@ -102,7 +101,7 @@ func candidates(words []string) []candidate {
 			_, usage := flag.UnquoteUsage(f)
 			found = append(found, candidate{"-" + f.Name, base.Wrap(usage, 60)[0]})
 		})
-	case err != nil && len(before) > 0: // the word before is a flag without its value
+	case err != nil && len(before) > 0: // the previous word is a flag that needs a value
 		found = flagCandidates(flags, strings.TrimLeft(before[len(before)-1], "-"), current)
 	default:
 		found = append(found, argumentCandidates(c, flags, others)...)
@@ -121,8 +120,8 @@ func commandNames(topics bool) []candidate {
 	return found
 }
 
-// argumentCandidates returns the candidates for an argument of c that is not a
-// flag. The arguments before it are in others.
+// argumentCandidates returns the candidates for a positional argument of c, given the
+// preceding ones in others.
 func argumentCandidates(c *base.Command, flags *flag.FlagSet, others []string) []candidate {
 	if len(others) > 0 {
 		return nil
@@ -173,13 +172,13 @@ func flagCandidates(flags *flag.FlagSet, name, current string) []candidate {
 			found = append(found, candidate{rule.ID, rule.Purpose})
 		}
 	case "schemas", "overlay", "old-overlay":
-		// Names of files are the better candidates for an empty word.
+		// Let the shell complete file names for an empty word.
 		if current == "" {
 			return nil
 		}
 		entries, _ := fs.ReadDir(schemas.FS(), ".")
 		for _, e := range entries {
-			found = append(found, candidate{schema.EmbeddedPrefix + e.Name(), "comes with kgen"})
+			found = append(found, candidate{schema.EmbeddedPrefix + e.Name(), "built in"})
 		}
 	}
 	if _, isList := f.Value.(*base.List); isList || name == "versions" {

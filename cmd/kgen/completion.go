@@ -10,7 +10,7 @@ import (
 
 var completionCommand = base.Command{
 	Usage: "completion bash|zsh|fish",
-	Short: "print a script for tab completion in a shell",
+	Short: "print a shell completion script",
 	Long: `Completion prints a script that lets a shell complete commands, flags, their values,
 and the names of APIs and messages. To load it in every new shell, add one of these
 lines to its configuration:
@@ -29,7 +29,7 @@ type completionOptions struct {
 
 // completionScripts has the script for each shell. They call "kgen __complete
 // SHELL WORDS", with the words after kgen up to the one to complete. It prints one
-// candidate on a line. Without candidates, the shells complete names of files.
+// candidate per line. If there are none, the shell completes file names.
 var completionScripts = map[string]string{
 	"bash": `_kgen() {
 	local IFS=$'\n'
@@ -67,7 +67,8 @@ func (opts *completionOptions) Complete(args []string) error {
 	if len(args) != 1 {
 		return errors.New("completion takes the name of one shell: bash, zsh or fish")
 	}
-	if opts.shell = args[0]; completionScripts[opts.shell] == "" {
+	opts.shell = args[0]
+	if completionScripts[opts.shell] == "" {
 		return fmt.Errorf("unknown shell %q; want bash, zsh or fish", opts.shell)
 	}
 	return nil

@@ -1,11 +1,10 @@
 // This file is generated from the help texts by go generate. DO NOT EDIT.
 
-// Kgen turns Kafka's JSON message schemas into Go: one struct for each message,
-// with Encode and Decode for every version of the protocol.
+// Kgen generates Go code from Apache Kafka's JSON message schemas. Each message
+// becomes a struct with Encode and Decode methods for every protocol version.
 //
-// Kafka's schemas describe the fields of each request, response and record in each
-// version. Kgen checks them by Kafka's rules, and writes the version checks that are
-// too many to write by hand.
+// The schemas define the fields of each request, response and record, version by
+// version. Kgen validates them against Kafka's rules before generating code.
 //
 // Usage:
 //
@@ -15,6 +14,7 @@
 //
 //	generate    generate Go code
 //	init        create a package of generated code
+//	vet         report likely bugs in code that uses generated packages
 //	lint        find mistakes in schemas
 //	compare     compare two sets of schemas
 //	layout      show the bytes of a message, field by field
@@ -23,8 +23,8 @@
 //	model       print schemas as JSON, resolved version by version
 //	tap         forward clients to brokers and print the calls
 //	docs        generate an HTML reference for all messages
-//	completion  print a script for tab completion in a shell
-//	help        describe kgen, a command or a topic
+//	completion  print a shell completion script
+//	help        show help for a command or topic
 //	version     print the version of kgen and of Go
 //
 // Topics:
@@ -35,17 +35,17 @@
 //	output      which files kgen writes and removes
 //
 // "kgen help COMMAND" describes a command or a topic, and "kgen help all" prints
-// the whole manual. If the first argument is a flag, kgen generates.
+// the whole manual. If the first argument is a flag, the command is generate.
 //
 // Exit codes:
 //
-//	0  done, and nothing found
-//	1  the schemas have mistakes, -check or -diff found a difference, compare
-//	   found a breaking one, or decode found damaged bytes
-//	2  kgen could not do its work: wrong flags, unreadable or unwritable files
+//	0  success
+//	1  kgen found a problem: schema errors, stale code (-check, -diff), a breaking
+//	   change (compare), a likely bug (vet) or malformed input (decode)
+//	2  kgen could not run: invalid flags, or unreadable or unwritable files
 //
-// Under go generate and go run every failure becomes 1. "go tool kgen" keeps the
-// code.
+// "go tool kgen" preserves the exit code; go generate and go run report every failure
+// as 1.
 //
 // # Generate Go code
 //
@@ -249,6 +249,47 @@
 //	    Fetch=4-12 or FetchRequest=12+, separated by commas; may be
 //	    repeated. This overrides -since
 //
+// # Report likely bugs in code that uses generated packages
+//
+// Usage:
+//
+//	kgen vet [flags] [PACKAGES]
+//
+// Vet reports Go code that compiles but is likely to send the wrong message or fail
+// at run time. Run it after regenerating: when a schema gains a field with a non-zero
+// default, existing struct literals silently set that field to zero. The rules are:
+//
+//	default  A field is left at zero although its default is not zero.
+//	unset    A request keeps a default that Kafka rejects or misinterprets.
+//	nil      A pointer to a tagged or nullable struct is used without a check.
+//	version  A constant version is outside the range of the message.
+//	absent   A field is set, but the constant version being encoded lacks it.
+//
+// Packages are named as for go vet, and default to the current directory. A directory
+// pattern may point into another module. Set build tags with GOFLAGS=-tags=LIST.
+//
+//	kgen vet ./...
+//	kgen vet -fix ./...
+//
+// If zero is what you mean, set the field explicitly. To silence any diagnostic, name
+// its rule in a comment at the end of the line or on the line above:
+//
+//	// kgen:allow version the peer must reject this
+//
+// The exit code is 1 if any diagnostics remain, and 2 if the packages cannot be loaded
+// or do not type-check.
+//
+// Flags:
+//
+//	-fix
+//	    add missing defaults to struct literals, and read tagged structs
+//	    through their getters
+//	-format text|json|github|sarif
+//	    print diagnostics as text, JSON lines, GitHub Actions annotations or
+//	    SARIF (default text)
+//	-tests
+//	    also check test files
+//
 // # Find mistakes in schemas
 //
 // Usage:
@@ -296,10 +337,10 @@
 //
 //	kgen compare [flags] OLD NEW
 //
-// Compare prints what changes from one set of schemas to another. It first answers
-// what no longer works with other programs, what no longer compiles, what compiles but
-// means something else, and what is new. Then it lists all differences. Each one has
-// the first class that fits:
+// Compare reports the differences between two sets of schemas. It summarizes what no
+// longer works with other programs, what no longer compiles, what compiles but means
+// something else, and what is new. It then lists every difference under the first
+// class that applies:
 //
 //	wire    the bytes of a version in both sets change, or of a stored record
 //	drops   a version or an API is gone that old peers may need
@@ -307,13 +348,14 @@
 //	added   something is new, or differs only in versions of one set
 //	words   texts and other facts change, without effect on bytes or code
 //
-// Bytes are compared version by version. So a new name of a field is not wire, and
-// neither is a new place among fields of other versions. The latest version of a
-// request may change if the old set calls it unstable. Descriptions and comments are
-// not compared.
+// Encodings are compared version by version, so renaming a field is not a wire change,
+// and neither is moving it past fields from other versions. A version that the old set
+// marks as unstable may change. Descriptions and comments are ignored. A new field with
+// a non-zero default keeps its class, but the summary lists it because existing struct
+// literals set it to zero; "kgen vet" finds those literals.
 //
-// Each set is a list of sources separated by commas, as for -schemas of generate, or
-// a folder in a revision of a git repository, REVISION:FOLDER.
+// Each set is a comma-separated list of sources, as for "kgen generate -schemas", or
+// a directory in a Git revision, written REVISION:DIR.
 //
 //	kgen compare kafka-clients-4.3.1.jar kafka-clients-4.4.0.jar   two releases
 //	kgen compare -only Fetch,Produce OLD.jar NEW.jar               two APIs
@@ -321,8 +363,8 @@
 //	kgen compare -breaking wire main:schemas schemas               in CI
 //	kgen compare -overlay fork embedded:kafka embedded:kafka       what a fork changes
 //
-// The exit code is 1 if there is a difference of the class in -breaking or of one
-// above it, and 2 if the sets cannot be compared.
+// The exit code is 1 if any difference is at least as severe as the -breaking
+// class, and 2 if the sets cannot be compared.
 //
 // Flags:
 //
@@ -330,17 +372,17 @@
 //	    only warn about the mistakes in LIST: releases, none or all, and ids
 //	    of rules (default releases)
 //	-breaking wire|drops|source|added|words|none
-//	    exit with 1 for differences of this class and of those above it in
-//	    the list (default source)
+//	    exit with status 1 for differences of this class or a more severe
+//	    one (default source)
 //	-format text|json|markdown|html
-//	    print differences as text, as lines of JSON, or as a page (default
+//	    print differences as text, JSON lines, Markdown or HTML (default
 //	    text)
 //	-old-overlay LIST
 //	    replace schemas of OLD with those of the same file name in the files
 //	    or folders in LIST
 //	-only LIST
-//	    compare only the messages (FetchRequest) or APIs (Fetch) in LIST,
-//	    separated by commas
+//	    compare only the messages (FetchRequest) or APIs (Fetch) in the
+//	    comma-separated LIST
 //	-overlay LIST
 //	    replace schemas of NEW with those of the same file name in the files
 //	    or folders in LIST
@@ -348,7 +390,7 @@
 //	    deprecated: warn is short for -accept
 //	    unknown-key,unknown-listener,unknown-entity (default error)
 //	-v
-//	    print the numbers of messages, versions and fields in each set
+//	    print the number of messages, versions and fields in each set
 //
 // # Show the bytes of a message, field by field
 //
@@ -647,7 +689,7 @@
 //	    load each source in the comma-separated LIST as a schema set; may be
 //	    repeated (default all built-in sets)
 //
-// # Print a script for tab completion in a shell
+// # Print a shell completion script
 //
 // Usage:
 //
@@ -661,7 +703,7 @@
 //	source <(kgen completion zsh)       ~/.zshrc, after compinit
 //	kgen completion fish | source       ~/.config/fish/config.fish
 //
-// # Describe kgen, a command or a topic
+// # Show help for a command or topic
 //
 // Usage:
 //

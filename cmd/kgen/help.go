@@ -9,24 +9,22 @@ import (
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 )
 
-const intro = `Kgen turns Kafka's JSON message schemas into Go: one struct for each message,
-with Encode and Decode for every version of the protocol.
+const intro = `Kgen generates Go code from Apache Kafka's JSON message schemas. Each message
+becomes a struct with Encode and Decode methods for every protocol version.
 
-Kafka's schemas describe the fields of each request, response and record in each
-version. Kgen checks them by Kafka's rules, and writes the version checks that are
-too many to write by hand.
+The schemas define the fields of each request, response and record, version by
+version. Kgen validates them against Kafka's rules before generating code.
 `
 
 var helpCommand = base.Command{
 	Usage: "help [COMMAND|TOPIC|all]",
-	Short: "describe kgen, a command or a topic",
+	Short: "show help for a command or topic",
 	Long: `Help describes kgen, one of its commands or a topic. "kgen help all" prints the
 whole manual.
 `,
 	Options: func() base.Options { return &helpOptions{} },
 }
 
-// helpOptions are the options of help.
 type helpOptions struct {
 	base.NoFlags
 	about string
@@ -54,7 +52,7 @@ func (opts *helpOptions) Run(std base.Stdio) error {
 	return c.PrintHelp(std.Out)
 }
 
-// printOverview prints what kgen is and lists its commands.
+// printOverview prints the introduction and the list of commands.
 func printOverview(w io.Writer) error {
 	var b strings.Builder
 	b.WriteString(intro)
@@ -71,17 +69,17 @@ func printOverview(w io.Writer) error {
 	list(true)
 	b.WriteString(`
 "kgen help COMMAND" describes a command or a topic, and "kgen help all" prints
-the whole manual. If the first argument is a flag, kgen generates.
+the whole manual. If the first argument is a flag, the command is generate.
 
 Exit codes:
 
-	0  done, and nothing found
-	1  the schemas have mistakes, -check or -diff found a difference, compare
-	   found a breaking one, or decode found damaged bytes
-	2  kgen could not do its work: wrong flags, unreadable or unwritable files
+	0  success
+	1  kgen found a problem: schema errors, stale code (-check, -diff), a breaking
+	   change (compare), a likely bug (vet) or malformed input (decode)
+	2  kgen could not run: invalid flags, or unreadable or unwritable files
 
-Under go generate and go run every failure becomes 1. "go tool kgen" keeps the
-code.
+"go tool kgen" preserves the exit code; go generate and go run report every failure
+as 1.
 `)
 	_, err := io.WriteString(w, b.String())
 	return err

@@ -11,6 +11,7 @@ import (
 	"github.com/kgen-go/kgen/cmd/kgen/internal/gencmd"
 	"github.com/kgen-go/kgen/cmd/kgen/internal/inspectcmd"
 	"github.com/kgen-go/kgen/cmd/kgen/internal/schemacmd"
+	"github.com/kgen-go/kgen/cmd/kgen/internal/vetcmd"
 )
 
 //go:generate go test -run ^TestManual$ -update .
@@ -38,8 +39,7 @@ func run(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	return 2
 }
 
-// dispatch runs the command that args begin with, or generate if they begin with a
-// flag.
+// dispatch runs the command named by the first argument, or generate if that is a flag.
 func dispatch(args []string, std base.Stdio) error {
 	if len(args) == 0 {
 		return runBare(std)
@@ -66,9 +66,9 @@ func dispatch(args []string, std base.Stdio) error {
 
 func asksForHelp(arg string) bool { return arg == "-h" || arg == "-help" || arg == "--help" }
 
-// asksForVersion reports whether args ask for the version. At a terminal this includes
-// -v alone. Elsewhere that generates with a list of files, also under go generate, which
-// passes its terminal on.
+// asksForVersion reports whether args request the version. A lone -v does so only at an
+// interactive prompt. In scripts and under go generate, which shares its terminal, it means
+// verbose generation.
 func asksForVersion(args []string, atTerminal bool) bool {
 	switch args[0] {
 	case "-version", "--version":
@@ -79,9 +79,8 @@ func asksForVersion(args []string, atTerminal bool) bool {
 	return false
 }
 
-// runBare runs kgen without arguments. Under go generate this generates. At a
-// prompt it is a question, and must not write two hundred files into the working
-// directory.
+// runBare runs kgen without arguments. Under go generate it generates code. At a prompt
+// it prints usage, rather than writing two hundred files into the working directory.
 func runBare(std base.Stdio) error {
 	if os.Getenv("GOPACKAGE") != "" {
 		return gencmd.GenerateCommand.Start(nil, std)
@@ -101,10 +100,12 @@ func unknownCommand(name string, err error) error {
 	return err
 }
 
-// commands returns all commands and help topics in the order of the help.
+// commands returns all commands and help topics in the order that help lists them.
 func commands() []*base.Command {
 	return []*base.Command{
-		&gencmd.GenerateCommand, &gencmd.InitCommand, &schemacmd.LintCommand, &schemacmd.CompareCommand, &inspectcmd.LayoutCommand, &inspectcmd.DecodeCommand, &inspectcmd.EncodeCommand, &gencmd.ModelCommand,
+		&gencmd.GenerateCommand, &gencmd.InitCommand, &vetcmd.VetCommand,
+		&schemacmd.LintCommand, &schemacmd.CompareCommand,
+		&inspectcmd.LayoutCommand, &inspectcmd.DecodeCommand, &inspectcmd.EncodeCommand, &gencmd.ModelCommand,
 		&inspectcmd.TapCommand, &inspectcmd.DocsCommand, &completionCommand, &helpCommand, &versionCommand,
 		&schemasTopic, &packagesTopic, &reportTopic, &outputTopic,
 	}

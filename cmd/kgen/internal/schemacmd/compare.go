@@ -18,22 +18,24 @@ import (
 	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
+// CompareCommand is kgen compare.
 var CompareCommand = base.Command{
 	Usage: "compare [flags] OLD NEW",
 	Short: "compare two sets of schemas",
-	Long: `Compare prints what changes from one set of schemas to another. It first answers
-what no longer works with other programs, what no longer compiles, what compiles but
-means something else, and what is new. Then it lists all differences. Each one has
-the first class that fits:
+	Long: `Compare reports the differences between two sets of schemas. It summarizes what no
+longer works with other programs, what no longer compiles, what compiles but means
+something else, and what is new. It then lists every difference under the first
+class that applies:
 
 ` + describeClasses() + `
-Bytes are compared version by version. So a new name of a field is not wire, and
-neither is a new place among fields of other versions. The latest version of a
-request may change if the old set calls it unstable. Descriptions and comments are
-not compared.
+Encodings are compared version by version, so renaming a field is not a wire change,
+and neither is moving it past fields from other versions. A version that the old set
+marks as unstable may change. Descriptions and comments are ignored. A new field with
+a non-zero default keeps its class, but the summary lists it because existing struct
+literals set it to zero; "kgen vet" finds those literals.
 
-Each set is a list of sources separated by commas, as for -schemas of generate, or
-a folder in a revision of a git repository, REVISION:FOLDER.
+Each set is a comma-separated list of sources, as for "kgen generate -schemas", or
+a directory in a Git revision, written REVISION:DIR.
 
 	kgen compare kafka-clients-4.3.1.jar kafka-clients-4.4.0.jar   two releases
 	kgen compare -only Fetch,Produce OLD.jar NEW.jar               two APIs
@@ -41,14 +43,13 @@ a folder in a revision of a git repository, REVISION:FOLDER.
 	kgen compare -breaking wire main:schemas schemas               in CI
 	kgen compare -overlay fork embedded:kafka embedded:kafka       what a fork changes
 
-The exit code is 1 if there is a difference of the class in -breaking or of one
-above it, and 2 if the sets cannot be compared.
+The exit code is 1 if any difference is at least as severe as the -breaking
+class, and 2 if the sets cannot be compared.
 `,
 	Options: func() base.Options { return &compareOptions{} },
 }
 
-// compareOptions are the options of compare. Arrays are for the old and the new
-// set.
+// compareOptions are the options of compare. Arrays hold the old set, then the new.
 type compareOptions struct {
 	only     base.List
 	accept   base.List
@@ -59,19 +60,22 @@ type compareOptions struct {
 	sources  [2]string
 }
 
-// breakingNone is the value of -breaking that makes no difference a failure.
+// breakingNone is the value of -breaking that tolerates every difference.
 const breakingNone = "none"
 
 func (opts *compareOptions) AddFlags(flags *flag.FlagSet) {
-	flags.Var(&opts.only, "only", "compare only the messages (FetchRequest) or APIs (Fetch) in `LIST`, separated by commas")
+	flags.Var(&opts.only, "only", "compare only the messages (FetchRequest) or APIs (Fetch) in the comma-separated `LIST`")
 	base.AcceptFlag(flags, &opts.accept)
 	base.UnknownKeysFlag(flags)
 	base.OverlayFlag(flags, &opts.overlays[0], "old-overlay", " of OLD")
 	base.OverlayFlag(flags, &opts.overlays[1], "overlay", " of NEW")
-	base.ChoiceFlag(flags, &opts.breaking, "breaking", string(compare.Source), "exit with 1 for differences of this class and of those above it in the list",
-		string(compare.Wire), string(compare.Drops), string(compare.Source), string(compare.Added), string(compare.Words), breakingNone)
-	base.ChoiceFlag(flags, &opts.format, "format", base.FormatText, "print differences as text, as lines of JSON, or as a page", base.FormatText, base.FormatJSON, base.FormatMarkdown, base.FormatHTML)
-	flags.BoolVar(&opts.verbose, "v", false, "print the numbers of messages, versions and fields in each set")
+	base.ChoiceFlag(flags, &opts.breaking, "breaking", string(compare.Source),
+		"exit with status 1 for differences of this class or a more severe one",
+		string(compare.Wire), string(compare.Drops), string(compare.Source),
+		string(compare.Added), string(compare.Words), breakingNone)
+	base.ChoiceFlag(flags, &opts.format, "format", base.FormatText, "print differences as text, JSON lines, Markdown or HTML",
+		base.FormatText, base.FormatJSON, base.FormatMarkdown, base.FormatHTML)
+	flags.BoolVar(&opts.verbose, "v", false, "print the number of messages, versions and fields in each set")
 }
 
 func (opts *compareOptions) Complete(sources []string) error {
@@ -85,10 +89,11 @@ func (opts *compareOptions) Complete(sources []string) error {
 func (opts *compareOptions) Run(std base.Stdio) error {
 	var sets [2]*model.Set
 	for i := range sets {
-		var err error
-		if sets[i], err = opts.load(i, std.Err); err != nil {
+		set, err := opts.load(i, std.Err)
+		if err != nil {
 			return err
 		}
+		sets[i] = set
 	}
 	if len(opts.only) > 0 {
 		if err := selectMessages(&sets, opts.only); err != nil {
@@ -123,7 +128,7 @@ func selectMessages(sets *[2]*model.Set, names []string) error {
 		sets[i] = &model.Set{}
 		for _, m := range set.Messages {
 			if slices.ContainsFunc(selected.Messages, func(s *model.Message) bool {
-				return s.Name == m.Name || m.HasAPIKey && s.HasAPIKey && s.Type == m.Type && s.APIKey == m.APIKey
+				return s.Name == m.Name || (m.HasAPIKey && s.HasAPIKey && s.Type == m.Type && s.APIKey == m.APIKey)
 			}) {
 				sets[i].Messages = append(sets[i].Messages, m)
 			}
@@ -132,8 +137,7 @@ func selectMessages(sets *[2]*model.Set, names []string) error {
 	return nil
 }
 
-// load reads the old or the new set. Mistakes in its schemas are an error, because
-// the sets cannot be compared then.
+// load reads the old or the new set. It fails if the schemas have errors.
 func (opts *compareOptions) load(i int, stderr io.Writer) (*model.Set, error) {
 	var sources base.List
 	if err := sources.Set(opts.sources[i]); err != nil {
@@ -147,7 +151,7 @@ func (opts *compareOptions) load(i int, stderr io.Writer) (*model.Set, error) {
 		if err := findings.Print(stderr, found, base.FormatText); err != nil {
 			return nil, err
 		}
-		return nil, fmt.Errorf("%s: the schemas have mistakes, nothing compared", opts.sources[i])
+		return nil, fmt.Errorf("%s: the schemas have errors; nothing compared", opts.sources[i])
 	}
 	if opts.verbose {
 		size := compare.SizeOf(set)

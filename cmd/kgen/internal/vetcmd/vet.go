@@ -1,0 +1,127 @@
+// Package vetcmd implements kgen vet.
+package vetcmd
+
+import (
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/model/findings"
+	"github.com/kgen-go/kgen/internal/schema"
+	"github.com/kgen-go/kgen/internal/vet"
+)
+
+// VetCommand is kgen vet.
+var VetCommand = base.Command{
+	Usage: "vet [flags] [PACKAGES]",
+	Short: "report likely bugs in code that uses generated packages",
+	Long: `Vet reports Go code that compiles but is likely to send the wrong message or fail
+at run time. Run it after regenerating: when a schema gains a field with a non-zero
+default, existing struct literals silently set that field to zero. The rules are:
+
+` + describeRules() + `
+Packages are named as for go vet, and default to the current directory. A directory
+pattern may point into another module. Set build tags with GOFLAGS=-tags=LIST.
+
+	kgen vet ./...
+	kgen vet -fix ./...
+
+If zero is what you mean, set the field explicitly. To silence any diagnostic, name
+its rule in a comment at the end of the line or on the line above:
+
+	// kgen:allow version the peer must reject this
+
+The exit code is 1 if any diagnostics remain, and 2 if the packages cannot be loaded
+or do not type-check.
+`,
+	Options: func() base.Options { return &options{} },
+}
+
+func describeRules() string {
+	var b strings.Builder
+	for _, rule := range vet.Rules() {
+		fmt.Fprintf(&b, "\t%-8s %s\n", rule.ID, rule.Purpose)
+	}
+	return b.String()
+}
+
+type options struct {
+	fix      bool
+	tests    bool
+	format   string
+	patterns []string
+}
+
+func (opts *options) AddFlags(flags *flag.FlagSet) {
+	flags.BoolVar(&opts.fix, "fix", false,
+		"add missing defaults to struct literals, and read tagged structs through their getters")
+	flags.BoolVar(&opts.tests, "tests", false, "also check test files")
+	base.ChoiceFlag(flags, &opts.format, "format", base.FormatText,
+		"print diagnostics as text, JSON lines, GitHub Actions annotations or SARIF",
+		base.FormatText, base.FormatJSON, base.FormatGitHub, base.FormatSARIF)
+}
+
+func (opts *options) Complete(patterns []string) error {
+	opts.patterns = patterns
+	if len(patterns) == 0 {
+		opts.patterns = []string{"."}
+	}
+	return nil
+}
+
+func (opts *options) Run(std base.Stdio) error {
+	dir, err := os.Getwd()
+	if err != nil {
+		return err
+	}
+	diagnostics, err := opts.check(dir, std.Err)
+	if err != nil {
+		return err
+	}
+	var list []schema.Finding
+	for _, d := range diagnostics {
+		list = append(list, asFinding(d, dir))
+	}
+	if err := findings.PrintWithRules(std.Out, list, opts.format, vet.Rules()); err != nil {
+		return err
+	}
+	if len(list) > 0 {
+		return base.ErrFound
+	}
+	return nil
+}
+
+// check returns the diagnostics that remain after any fixes, which it lists on stderr.
+func (opts *options) check(dir string, stderr io.Writer) ([]vet.Diagnostic, error) {
+	diagnostics, err := vet.Check(dir, opts.patterns, opts.tests)
+	if err != nil || !opts.fix {
+		return diagnostics, err
+	}
+	fixed, err := vet.Fix(diagnostics)
+	for _, d := range fixed {
+		fmt.Fprintln(stderr, "fixed", asFinding(d, dir))
+	}
+	if err != nil || len(fixed) == 0 {
+		return diagnostics, err
+	}
+	return vet.Check(dir, opts.patterns, opts.tests) // the fixes have moved lines
+}
+
+// asFinding converts d for printing. Paths outside dir stay absolute, because under
+// "go -C" a relative path would not resolve from the user's shell.
+func asFinding(d vet.Diagnostic, dir string) schema.Finding {
+	path := d.Pos.Filename
+	if relative, err := filepath.Rel(dir, path); err == nil && filepath.IsLocal(relative) {
+		path = relative
+	}
+	return schema.Finding{
+		Path:    filepath.ToSlash(path),
+		Pos:     schema.Pos{Line: d.Pos.Line, Col: d.Pos.Column},
+		Rule:    d.Rule,
+		Message: d.Message,
+	}
+}

@@ -1,0 +1,85 @@
+package vet
+
+import (
+	"go/ast"
+	"go/types"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// This file describes what generated code and kgen's runtime do with their arguments.
+
+var (
+	// runtimePackage also matches the copy of kwire that a standalone package imports.
+	runtimePackage = regexp.MustCompile(`^github\.com/kgen-go/kgen/(kapi|kframe|kreflect)$|/kwire$`)
+
+	// generatedFunc matches what the built-in templates generate, as opposed to a user's.
+	generatedFunc = regexp.MustCompile(`^(New|Get|Find|Append(Request|Response)|Decode(Request|Response))|` +
+		`^(Encode|EncodedSize|Decode|DecodeWith|SetDefaults|Info|SchemaFacts|RequestBuffers|ResponseBuffers)$`)
+
+	// aliasingFunc matches the functions that return their argument, a part of it or a copy.
+	aliasingFunc = regexp.MustCompile(`^(Find|Get|Clone|OldForm)`)
+
+	encodingFunc = regexp.MustCompile(`^(Encode|Append|Do|Call|Ask|RoundTrip)|Buffers$|^(FrameSize|Set)$`)
+)
+
+// isKgenAPI reports whether fn belongs to the runtime or to generated code, or is a method
+// of messages in one of the user's interfaces.
+func (x *index) isKgenAPI(fn *types.Func) bool {
+	switch {
+	case fn.Pkg() == nil || !fn.Exported():
+		return false
+	case runtimePackage.MatchString(fn.Pkg().Path()):
+		return true
+	case x.hasBody[fn]:
+		return false
+	case x.generated[fn.Pkg()]:
+		return generatedFunc.MatchString(fn.Name())
+	}
+	params := fn.Signature().Params()
+	takesVersion := params.Len() == 2 && params.At(1).Type() == types.Typ[types.Int16]
+	isMessageMethod := fn.Name() == "SetDefaults" || fn.Name() == "NewResponse" || (fn.Name() == "Encode" && takesVersion)
+	return fn.Signature().Recv() != nil && isMessageMethod
+}
+
+// effectOf returns what a function of kgen does to the message in a parameter.
+func effectOf(fn *types.Func, param *types.Var) (kind eventKind, ok bool) {
+	name := fn.Name()
+	fillsResponse := name == "Fail" || name == "Outline" || strings.HasPrefix(name, "RoundTrip")
+	switch {
+	case name == "SetDefaults":
+		return defaulted, true
+	case strings.HasPrefix(name, "Decode"), name == "ParseJSON", fillsResponse && param.Name() == "resp":
+		return decoded, true
+	case name == "Trim", name == "OldForm":
+		return adapted, true
+	case name == "Equal", name == "Diff":
+		return compared, true
+	}
+	return encoded, name != "AppendJSON" && encodingFunc.MatchString(name)
+}
+
+// versionFor returns the argument that holds the version of the message in arg, or nil.
+func versionFor(arg argument, args []argument) ast.Expr {
+	i := slices.IndexFunc(args, func(a argument) bool { return a.param.Name() == "version" })
+	if i < 0 || arg.param.Name() == "header" {
+		return nil
+	}
+	return args[i].expr
+}
+
+func (g *flow) addKgenCall(call *ast.CallExpr, fn *types.Func, args []argument) {
+	if g.constructed(call) != nil {
+		g.record(defaulted, call)
+	}
+	for _, arg := range args {
+		operand := g.valueOf(arg.expr)
+		if aliasingFunc.MatchString(fn.Name()) {
+			operand.mayFlowTo(g.valueOf(call))
+		}
+		if kind, ok := effectOf(fn, arg.param); ok {
+			operand.record(event{kind: kind, at: call, typ: g.info.TypeOf(arg.expr), version: versionFor(arg, args)})
+		}
+	}
+}

@@ -1,0 +1,94 @@
+package vet
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"slices"
+	"strings"
+
+	"github.com/kgen-go/kgen/internal/vet/load"
+)
+
+// A checker applies the rules to one file.
+type checker struct {
+	*flow
+	fset         *token.FileSet
+	pkg          *load.Package
+	file         *load.File
+	dereferences []dereference
+	allowed      map[int][]string // the rules that comments silence, by line
+	diagnostics  []Diagnostic
+}
+
+func (c *checker) run() []Diagnostic {
+	c.readAllowComments()
+	for n := range ast.Preorder(c.file.Syntax) {
+		switch n := n.(type) {
+		case *ast.Ident:
+			c.checkCreation(n)
+		case *ast.CallExpr:
+			c.checkCreation(n)
+			c.checkVersion(n)
+		case *ast.CompositeLit:
+			c.checkCreation(n)
+			for _, element := range n.Elts {
+				if pair, ok := element.(*ast.KeyValueExpr); ok && is[*ast.Ident](pair.Key) {
+					c.checkAbsent(pair.Key, pair.Value, c.nodeOf(n))
+				}
+			}
+		case *ast.AssignStmt:
+			for i, left := range n.Lhs {
+				c.checkAbsent(left, n.Rhs[min(i, len(n.Rhs)-1)], c.nodeOf(left))
+			}
+		}
+	}
+	for _, d := range c.dereferences {
+		c.checkNil(d)
+	}
+	return c.diagnostics
+}
+
+// readAllowComments finds comments of the form "// kgen:allow RULE[,RULE] reason". One that
+// follows code applies to its own line, and any other to the line below its comment block.
+func (c *checker) readAllowComments() {
+	c.allowed = map[int][]string{}
+	for _, group := range c.file.Syntax.Comments {
+		for _, comment := range group.List {
+			words := strings.Fields(strings.TrimPrefix(comment.Text, "//"))
+			if len(words) < 2 || words[0] != "kgen:allow" {
+				continue
+			}
+			line := c.position(comment.Pos()).Line
+			if _, startsLine := c.indentation(comment.Pos()); startsLine {
+				line = c.position(group.End()).Line + 1
+			}
+			c.allowed[line] = append(c.allowed[line], strings.Split(words[1], ",")...)
+		}
+	}
+}
+
+func (c *checker) report(at ast.Node, rule string, fix *edit, format string, args ...any) {
+	pos := c.position(at.Pos())
+	if slices.Contains(c.allowed[pos.Line], rule) {
+		return
+	}
+	if !c.pkg.Editable {
+		fix = nil
+	}
+	c.diagnostics = append(c.diagnostics, Diagnostic{pos, rule, fmt.Sprintf(format, args...), fix})
+}
+
+// position ignores //line directives, because comments and fixes apply to the file itself.
+func (c *checker) position(pos token.Pos) token.Position { return c.fset.PositionFor(pos, false) }
+
+// indentation returns the text that precedes pos on its line, and whether it is all white space.
+func (c *checker) indentation(pos token.Pos) (indent string, startsLine bool) {
+	p := c.position(pos)
+	indent = string(c.file.Source[p.Offset-(p.Column-1) : p.Offset])
+	return indent, strings.TrimSpace(indent) == ""
+}
+
+func (c *checker) replace(start, end token.Pos, text string) *edit {
+	return &edit{c.file.Source, c.position(start).Offset, c.position(end).Offset, text}
+}

@@ -1,0 +1,123 @@
+package vet
+
+import (
+	"go/ast"
+	"go/types"
+	"slices"
+)
+
+// A creation is an expression or a variable declaration that creates a generated struct.
+type creation struct {
+	expr    ast.Expr
+	typ     *structType
+	literal *ast.CompositeLit // expr, if it is a literal
+	named   map[string]string // the fields that the literal sets
+
+	direct, possible history
+}
+
+// checkCreation applies the rules "default" and "unset" if e creates a generated struct.
+func (c *checker) checkCreation(e ast.Expr) {
+	s := c.createdType(e)
+	if s == nil {
+		return
+	}
+	v := &creation{expr: e, typ: s}
+	v.literal, _ = e.(*ast.CompositeLit)
+	v.named = keyedElements(v.literal)
+	if v.literal != nil && len(v.named) < len(v.literal.Elts) {
+		return // an unkeyed literal sets every field
+	}
+	v.direct, v.possible = c.directHistory(c.nodeOf(e), s), c.possibleHistory(c.nodeOf(e), s)
+	if !c.isBuilt(v) {
+		return
+	}
+	c.checkUnset(v)
+	c.checkDefaults(v)
+}
+
+// createdType returns the generated struct that e creates, or nil.
+func (c *checker) createdType(e ast.Expr) *structType {
+	t := c.info.TypeOf(e)
+	switch e := e.(type) {
+	case *ast.CompositeLit:
+		return c.structOf(t)
+	case *ast.Ident:
+		if s := c.structs[underlying(t)]; s != nil && c.declaresZeroValue(e) {
+			return s
+		}
+	case *ast.CallExpr:
+		slice, isSlice := underlying(t).(*types.Slice)
+		switch {
+		case c.builtin(e) == "new" && c.info.Types[e.Args[0]].IsType():
+			return c.structOf(t)
+		case c.builtin(e) == "make" && isSlice && !c.isZero(e.Args[1]):
+			return c.structs[underlying(slice.Elem())]
+		}
+		return c.constructed(e)
+	}
+	return nil
+}
+
+// declaresZeroValue reports whether name declares a named result or a variable without an initializer.
+func (c *checker) declaresZeroValue(name *ast.Ident) bool {
+	if c.info.Defs[name] == nil {
+		return false
+	}
+	switch parent := c.parent(name).(type) {
+	case *ast.ValueSpec:
+		return len(parent.Values) == 0
+	case *ast.Field:
+		list := c.parent(parent)
+		function, ok := c.parent(list).(*ast.FuncType)
+		return ok && function.Results == list
+	}
+	return false
+}
+
+// isBuilt reports whether the program builds a message from v, as opposed to using it as
+// a placeholder, as the target of a decoder or in a comparison.
+func (c *checker) isBuilt(v *creation) bool {
+	on, around := c.on(v.typ), c.around(v.typ)
+	onlyCompared := v.direct.has(compared, around) && !v.possible.has(encoded, around)
+	if onlyCompared || c.isReset(v, decoded, v.typ) {
+		return false
+	}
+	if len(v.named) > 0 {
+		return true
+	}
+	if v.possible.has(decoded, around) || c.isOverwritten(v) {
+		return false
+	}
+	if v.direct.has(assigned, func(e event) bool { return e.field != nil && e.field.owner == v.typ }) {
+		return true
+	}
+	return !v.possible.has(escaped, on) && (v.direct.has(nested, around) || v.direct.has(encoded, around))
+}
+
+// isReset reports whether an event of the given kind may set all fields of the s in v.
+// For a literal with fields, a decoder that accepts any message counts only if the literal
+// clearly reaches it: in a large program, nearly every message might.
+func (c *checker) isReset(v *creation, kind eventKind, s *structType) bool {
+	if len(v.named) == 0 {
+		return v.possible.has(kind, c.on(s))
+	}
+	return v.direct.has(kind, c.on(s)) || v.possible.has(kind, func(e event) bool { return c.elementOf(e.typ) == s })
+}
+
+// isOverwritten reports whether another value may replace v.
+func (c *checker) isOverwritten(v *creation) bool {
+	holders := []*node{c.nodeOf(v.expr)}
+	if !is[*ast.Ident](v.expr) {
+		holders = holders[0].direct
+	}
+	return v.possible.has(overwritten, func(e event) bool {
+		storesV := contains(e.at, v.expr) || slices.Contains(holders, e.source)
+		return !storesV && c.mayBe(e.typ, v.typ)
+	})
+}
+
+// sets reports whether the literal or a later statement may set f.
+func (v *creation) sets(f *field) bool {
+	return (f.owner == v.typ && v.named[f.Name()] != "") || v.possible.has(assigned, onField(f))
+}

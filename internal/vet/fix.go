@@ -1,0 +1,118 @@
+package vet
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"go/format"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+)
+
+// An edit replaces source[start:end] with text. Edits never overlap.
+type edit struct {
+	source     []byte // the file as it was checked
+	start, end int
+	text       string
+}
+
+// Fix rewrites files to resolve the diagnostics that have a safe fix. It returns the
+// diagnostics that it has fixed, even if it then fails.
+func Fix(diagnostics []Diagnostic) (fixed []Diagnostic, err error) {
+	byFile := map[string][]Diagnostic{}
+	for _, d := range diagnostics {
+		if d.fix != nil {
+			byFile[d.Pos.Filename] = append(byFile[d.Pos.Filename], d)
+		}
+	}
+	for _, path := range slices.Sorted(maps.Keys(byFile)) {
+		var edits []*edit
+		for _, d := range byFile[path] {
+			edits = append(edits, d.fix)
+		}
+		if err := fixFile(path, edits); err != nil {
+			return fixed, fmt.Errorf("cannot fix %s: %w", path, err)
+		}
+		fixed = append(fixed, byFile[path]...)
+	}
+	return fixed, nil
+}
+
+func fixFile(path string, edits []*edit) error {
+	source, err := os.ReadFile(path)
+	if err != nil {
+		return err
+	}
+	if !bytes.Equal(source, edits[0].source) {
+		return errors.New("the file changed while vet was running")
+	}
+	edited := applyEdits(source, edits)
+	formatted, err := gofmt(edited)
+	if err != nil {
+		return err
+	}
+	// Formatting a file that was not formatted before would bury the fix in unrelated changes.
+	if before, _ := gofmt(source); !bytes.Equal(before, source) {
+		return replaceFile(path, edited)
+	}
+	return replaceFile(path, formatted)
+}
+
+func applyEdits(source []byte, edits []*edit) []byte {
+	slices.SortFunc(edits, func(a, b *edit) int { return cmp.Compare(a.start, b.start) })
+	var edited []byte
+	done := 0
+	for _, e := range edits {
+		edited = append(edited, source[done:e.start]...)
+		edited = append(edited, e.text...)
+		done = e.end
+	}
+	return append(edited, source[done:]...)
+}
+
+// gofmt formats source, preserving its byte order mark and line endings.
+func gofmt(source []byte) ([]byte, error) {
+	text := bytes.TrimPrefix(source, []byte("\ufeff"))
+	bom := source[:len(source)-len(text)]
+	formatted, err := format.Source(bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")))
+	if err != nil {
+		return nil, err
+	}
+	return slices.Concat(bom, bytes.ReplaceAll(formatted, []byte("\n"), []byte(newlineOf(source)))), nil
+}
+
+func newlineOf(source []byte) string {
+	if line, _, _ := bytes.Cut(source, []byte("\n")); bytes.HasSuffix(line, []byte("\r")) {
+		return "\r\n"
+	}
+	return "\n"
+}
+
+// replaceFile writes through a temporary file, so that a full disk cannot truncate the user's code.
+func replaceFile(path string, content []byte) error {
+	path, err := filepath.EvalSymlinks(path)
+	if err != nil {
+		return err
+	}
+	info, err := os.Stat(path)
+	if err != nil {
+		return err
+	}
+	if info.Mode()&0o200 == 0 {
+		return errors.New("the file is read-only")
+	}
+	temp, err := os.CreateTemp(filepath.Dir(path), ".kgen-vet-*")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(temp.Name())
+	_, err = temp.Write(content)
+	err = cmp.Or(err, temp.Sync(), temp.Close(), os.Chmod(temp.Name(), info.Mode()))
+	if err != nil {
+		return err
+	}
+	return os.Rename(temp.Name(), path)
+}

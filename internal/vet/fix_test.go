@@ -1,0 +1,43 @@
+package vet
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestFixFile(t *testing.T) {
+	const plain = "package p\n\nvar v = T{}\n"
+	tests := []struct {
+		name           string
+		checked, saved string // saved is appended to the file after the check
+		mode           os.FileMode
+		want, wantErr  string
+	}{
+		{"formatted", plain, "", 0o640, "package p\n\nvar v = T{A: 1}\n", ""},
+		{"unformatted", "package p\nvar v=T{}", "", 0o644, "package p\nvar v=T{A:1}", ""},
+		{"BOM and CRLF", "\ufeffpackage p\r\n\r\nvar v = T{}\r\n", "", 0o644, "\ufeffpackage p\r\n\r\nvar v = T{A: 1}\r\n", ""},
+		{"changed meanwhile", plain, "// new\n", 0o644, plain + "// new\n", "the file changed while vet was running"},
+		{"read-only", plain, "", 0o444, plain, "the file is read-only"},
+	}
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			path := filepath.Join(t.TempDir(), "p.go")
+			if err := os.WriteFile(path, []byte(test.checked+test.saved), test.mode); err != nil {
+				t.Fatal(err)
+			}
+			before, _ := os.Stat(path)
+			brace, gotErr := strings.Index(test.checked, "}"), ""
+			if err := fixFile(path, []*edit{{[]byte(test.checked), brace, brace, "A:1"}}); err != nil {
+				gotErr = err.Error()
+			}
+			if got, _ := os.ReadFile(path); string(got) != test.want || gotErr != test.wantErr {
+				t.Fatalf("got %q and error %q, want %q and %q", got, gotErr, test.want, test.wantErr)
+			}
+			if after, _ := os.Stat(path); after.Mode() != before.Mode() {
+				t.Errorf("mode = %v, want %v", after.Mode(), before.Mode())
+			}
+		})
+	}
+}

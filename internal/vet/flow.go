@@ -1,0 +1,191 @@
+package vet
+
+import (
+	"go/ast"
+	"go/token"
+	"go/types"
+)
+
+// A flow is the flow graph of a program. This file adds statements and expressions to it,
+// and calls.go adds functions and calls.
+type flow struct {
+	*index
+	nodes map[any]*node // by types.Object, ast.Expr, *types.Package or dispatch
+}
+
+func (g *flow) node(key any, t types.Type) *node {
+	if g.nodes[key] == nil {
+		g.nodes[key] = &node{typ: t}
+	}
+	return g.nodes[key]
+}
+
+// objectNode returns the node of a variable, or of the results of a function.
+func (g *flow) objectNode(obj types.Object) *node {
+	switch obj := obj.(type) {
+	case *types.Func:
+		return g.node(obj.Origin(), obj.Origin().Type())
+	case *types.Var:
+		if !is[*types.Basic](underlying(obj.Type())) {
+			return g.node(obj.Origin(), obj.Origin().Type())
+		}
+	}
+	return nil
+}
+
+// nodeOf returns the node that holds the value of e.
+func (g *flow) nodeOf(e ast.Expr) *node {
+	switch e := ast.Unparen(e).(type) {
+	case *ast.Ident:
+		return g.objectNode(g.object(e))
+	case *ast.SelectorExpr:
+		if v, ok := g.object(e).(*types.Var); ok && g.isInline(v) {
+			return g.nodeOf(e.X)
+		}
+		return g.objectNode(g.object(e))
+	case *ast.StarExpr:
+		return g.nodeOf(e.X)
+	case *ast.UnaryExpr:
+		return g.nodeOf(e.X)
+	case *ast.IndexExpr:
+		return g.nodeOf(e.X)
+	case *ast.TypeAssertExpr:
+		return g.nodeOf(e.X)
+	case *ast.SliceExpr:
+		if !g.isZero(e.High) {
+			return g.nodeOf(e.X)
+		}
+	case *ast.CompositeLit, *ast.FuncLit, *ast.CallExpr:
+		return g.node(e, g.info.TypeOf(e))
+	}
+	return nil
+}
+
+// valueOf is like nodeOf, but returns nil for a number or string, even one inside a message.
+func (g *flow) valueOf(e ast.Expr) *node {
+	if is[*types.Basic](underlying(g.info.TypeOf(e))) {
+		return nil
+	}
+	return g.nodeOf(e)
+}
+
+// record adds an event whose operand is e.
+func (g *flow) record(kind eventKind, e ast.Expr) {
+	g.nodeOf(e).record(event{kind: kind, at: e, typ: g.info.TypeOf(e), field: g.field(e)})
+}
+
+// add adds the edges and events of one syntax node.
+func (g *flow) add(n ast.Node) {
+	switch n := n.(type) {
+	case *ast.AssignStmt:
+		for i, left := range n.Lhs {
+			g.assign(n, left, n.Rhs[min(i, len(n.Rhs)-1)])
+		}
+	case *ast.ValueSpec:
+		for i, name := range n.Names {
+			if len(n.Values) > 0 {
+				g.assign(n, name, n.Values[min(i, len(n.Values)-1)])
+			}
+		}
+	case *ast.RangeStmt:
+		g.addRange(n)
+	case *ast.TypeSwitchStmt:
+		operand := g.nodeOf(first[*ast.TypeAssertExpr](n.Assign))
+		for _, clause := range n.Body.List {
+			operand.flowTo(g.objectNode(g.info.Implicits[clause]))
+		}
+	case *ast.SendStmt:
+		g.valueOf(n.Value).storeIn(g.nodeOf(n.Chan).interior())
+	case *ast.IncDecStmt:
+		g.record(assigned, n.X)
+	case *ast.UnaryExpr:
+		if n.Op == token.AND && g.field(n.X) != nil {
+			g.record(assigned, n.X)
+		}
+	case *ast.BinaryExpr:
+		if g.structs[underlying(g.info.TypeOf(n.X))] != nil {
+			g.record(compared, n.X)
+			g.record(compared, n.Y)
+		}
+	case *ast.CompositeLit:
+		g.addLiteral(n)
+	case *ast.CallExpr:
+		g.addCall(n)
+	case *ast.ReturnStmt:
+		g.addReturn(n)
+	case *ast.FuncDecl:
+		g.addFuncDecl(n)
+	case *ast.FuncLit:
+		g.addFuncLit(n)
+	case *ast.Ident:
+		g.addFuncValue(n)
+	}
+}
+
+func (g *flow) assign(statement ast.Node, left, right ast.Expr) {
+	from, to := g.valueOf(right), g.nodeOf(left)
+	switch {
+	case g.field(left) != nil:
+		g.record(assigned, left)
+		g.record(nested, right)
+		from.storeIn(to.interior())
+	case g.object(left) != nil:
+		from.flowTo(to)
+	default:
+		from.storeIn(to.interior())
+	}
+	name, _ := left.(*ast.Ident)
+	isDeclaration := g.info.Defs[name] != nil
+	t := g.info.TypeOf(left)
+	if !isDeclaration && (g.structOf(t) != nil || is[*types.TypeParam](t)) {
+		to.record(event{kind: overwritten, at: statement, typ: t, source: from})
+	}
+}
+
+func (g *flow) addRange(loop *ast.RangeStmt) {
+	isIterator := is[*types.Signature](underlying(g.info.TypeOf(loop.X)))
+	for _, variable := range []ast.Expr{loop.Key, loop.Value} {
+		if variable == nil {
+			continue
+		}
+		g.assign(variable, variable, loop.X)
+		if isIterator {
+			g.receiveDynamic("", g.info.TypeOf(variable), g.nodeOf(variable))
+		}
+	}
+}
+
+func (g *flow) addLiteral(lit *ast.CompositeLit) {
+	for i, value := range lit.Elts {
+		if pair, ok := value.(*ast.KeyValueExpr); ok {
+			value = pair.Value
+		}
+		v := g.literalField(lit, i)
+		if v != nil && !g.isInline(v) {
+			g.valueOf(value).flowTo(g.objectNode(v))
+			continue
+		}
+		g.valueOf(value).storeIn(g.nodeOf(lit))
+		if f := g.fields[v]; f != nil {
+			g.nodeOf(lit).record(event{kind: initialized, at: value, field: f})
+			g.record(nested, value)
+		}
+	}
+}
+
+// literalField returns the field that element i of lit sets, or nil if lit is not a struct.
+func (g *flow) literalField(lit *ast.CompositeLit, i int) *types.Var {
+	t := underlying(g.info.TypeOf(lit))
+	if pointer, ok := t.(*types.Pointer); ok { // an element of []*T{{...}}
+		t = underlying(pointer.Elem())
+	}
+	s, ok := t.(*types.Struct)
+	if !ok {
+		return nil
+	}
+	if pair, ok := lit.Elts[i].(*ast.KeyValueExpr); ok {
+		v, _ := g.object(pair.Key).(*types.Var)
+		return v
+	}
+	return s.Field(i)
+}

@@ -1,0 +1,161 @@
+package vet
+
+import (
+	"go/ast"
+	"go/types"
+	"slices"
+)
+
+// A node of the flow graph holds values. It stands for a variable, a field of one of the
+// user's structs, the results of a function, or an expression that creates a value.
+//
+// A node includes everything inside the value, so req, &req and req.Topics[0] share one.
+// The graph ignores the order of statements. A nil node holds nothing of interest.
+type node struct {
+	typ     types.Type // nil if the node can hold anything
+	direct  []*node    // where assignments and static calls take the value
+	maybe   []*node    // where returns, aliases and dynamic calls may take it
+	sources []*node    // the reverse of direct and maybe
+	events  []event
+	inside  *node // see interior
+}
+
+// An event is something that the program does to the value in a node.
+type event struct {
+	kind    eventKind
+	at      ast.Node
+	typ     types.Type // the static type of the operand
+	field   *field     // for assigned, initialized and inspected
+	source  *node      // for overwritten: the new value
+	version ast.Expr   // for encoded and decoded; nil if the call has no version argument
+}
+
+type eventKind int
+
+const (
+	assigned    eventKind = iota // a statement assigns a field or takes its address
+	initialized                  // a literal sets a field
+	inspected                    // a pointer field is used in a way that can detect nil
+	overwritten                  // the whole value is assigned
+	defaulted                    // a constructor or SetDefaults sets all fields
+	decoded                      // a decoder or a similar function sets all fields
+	encoded                      // the value is encoded or sent
+	adapted                      // Trim or OldForm fits the value to a version
+	nested                       // the value becomes part of a message
+	compared                     // the value is compared with another
+	escaped                      // code that vet cannot see receives a reference to the value
+)
+
+func (n *node) record(e event) {
+	if n != nil {
+		n.events = append(n.events, e)
+	}
+}
+
+// interior returns the node for values that are stored through n, as in n.f = v. Unlike
+// those assigned to n itself, they are also visible wherever n came from.
+func (n *node) interior() *node {
+	if n == nil {
+		return nil
+	}
+	if n.inside == nil {
+		n.inside = &node{typ: n.typ}
+		n.inside.storeIn(n)
+	}
+	return n.inside
+}
+
+// storeIn records that the value in n becomes part of the value in to.
+func (n *node) storeIn(to *node) {
+	if n != nil && to != nil {
+		n.direct = append(n.direct, to)
+		to.sources = append(to.sources, n)
+	}
+}
+
+// flowTo records that to receives the value in n.
+func (n *node) flowTo(to *node) {
+	n.storeIn(to)
+	to.interior().link(n.interior())
+}
+
+// mayFlowTo records that to may receive the value in n.
+func (n *node) mayFlowTo(to *node) {
+	n.link(to)
+	to.interior().link(n.interior())
+}
+
+func (n *node) link(to *node) {
+	if n != nil && to != nil {
+		n.maybe = append(n.maybe, to)
+		to.sources = append(to.sources, n)
+	}
+}
+
+// A history lists the events that can happen to a value.
+type history []event
+
+// directHistory returns the events that clearly concern the s in n. Only these may cause a diagnostic.
+func (c *catalog) directHistory(n *node, s *structType) history {
+	return eventsOf(c.reach([]*node{n}, s, func(n *node) []*node { return n.direct }))
+}
+
+// possibleHistory returns all events that may concern the s in n. Any of them may prevent a diagnostic.
+func (c *catalog) possibleHistory(n *node, s *structType) history {
+	return eventsOf(c.reach([]*node{n}, s, (*node).successors))
+}
+
+// fullHistory is like possibleHistory, but starts wherever the value may have come from.
+func (c *catalog) fullHistory(n *node, s *structType) history {
+	origins := c.reach([]*node{n}, s, func(n *node) []*node { return n.sources })
+	return eventsOf(c.reach(origins, s, (*node).successors))
+}
+
+func (n *node) successors() []*node { return slices.Concat(n.direct, n.maybe) }
+
+// reach returns the nodes that an s can reach from start by following edges.
+func (c *catalog) reach(start []*node, s *structType, edges func(*node) []*node) []*node {
+	var found []*node
+	seen := map[*node]bool{nil: true}
+	visit := func(nodes []*node) {
+		for _, n := range nodes {
+			if !seen[n] && (n.typ == nil || c.mayHold(n.typ, s)) {
+				seen[n] = true
+				found = append(found, n)
+			}
+		}
+	}
+	visit(start)
+	for i := 0; i < len(found); i++ {
+		visit(edges(found[i]))
+	}
+	return found
+}
+
+func eventsOf(nodes []*node) history {
+	var h history
+	for _, n := range nodes {
+		h = append(h, n.events...)
+	}
+	return h
+}
+
+// has reports whether an event of the given kind matches.
+func (h history) has(kind eventKind, match func(event) bool) bool {
+	return slices.ContainsFunc(h, func(e event) bool { return e.kind == kind && match(e) })
+}
+
+// on matches the events whose operand may be an s.
+func (c *catalog) on(s *structType) func(event) bool {
+	return func(e event) bool { return c.mayBe(e.typ, s) }
+}
+
+// around matches the events whose operand may be or contain an s.
+func (c *catalog) around(s *structType) func(event) bool {
+	return func(e event) bool { return c.mayHold(e.typ, s) }
+}
+
+// onField matches the events that concern f.
+func onField(f *field) func(event) bool {
+	return func(e event) bool { return e.field == f }
+}

@@ -1,0 +1,135 @@
+package load
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// A query is a list of package patterns and the directory in which to resolve them.
+type query struct {
+	dir      string
+	patterns []string
+}
+
+// splitByModule groups patterns by the module that contains them. The go command rejects
+// directories outside the main module, but kgen may run from a separate tool module.
+func splitByModule(dir string, patterns []string) []query {
+	var queries []query
+	for _, pattern := range patterns {
+		from, pattern := rebase(dir, pattern)
+		i := slices.IndexFunc(queries, func(q query) bool { return q.dir == from })
+		if i < 0 {
+			i = len(queries)
+			queries = append(queries, query{dir: from})
+		}
+		queries[i].patterns = append(queries[i].patterns, pattern)
+	}
+	return queries
+}
+
+// rebase makes a pattern that points into another module relative to that module's root.
+// It returns other patterns unchanged, along with dir.
+func rebase(dir, pattern string) (from, rebased string) {
+	first, _, _ := strings.Cut(filepath.ToSlash(pattern), "/")
+	var target string
+	switch {
+	case filepath.IsAbs(pattern):
+		target = filepath.Clean(pattern)
+	case first == "." || first == "..":
+		target = filepath.Join(dir, pattern)
+	default:
+		return dir, pattern // an import path
+	}
+	prefix := target
+	if before, _, hasWildcard := strings.Cut(target, "..."); hasWildcard {
+		prefix = filepath.Dir(before)
+	}
+	root := moduleRoot(prefix)
+	if root == "" || root == moduleRoot(dir) {
+		return dir, pattern
+	}
+	return root, "./" + strings.TrimPrefix(filepath.ToSlash(target[len(root):]), "/")
+}
+
+// moduleRoot returns the root of the module that contains dir, or "" if there is none.
+func moduleRoot(dir string) string {
+	if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
+		return dir
+	}
+	if parent := filepath.Dir(dir); parent != dir {
+		return moduleRoot(parent)
+	}
+	return ""
+}
+
+// A listedPackage is a package as go list describes it.
+type listedPackage struct {
+	ImportPath, Name, Dir, ForTest string
+	GoFiles, CgoFiles, Deps        []string
+	ImportMap                      map[string]string
+	DepOnly, Standard              bool
+	Module                         *struct{ Main bool }
+	Error                          *struct{ Pos, Err string }
+}
+
+const listedFields = "ImportPath,Name,Dir,ForTest,GoFiles,CgoFiles,Deps,ImportMap,DepOnly,Standard,Module,Error"
+
+// list returns the matching packages and their dependencies, dependencies first.
+func (q query) list(flags ...string) ([]*listedPackage, error) {
+	args := slices.Concat([]string{"list", "-e", "-deps", "-json=" + listedFields}, flags, []string{"--"}, q.patterns)
+	var stderr bytes.Buffer
+	cmd := exec.Command("go", args...)
+	cmd.Dir, cmd.Stderr = q.dir, &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		return nil, fmt.Errorf("go list: %w\n%s", err, bytes.TrimSpace(stderr.Bytes()))
+	}
+	var packages []*listedPackage
+	var errs []error
+	for decoder := json.NewDecoder(bytes.NewReader(out)); decoder.More(); {
+		p := new(listedPackage)
+		if err := decoder.Decode(p); err != nil {
+			return nil, fmt.Errorf("go list: %w", err)
+		}
+		packages = append(packages, p)
+		errs = append(errs, p.err())
+	}
+	if len(packages) == 0 {
+		return nil, fmt.Errorf("%s matched no packages", strings.Join(q.patterns, " "))
+	}
+	return packages, errors.Join(errs...)
+}
+
+func (p *listedPackage) err() error {
+	if p.Error == nil {
+		return nil
+	}
+	text := strings.TrimSpace(p.Error.Err)
+	if p.Error.Pos != "" {
+		text = p.Error.Pos + ": " + text
+	}
+	return errors.New(text)
+}
+
+// canSeeMessages reports whether p depends on kwire or on a standalone copy of it.
+func (p *listedPackage) canSeeMessages() bool {
+	return slices.ContainsFunc(p.Deps, func(dep string) bool { return strings.HasSuffix(trimVariant(dep), "/kwire") })
+}
+
+// isTestMain reports whether p is the main package that go test synthesizes in the build cache.
+func (p *listedPackage) isTestMain() bool {
+	return p.Name == "main" && slices.ContainsFunc(p.GoFiles, filepath.IsAbs)
+}
+
+// trimVariant returns "p" for the test variant "p [q.test]".
+func trimVariant(importPath string) string {
+	path, _, _ := strings.Cut(importPath, " [")
+	return path
+}

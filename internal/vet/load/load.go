@@ -1,0 +1,208 @@
+// Package load parses and type-checks the packages that use generated code.
+//
+// It reads all dependencies from source. Unlike export data, source does not tie kgen to
+// the Go release it was built with, and unlike go/packages, this adds no requirement to
+// users' modules.
+package load
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+
+	"github.com/kgen-go/kgen/internal/codegen/output"
+)
+
+// A Program is a set of packages that were type-checked together.
+type Program struct {
+	Fset *token.FileSet
+	Info *types.Info // covers the files of Packages that kgen did not generate
+	// Packages lists the packages that depend on kgen's runtime, dependencies first.
+	Packages []*Package
+}
+
+// A Package is a type-checked package.
+type Package struct {
+	Types    *types.Package
+	Files    []*File
+	Matched  bool // it matches a pattern, as opposed to being only a dependency
+	ForTest  bool // it is a variant compiled for a test
+	Editable bool // it belongs to a main module, not to vendor or the module cache
+}
+
+// A File is a parsed Go file.
+type File struct {
+	Path   string // absolute
+	Source []byte
+	Syntax *ast.File
+	ByKgen bool
+}
+
+// Programs loads the packages that match the patterns, which are relative to the absolute
+// directory dir. It returns one program for each module that the patterns point into.
+func Programs(dir string, patterns []string, tests bool) ([]*Program, error) {
+	var programs []*Program
+	for _, q := range splitByModule(dir, patterns) {
+		program, err := q.load(tests)
+		if err != nil {
+			return nil, err
+		}
+		programs = append(programs, program)
+	}
+	return programs, nil
+}
+
+type loader struct {
+	Program
+	listed  map[string]*listedPackage
+	checked map[*listedPackage]*types.Package
+}
+
+func (q query) load(tests bool) (*Program, error) {
+	testFlag := fmt.Sprint("-test=", tests)
+	packages, err := q.list(testFlag)
+	if err != nil {
+		return nil, err
+	}
+	l := newLoader(packages)
+	compiles := false
+	for _, p := range packages {
+		if !p.canSeeMessages() || p.isTestMain() {
+			continue
+		}
+		errs := l.check(p)
+		if len(errs) == 0 || compiles {
+			continue
+		}
+		if !l.usesCgo(p) {
+			return nil, compileError(p, errs)
+		}
+		// The type checker does not know C's declarations and can reject valid code
+		// that uses them, so the compiler decides.
+		if _, err := q.list(testFlag, "-export"); err != nil {
+			return nil, compileError(p, []error{err})
+		}
+		compiles = true
+	}
+	return &l.Program, nil
+}
+
+func newLoader(packages []*listedPackage) *loader {
+	l := &loader{listed: map[string]*listedPackage{}, checked: map[*listedPackage]*types.Package{}}
+	l.Fset = token.NewFileSet()
+	l.Info = &types.Info{
+		Types:     map[ast.Expr]types.TypeAndValue{},
+		Defs:      map[*ast.Ident]types.Object{},
+		Uses:      map[*ast.Ident]types.Object{},
+		Implicits: map[ast.Node]types.Object{},
+	}
+	for _, p := range packages {
+		l.listed[p.ImportPath] = p
+	}
+	return l
+}
+
+func compileError(p *listedPackage, errs []error) error {
+	const maxErrors = 10
+	if len(errs) > maxErrors {
+		errs = append(errs[:maxErrors], errors.New("too many errors"))
+	}
+	return fmt.Errorf("cannot vet %s because it does not compile:\n%w", trimVariant(p.ImportPath), errors.Join(errs...))
+}
+
+// usesCgo reports whether p or a dependency outside the standard library imports "C".
+func (l *loader) usesCgo(p *listedPackage) bool {
+	return len(p.CgoFiles) > 0 || slices.ContainsFunc(p.Deps, func(path string) bool {
+		dep := l.listed[path]
+		return dep != nil && !dep.Standard && len(dep.CgoFiles) > 0
+	})
+}
+
+// check type-checks p. It skips function bodies unless p has hand-written code that can
+// use messages.
+func (l *loader) check(p *listedPackage) []error {
+	files, syntaxErrors := l.parse(p)
+	var syntax []*ast.File
+	handWritten := false
+	for _, f := range files {
+		syntax = append(syntax, f.Syntax)
+		handWritten = handWritten || (!f.ByKgen && len(f.Syntax.Decls) > 0)
+	}
+	var info *types.Info
+	if handWritten && p.canSeeMessages() {
+		info = l.Info
+	}
+	var typeErrors []error
+	config := types.Config{
+		IgnoreFuncBodies: info == nil,
+		FakeImportC:      true,
+		Importer:         importer{l, p},
+		Sizes:            types.SizesFor("gc", cmp.Or(os.Getenv("GOARCH"), runtime.GOARCH)),
+		Error:            func(err error) { typeErrors = append(typeErrors, err) },
+	}
+	l.checked[p], _ = config.Check(trimVariant(p.ImportPath), l.Fset, syntax, info)
+	if p.canSeeMessages() {
+		l.Packages = append(l.Packages, &Package{
+			Types:    l.checked[p],
+			Files:    files,
+			Matched:  !p.DepOnly,
+			ForTest:  p.ForTest != "",
+			Editable: p.Module == nil || p.Module.Main,
+		})
+	}
+	if len(syntaxErrors) > 0 {
+		return syntaxErrors
+	}
+	return typeErrors
+}
+
+func (l *loader) parse(p *listedPackage) (files []*File, errs []error) {
+	mode := parser.SkipObjectResolution
+	if !p.DepOnly {
+		mode |= parser.ParseComments
+	}
+	for _, name := range slices.Concat(p.GoFiles, p.CgoFiles) {
+		path := filepath.Join(p.Dir, name)
+		source, err := os.ReadFile(path)
+		if err != nil {
+			errs = append(errs, err)
+			continue
+		}
+		syntax, err := parser.ParseFile(l.Fset, path, source, mode)
+		if err != nil {
+			errs = append(errs, err)
+		}
+		files = append(files, &File{path, source, syntax, output.IsOwn(name, source)})
+	}
+	return files, errs
+}
+
+// An importer resolves the imports of one package.
+type importer struct {
+	*loader
+	from *listedPackage
+}
+
+func (i importer) Import(path string) (*types.Package, error) {
+	if path == "unsafe" {
+		return types.Unsafe, nil
+	}
+	p := i.listed[cmp.Or(i.from.ImportMap[path], path)]
+	if p == nil {
+		return nil, errors.New("not reported by go list")
+	}
+	if i.checked[p] == nil {
+		// Errors are ignored: p has nothing to do with messages, and it may use language
+		// features that are newer than this type checker.
+		i.check(p)
+	}
+	return i.checked[p], nil
+}

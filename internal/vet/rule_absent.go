@@ -1,0 +1,119 @@
+package vet
+
+import (
+	"go/ast"
+	"go/constant"
+	"go/token"
+	"go/types"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// checkAbsent reports a field that is set although the same function goes on to encode the
+// message in a constant version without that field. The target is a key in a literal or the
+// left side of an assignment, and holder is the node of the struct.
+func (c *checker) checkAbsent(target, value ast.Expr, holder *node) {
+	f := c.field(target)
+	if f == nil || !f.hasMetadata || f.omittable || f.versions.ContainsAll(f.owner.versions) || c.looksDefault(f, value) {
+		return
+	}
+	version, found := c.versionAfter(target, holder, f.owner)
+	if !found || !f.owner.versions.Contains(version) {
+		return // if the version lacks the whole struct, the enclosing field decides
+	}
+	possible := c.possibleHistory(holder.interior(), f.owner)
+	if c.mayEncode(possible, f) || c.mayReset(possible, f, target) || c.testsVersion(c.declaration(target)) {
+		return
+	}
+	c.report(target, ruleAbsent, nil, "%s is not in version %d (only in %s), so setting it makes Encode fail",
+		f, version, f.versions)
+}
+
+// versionAfter returns the constant version in which the s in holder is encoded after
+// target, within the same branch of the same function.
+func (c *checker) versionAfter(target ast.Expr, holder *node, s *structType) (version int16, found bool) {
+	branch := c.enclosing(target, func(n ast.Node) bool {
+		switch n.(type) {
+		case *ast.CaseClause, *ast.CommClause, *ast.FuncLit, *ast.FuncDecl, *ast.File:
+			return true
+		}
+		return is[*ast.BlockStmt](n) && is[*ast.IfStmt](c.parent(n))
+	})
+	for _, e := range c.directHistory(holder, s) {
+		follows := contains(branch, e.at) && e.at.End() > target.End()
+		version, isConstant := c.intValue(e.version)
+		if e.kind == encoded && follows && isConstant && c.mayHold(e.typ, s) {
+			return int16(version), true
+		}
+	}
+	return 0, false
+}
+
+// mayEncode reports whether h may encode the value in a version that has f.
+func (c *checker) mayEncode(h history, f *field) bool {
+	return h.has(encoded, func(e event) bool {
+		version, isConstant := c.intValue(e.version)
+		return c.mayHold(e.typ, f.owner) && (!isConstant || f.versions.Contains(int16(version)))
+	})
+}
+
+// mayReset reports whether h may change f again after target has set it.
+func (c *checker) mayReset(h history, f *field, target ast.Expr) bool {
+	decl := c.declaration(target)
+	return slices.ContainsFunc(h, func(e event) bool {
+		if contains(decl, e.at) && e.at.Pos() <= target.Pos() && e.kind != adapted {
+			return false
+		}
+		switch e.kind {
+		case assigned:
+			return e.field == f
+		case defaulted:
+			return c.mayBe(e.typ, f.owner)
+		case adapted, decoded, overwritten:
+			return c.mayHold(e.typ, f.owner)
+		}
+		return false
+	})
+}
+
+// looksDefault reports whether value is the default of f, is empty, or is copied from the
+// same field of another message.
+func (c *checker) looksDefault(f *field, value ast.Expr) bool {
+	if v := c.info.Types[value].Value; v != nil {
+		return isDefaultConstant(f, v)
+	}
+	switch value := ast.Unparen(value).(type) {
+	case *ast.UnaryExpr:
+		return value.Op == token.AND && c.looksDefault(f, value.X)
+	case *ast.StarExpr:
+		return c.looksDefault(f, value.X)
+	case *ast.SliceExpr:
+		return c.isZero(value.High)
+	case *ast.CompositeLit:
+		return !slices.ContainsFunc(value.Elts, func(e ast.Expr) bool {
+			pair, ok := e.(*ast.KeyValueExpr)
+			return !ok || (c.field(pair.Key) != nil && !c.looksDefault(c.field(pair.Key), pair.Value))
+		})
+	case *ast.CallExpr:
+		if fn := c.callee(value); fn != nil && fn.Name() == "StringOf" && len(value.Args) == 1 {
+			return f.defaultExpr != "" && c.looksDefault(f, value.Args[0])
+		}
+		allocates := c.builtin(value) == "new" || c.builtin(value) == "make" || c.constructed(value) != nil
+		return allocates || types.ExprString(value) == f.defaultExpr
+	}
+	return c.info.Types[value].IsNil() || c.field(value) == f
+}
+
+func isDefaultConstant(f *field, v constant.Value) bool {
+	if f.defaultExpr == "" {
+		return slices.Contains([]string{"0", "false", `""`}, v.ExactString())
+	}
+	literal := strings.TrimSuffix(strings.TrimPrefix(f.defaultExpr, "kwire.StringOf("), ")")
+	if v.Kind() == constant.Float {
+		got, _ := constant.Float64Val(v)
+		want, err := strconv.ParseFloat(literal, 64)
+		return err == nil && got == want
+	}
+	return v.ExactString() == literal
+}

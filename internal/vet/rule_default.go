@@ -1,0 +1,106 @@
+package vet
+
+import (
+	"go/ast"
+	"go/types"
+	"strings"
+)
+
+// saferAsZero is the one field whose default is riskier than its zero value.
+const saferAsZero = "MetadataRequest.AllowAutoTopicCreation"
+
+// checkDefaults reports the fields of v that are left at zero although their default is not.
+func (c *checker) checkDefaults(v *creation) {
+	elements := c.missingDefaults(v, v.typ)
+	if len(elements) == 0 {
+		return
+	}
+	noun := "default"
+	if len(elements) > 1 {
+		noun = "defaults"
+	}
+	list := strings.Join(elements, ", ")
+	if v.literal == nil {
+		c.report(v.expr, ruleDefault, nil, "zero %s lacks the %s %s", v.typ.Name(), noun, list)
+		return
+	}
+	var fix *edit
+	if c.compilesAt(v.literal, elements) {
+		fix = c.appendElements(v.literal, elements)
+	}
+	c.report(v.expr, ruleDefault, fix, "%s literal omits the %s %s", v.typ.Name(), noun, list)
+}
+
+// missingDefaults returns an element such as "ReplicaId: -1" for each default that is lost
+// in s, which is the type of v or a struct inside it. Nullable fields do not count, because
+// null is more often intended than their empty default.
+func (c *checker) missingDefaults(v *creation, s *structType) []string {
+	if c.isReset(v, defaulted, s) {
+		return nil
+	}
+	var elements []string
+	for _, f := range s.fields {
+		value := ""
+		if is[*types.Basic](underlying(f.Type())) {
+			value = f.defaultExpr
+		} else if inner := c.structs[underlying(f.Type())]; inner != nil {
+			value = c.literalText(inner, c.missingDefaults(v, inner))
+		}
+		if value != "" && f.String() != saferAsZero && !v.sets(f) && !c.isNeverEncoded(v, f) {
+			elements = append(elements, f.Name()+": "+value)
+		}
+	}
+	return elements
+}
+
+// isNeverEncoded reports whether v is encoded only in constant versions that skip f.
+func (c *checker) isNeverEncoded(v *creation, f *field) bool {
+	return f.omittable && v.possible.has(encoded, c.around(f.owner)) && !c.mayEncode(v.possible, f)
+}
+
+// literalText returns a literal of type s for the current file, or "" if there are no elements.
+func (c *checker) literalText(s *structType, elements []string) string {
+	if len(elements) == 0 {
+		return ""
+	}
+	return types.TypeString(s.Type(), c.qualifier) + "{" + strings.Join(elements, ", ") + "}"
+}
+
+// qualifier returns the name of pkg in the current file.
+func (c *checker) qualifier(pkg *types.Package) string {
+	if pkg == c.pkg.Types {
+		return ""
+	}
+	for _, spec := range c.file.Syntax.Imports {
+		if name := c.info.PkgNameOf(spec); name != nil && name.Imported() == pkg {
+			return strings.TrimPrefix(name.Name(), ".")
+		}
+	}
+	return pkg.Name()
+}
+
+// compilesAt reports whether the values of the elements are valid in lit. A value such as
+// math.Inf(1) is not if the file does not import math.
+func (c *checker) compilesAt(lit *ast.CompositeLit, elements []string) bool {
+	for _, element := range elements {
+		_, value, _ := strings.Cut(element, ": ")
+		if _, err := types.Eval(c.fset, c.pkg.Types, lit.Pos(), value); err != nil {
+			return false
+		}
+	}
+	return true
+}
+
+// appendElements returns an edit that adds elements to the end of lit, following its layout.
+func (c *checker) appendElements(lit *ast.CompositeLit, elements []string) *edit {
+	if indent, startsLine := c.indentation(lit.Rbrace); startsLine {
+		lineEnd := "," + newlineOf(c.file.Source) + indent
+		return c.replace(lit.Rbrace, lit.Rbrace, "\t"+strings.Join(elements, lineEnd+"\t")+lineEnd)
+	}
+	list := strings.Join(elements, ", ")
+	if len(lit.Elts) == 0 {
+		return c.replace(lit.Rbrace, lit.Rbrace, list)
+	}
+	end := lit.Elts[len(lit.Elts)-1].End()
+	return c.replace(end, end, ", "+list)
+}

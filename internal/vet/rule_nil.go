@@ -1,0 +1,125 @@
+package vet
+
+import (
+	"go/ast"
+	"go/token"
+	"go/types"
+	"slices"
+	"strings"
+)
+
+// A dereference is an access through a field that points to a struct.
+type dereference struct {
+	pointer ast.Expr          // the field, or a local variable that holds it
+	origin  *ast.SelectorExpr // the field
+}
+
+// addPointerUses returns the dereferences of pointer fields in file. It records every
+// other use of such a field, and of its getter, as a possible nil check.
+func (g *flow) addPointerUses(file *ast.File) []dereference {
+	var selectors []*ast.SelectorExpr
+	uses := map[types.Object][]ast.Expr{}
+	for n := range ast.Preorder(file) {
+		switch n := n.(type) {
+		case *ast.SelectorExpr:
+			selectors = append(selectors, n)
+		case *ast.Ident:
+			uses[g.info.Uses[n]] = append(uses[g.info.Uses[n]], n)
+		}
+	}
+	var found []dereference
+	for _, selector := range selectors {
+		if f := g.getterField(selector); f != nil {
+			g.nodeOf(selector.X).record(event{kind: inspected, at: selector, field: f})
+		}
+		if f := g.field(selector); f == nil || !is[*types.Pointer](f.Type()) {
+			continue
+		}
+		pointers := []ast.Expr{selector}
+		if variable := g.declaredFrom(selector); variable != nil {
+			pointers = uses[variable]
+		}
+		for _, pointer := range pointers {
+			if g.isDereferenced(pointer) {
+				found = append(found, dereference{pointer, selector})
+			} else {
+				g.record(inspected, selector)
+			}
+		}
+	}
+	return found
+}
+
+// getterField returns the field whose getter selector refers to, or nil.
+func (x *index) getterField(selector *ast.SelectorExpr) *field {
+	fn, ok := x.object(selector).(*types.Func)
+	if !ok || fn.Signature().Recv() == nil {
+		return nil
+	}
+	s := x.structOf(fn.Signature().Recv().Type())
+	if s == nil {
+		return nil
+	}
+	return x.fields[s.member(strings.TrimPrefix(fn.Name(), "Get"))]
+}
+
+// declaredFrom returns the variable v if e appears in "v := e", and otherwise nil.
+func (x *index) declaredFrom(e ast.Expr) types.Object {
+	statement, ok := x.parent(e).(*ast.AssignStmt)
+	if !ok || !slices.Contains(statement.Rhs, e) {
+		return nil
+	}
+	name, _ := statement.Lhs[slices.Index(statement.Rhs, e)].(*ast.Ident)
+	return x.info.Defs[name]
+}
+
+func (x *index) isDereferenced(pointer ast.Expr) bool {
+	if selector, ok := x.parent(pointer).(*ast.SelectorExpr); ok {
+		return x.field(selector) != nil || selector.Sel.Name == "SetDefaults" // other methods may accept nil
+	}
+	return is[*ast.StarExpr](x.parent(pointer))
+}
+
+// checkNil reports a dereference of a field that nothing checks or sets.
+func (c *checker) checkNil(d dereference) {
+	f := c.field(d.origin)
+	h := c.fullHistory(c.nodeOf(d.origin), f.owner)
+	allocatedByDefault := f.defaultExpr != "" && h.has(defaulted, c.on(f.owner))
+	if allocatedByDefault || slices.ContainsFunc(h, onField(f)) {
+		return
+	}
+	// A nil tagged struct stands for its defaults, but a getter would hide a real null.
+	getter := "Get" + f.Name()
+	nilMeansDefaults := f.hasMetadata && !f.nullable
+	if !nilMeansDefaults || !is[*types.Func](f.owner.member(getter)) || !c.isRead(d.pointer) {
+		c.report(d.pointer, ruleNil, nil, "%s may be nil", f)
+		return
+	}
+	var fix *edit
+	if d.pointer == d.origin && c.info.Types[d.origin].Addressable() {
+		fix = c.replace(d.origin.Sel.Pos(), d.origin.Sel.End(), getter+"()")
+	}
+	c.report(d.pointer, ruleNil, fix, "%s may be nil; use %s", f, getter)
+}
+
+// isRead reports whether pointer is only used to read a field, so that a copy of the
+// struct would work as well.
+func (c *checker) isRead(pointer ast.Expr) bool {
+	access, ok := c.parent(pointer).(*ast.SelectorExpr)
+	if !ok || c.field(access) == nil {
+		return false
+	}
+	switch parent := c.parent(access).(type) {
+	case *ast.AssignStmt:
+		return access.Pos() > parent.TokPos
+	case *ast.RangeStmt:
+		return contains(parent.X, access)
+	case *ast.UnaryExpr:
+		return parent.Op != token.AND
+	case *ast.IndexExpr:
+		return contains(parent.Index, access)
+	case *ast.IncDecStmt, *ast.SelectorExpr, *ast.SliceExpr:
+		return false
+	}
+	return true
+}

@@ -1,0 +1,134 @@
+package vet
+
+import (
+	"go/ast"
+	"go/constant"
+	"go/types"
+)
+
+// An index answers questions about the syntax of a type-checked program.
+type index struct {
+	*catalog
+	info    *types.Info
+	parents map[ast.Node]ast.Node
+	hasBody map[types.Object]bool // the functions that vet can look into
+}
+
+func (x *index) addFile(file *ast.File) {
+	var current ast.Node
+	ast.Inspect(file, func(n ast.Node) bool {
+		if n == nil {
+			current = x.parents[current]
+			return true
+		}
+		x.parents[n], current = current, n
+		if decl, ok := n.(*ast.FuncDecl); ok && decl.Body != nil {
+			x.hasBody[x.info.Defs[decl.Name]] = true
+		}
+		return true
+	})
+}
+
+// parent returns the node that contains n, ignoring parentheses.
+func (x *index) parent(n ast.Node) ast.Node {
+	return x.enclosing(n, func(outer ast.Node) bool { return !is[*ast.ParenExpr](outer) })
+}
+
+// enclosing returns the innermost node around n that matches, or nil.
+func (x *index) enclosing(n ast.Node, match func(ast.Node) bool) ast.Node {
+	for outer := x.parents[n]; outer != nil; outer = x.parents[outer] {
+		if match(outer) {
+			return outer
+		}
+	}
+	return nil
+}
+
+// declaration returns the top-level declaration that contains n.
+func (x *index) declaration(n ast.Node) ast.Node {
+	return x.enclosing(n, func(outer ast.Node) bool { return is[*ast.File](x.parents[outer]) })
+}
+
+// object returns what an identifier or a selector refers to, or nil.
+func (x *index) object(e ast.Expr) types.Object {
+	switch e := ast.Unparen(e).(type) {
+	case *ast.Ident:
+		return x.info.ObjectOf(e)
+	case *ast.SelectorExpr:
+		return x.info.Uses[e.Sel]
+	}
+	return nil
+}
+
+// field returns the generated field that e refers to, or nil.
+func (x *index) field(e ast.Expr) *field { return x.fields[x.object(e)] }
+
+// callee returns the function, method, built-in or variable that call names, or nil.
+func (x *index) callee(call *ast.CallExpr) types.Object {
+	switch fun := ast.Unparen(call.Fun).(type) {
+	case *ast.IndexExpr:
+		return x.object(fun.X)
+	case *ast.IndexListExpr:
+		return x.object(fun.X)
+	}
+	return x.object(call.Fun)
+}
+
+// builtin returns the name of the built-in function that call invokes, or "".
+func (x *index) builtin(call *ast.CallExpr) string {
+	if fn, ok := x.callee(call).(*types.Builtin); ok {
+		return fn.Name()
+	}
+	return ""
+}
+
+// constructed returns the struct whose generated constructor call invokes, or nil.
+func (x *index) constructed(call *ast.CallExpr) *structType {
+	fn, s := x.callee(call), x.structOf(x.info.TypeOf(call))
+	if fn == nil || s == nil || x.hasBody[fn] || fn != s.Pkg().Scope().Lookup("New"+s.Name()) {
+		return nil
+	}
+	return s
+}
+
+// intValue returns the value of e if it is an integer constant.
+func (x *index) intValue(e ast.Expr) (int64, bool) {
+	value := x.info.Types[e].Value
+	if value == nil {
+		return 0, false
+	}
+	return constant.Int64Val(constant.ToInt(value))
+}
+
+func (x *index) isZero(e ast.Expr) bool {
+	n, isConstant := x.intValue(e)
+	return isConstant && n == 0
+}
+
+func contains(outer, inner ast.Node) bool {
+	return outer.Pos() <= inner.Pos() && inner.End() <= outer.End()
+}
+
+// first returns the first node of type N in root, or nil.
+func first[N ast.Node](root ast.Node) (none N) {
+	for n := range ast.Preorder(root) {
+		if match, ok := n.(N); ok {
+			return match
+		}
+	}
+	return none
+}
+
+// keyedElements returns the text of each keyed element of lit, which may be nil.
+func keyedElements(lit *ast.CompositeLit) map[string]string {
+	if lit == nil {
+		return nil
+	}
+	elements := map[string]string{}
+	for _, e := range lit.Elts {
+		if pair, ok := e.(*ast.KeyValueExpr); ok {
+			elements[types.ExprString(pair.Key)] = types.ExprString(pair.Value)
+		}
+	}
+	return elements
+}

@@ -1,0 +1,46 @@
+package rules
+
+import (
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+func harmfulDefaults() {
+	send(kafka.NewListOffsetsRequest())                // want ListOffsetsRequest.ReplicaId is never set
+	send(&kafka.ListOffsetsRequest{IsolationLevel: 1}) // want clients send -1 [unset] no fix
+	send(kafka.NewInitProducerIdRequest())             // want TransactionalId is never set
+
+	var topic kafka.CreatePartitionsRequestTopic // want Assignments is never set
+	topic.SetDefaults()
+	topic.Count = 3
+}
+
+func incompleteFilters(null kwire.NullString) {
+	a := kafka.NewDescribeAclsRequest() // want ResourceNameFilter is never set
+	a.PrincipalFilter, a.HostFilter = null, null
+	b := kafka.NewDescribeAclsRequest() // want PrincipalFilter is never set
+	b.ResourceNameFilter, b.HostFilter = null, null
+	c := kafka.NewDescribeAclsRequest() // want HostFilter is never set
+	c.ResourceNameFilter, c.PrincipalFilter = null, null
+	d := kafka.NewDeleteAclsRequestFilter() // want ResourceNameFilter is never set
+	d.PrincipalFilter, d.HostFilter = null, null
+	e := kafka.NewDeleteAclsRequestFilter() // want PrincipalFilter is never set
+	e.ResourceNameFilter, e.HostFilter = null, null
+	f := kafka.NewDeleteAclsRequestFilter() // want HostFilter is never set
+	f.ResourceNameFilter, f.PrincipalFilter = null, null
+}
+
+func harmlessDefaults() {
+	send(&kafka.ListOffsetsRequest{ReplicaId: 0})
+	send(&kafka.InitProducerIdRequest{ProducerId: -1, ProducerEpoch: -1})
+	_ = kafka.CreatePartitionsRequestTopic{Count: 3}
+	_ = kafka.NewListOffsetsRequest().Info()
+
+	set := kafka.NewListOffsetsRequest()
+	set.ReplicaId = -1
+	send(set)
+
+	forwarded := kafka.NewDescribeAclsRequest()
+	forwarded.Decode(nil, negotiated)
+	send(forwarded)
+}

@@ -1,0 +1,91 @@
+package vet
+
+import "go/types"
+
+// underlying is like t.Underlying, but accepts the missing type of an expression that uses cgo.
+func underlying(t types.Type) types.Type {
+	if t == nil {
+		return types.Typ[types.Invalid]
+	}
+	return t.Underlying()
+}
+
+// is reports whether x has the dynamic type T.
+func is[T any](x any) bool {
+	_, ok := x.(T)
+	return ok
+}
+
+// A container is a pointer, slice, array, map or channel type.
+type container interface{ Elem() types.Type }
+
+// structOf returns the generated struct that t is or points to, or nil.
+func (c *catalog) structOf(t types.Type) *structType {
+	if pointer, ok := underlying(t).(*types.Pointer); ok {
+		t = pointer.Elem()
+	}
+	return c.structs[underlying(t)]
+}
+
+// elementOf is like structOf, but also looks inside a container.
+func (c *catalog) elementOf(t types.Type) *structType {
+	if outer, ok := underlying(t).(container); ok {
+		t = outer.Elem()
+	}
+	return c.structOf(t)
+}
+
+// mayBe reports whether a value of type t may be an s or a list of them, as opposed to a
+// message that merely contains one.
+func (c *catalog) mayBe(t types.Type, s *structType) bool {
+	if known := c.elementOf(t); known != nil {
+		return known == s
+	}
+	info, _, _ := types.LookupFieldOrMethod(underlying(t), true, nil, "Info")
+	isMessage := info != nil
+	return c.mayHold(t, s) && (s.isMessage || !isMessage)
+}
+
+// isInline reports whether the flow graph treats a struct field as part of the enclosing
+// value. Other fields have nodes of their own.
+func (c *catalog) isInline(v *types.Var) bool { return v.Embedded() || c.fields[v] != nil }
+
+type holding struct {
+	outer types.Type
+	inner *structType
+}
+
+// mayHold reports whether a node of type t may contain an s at any depth.
+func (c *catalog) mayHold(t types.Type, s *structType) bool {
+	key := holding{t, s}
+	if _, known := c.holdCache[key]; !known {
+		c.holdCache[key] = false // stops at recursive types
+		c.holdCache[key] = c.structs[underlying(t)] == s || c.partMayHold(t, s)
+	}
+	return c.holdCache[key]
+}
+
+func (c *catalog) partMayHold(t types.Type, s *structType) bool {
+	switch u := underlying(t).(type) {
+	case *types.Interface:
+		return t.String() != "error" && t.String() != "context.Context"
+	case container:
+		return c.mayHold(u.Elem(), s)
+	case *types.Signature:
+		isIterator := u.Params().Len() == 1 && is[*types.Signature](u.Params().At(0).Type())
+		return isIterator || c.mayHold(u.Results(), s)
+	case *types.Tuple:
+		for v := range u.Variables() {
+			if c.mayHold(v.Type(), s) {
+				return true
+			}
+		}
+	case *types.Struct:
+		for v := range u.Fields() {
+			if c.isInline(v) && c.mayHold(v.Type(), s) {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -1,0 +1,113 @@
+// Package vet finds uses of generated code that compile but misbehave at run time.
+//
+// It works in three steps. The catalog reads defaults and versions from the generated
+// source. The flow graph records where the user's code moves values and what it does to
+// them. The rules, one per rule_*.go file, query both.
+//
+// A false alarm costs more than a miss, so a rule needs direct evidence to report a value,
+// and stays silent if anything that might happen to the value would make it correct.
+package vet
+
+import (
+	"cmp"
+	"go/ast"
+	"go/token"
+	"go/types"
+	"slices"
+	"strings"
+
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/vet/load"
+)
+
+// Rule IDs appear in users' comments and scripts, so they never change.
+const (
+	ruleDefault = "default"
+	ruleUnset   = "unset"
+	ruleNil     = "nil"
+	ruleVersion = "version"
+	ruleAbsent  = "absent"
+)
+
+// Rules returns the ID and purpose of each rule.
+func Rules() []model.Rule {
+	return []model.Rule{
+		{ID: ruleDefault, Purpose: "A field is left at zero although its default is not zero."},
+		{ID: ruleUnset, Purpose: "A request keeps a default that Kafka rejects or misinterprets."},
+		{ID: ruleNil, Purpose: "A pointer to a tagged or nullable struct is used without a check."},
+		{ID: ruleVersion, Purpose: "A constant version is outside the range of the message."},
+		{ID: ruleAbsent, Purpose: "A field is set, but the constant version being encoded lacks it."},
+	}
+}
+
+// A Diagnostic is a violation of a rule.
+type Diagnostic struct {
+	Pos     token.Position // with an absolute file name
+	Rule    string
+	Message string
+	fix     *edit // nil if there is no safe fix
+}
+
+// Check returns the diagnostics for the packages that match the patterns, sorted by
+// position. The patterns are relative to the absolute directory dir.
+func Check(dir string, patterns []string, tests bool) ([]Diagnostic, error) {
+	programs, err := load.Programs(dir, patterns, tests)
+	if err != nil {
+		return nil, err
+	}
+	var all []Diagnostic
+	for _, program := range programs {
+		catalog, err := newCatalog(program.Packages)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, checkProgram(program, catalog, false)...)
+		if tests {
+			all = append(all, checkProgram(program, catalog, true)...)
+		}
+	}
+	slices.SortFunc(all, compareDiagnostics)
+	return slices.CompactFunc(all, func(a, b Diagnostic) bool { return compareDiagnostics(a, b) == 0 }), nil
+}
+
+func compareDiagnostics(a, b Diagnostic) int {
+	return cmp.Or(
+		cmp.Compare(a.Pos.Filename, b.Pos.Filename),
+		cmp.Compare(a.Pos.Offset, b.Pos.Offset),
+		cmp.Compare(a.Message, b.Message),
+	)
+}
+
+// checkProgram checks either the test files or all others. They are checked separately so
+// that a test that sets a field cannot hide a diagnostic in the code under test.
+func checkProgram(program *load.Program, catalog *catalog, tests bool) []Diagnostic {
+	x := &index{catalog, program.Info, map[ast.Node]ast.Node{}, map[types.Object]bool{}}
+	graph := &flow{x, map[any]*node{}}
+	var checkers []*checker
+	for _, pkg := range program.Packages {
+		isImportedRuntime := !pkg.Matched && runtimePackage.MatchString(pkg.Types.Path()) // described in api.go
+		if isImportedRuntime || (pkg.ForTest && !tests) {
+			continue
+		}
+		for _, file := range pkg.Files {
+			if !file.ByKgen {
+				x.addFile(file.Syntax)
+				checkers = append(checkers, &checker{flow: graph, fset: program.Fset, pkg: pkg, file: file})
+			}
+		}
+	}
+	for _, c := range checkers {
+		for n := range ast.Preorder(c.file.Syntax) {
+			graph.add(n)
+		}
+		c.dereferences = graph.addPointerUses(c.file.Syntax)
+	}
+	var diagnostics []Diagnostic
+	for _, c := range checkers {
+		isTest := strings.HasSuffix(c.file.Path, "_test.go")
+		if c.pkg.Matched && isTest == tests && !ast.IsGenerated(c.file.Syntax) {
+			diagnostics = append(diagnostics, c.run()...)
+		}
+	}
+	return diagnostics
+}
