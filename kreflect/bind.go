@@ -3,6 +3,7 @@ package kreflect
 import (
 	"errors"
 	"fmt"
+	"math"
 	"reflect"
 	"strings"
 	"sync"
@@ -85,7 +86,9 @@ func (s *Struct) bind(t reflect.Type) error {
 		if err := f.bind(t); err != nil {
 			return fmt.Errorf("%s.%s: %w", s.Name, f.Name, err)
 		}
-		if v := defaults.Field(f.index); !v.IsZero() {
+		v := defaults.Field(f.index)
+		isNegativeZero := v.CanFloat() && math.Signbit(v.Float())
+		if !v.IsZero() || isNegativeZero {
 			f.defaultValue = v
 		}
 	}

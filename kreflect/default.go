@@ -29,8 +29,7 @@ func (f *Field) isDefault(v reflect.Value) bool {
 	case f.nullString() && f.defaultsToNull():
 		return f.isNull(v)
 	case !f.defaultValue.IsValid():
-		// IsZero is false for -0.0, but encoding treats it as 0.0.
-		return v.IsZero() || (f.Kind == Float64 && v.Float() == 0)
+		return v.IsZero() // includes -0.0, as in encoding
 	}
 	return v.Equal(f.defaultValue)
 }
