@@ -4,7 +4,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"io"
 	"path/filepath"
 	"runtime/debug"
 	"strconv"
@@ -78,18 +77,22 @@ func LoadCatalog(opts base.ReadOptions, std base.Stdio) (*layout.Catalog, error)
 // loadForDecoding is like LoadCatalog but adds the versions that Kafka 4 dropped, unless
 // they conflict with the user's schemas.
 func loadForDecoding(opts base.ReadOptions, std base.Stdio) (*layout.Catalog, error) {
-	withHistory, quiet := opts, std
-	withHistory.History, quiet.Err = true, io.Discard
-	if catalog, err := LoadCatalog(withHistory, quiet); err == nil {
-		return catalog, nil
+	withHistory := opts
+	withHistory.History = true
+	var notes strings.Builder // discarded if this attempt fails
+	catalog, err := LoadCatalog(withHistory, base.Stdio{Err: &notes})
+	if err != nil {
+		return LoadCatalog(opts, std)
 	}
-	return LoadCatalog(opts, std)
+	fmt.Fprint(std.Err, notes.String())
+	return catalog, nil
 }
 
 // loadSet reads the only source of opts. It does not print warnings, which matter
 // only for generated code.
 func loadSet(opts base.ReadOptions, std base.Stdio) (layout.Set, error) {
 	source := opts.Sources[0]
+	opts.Notes = std.Err
 	set, files, found, err := base.ReadSet(opts)
 	if err != nil {
 		return layout.Set{}, err

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 	"github.com/kgen-go/kgen/internal/inspect/site"
 )
 
@@ -55,7 +56,11 @@ func (opts *docsOptions) Complete(args []string) error {
 }
 
 func (opts *docsOptions) Run(std base.Stdio) error {
-	if err := checkSiteDir(opts.out); err != nil {
+	dir, err := sandbox.Current().Redirect(opts.out)
+	if err != nil {
+		return err
+	}
+	if err := checkSiteDir(dir); err != nil {
 		return err
 	}
 	catalog, err := LoadCatalog(opts.schemas, std)
@@ -72,11 +77,11 @@ func (opts *docsOptions) Run(std base.Stdio) error {
 	if err != nil {
 		return err
 	}
-	if err := os.MkdirAll(opts.out, 0o755); err != nil {
+	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}
 	for _, file := range files {
-		if err := os.WriteFile(filepath.Join(opts.out, file.Name), file.Content, 0o644); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, file.Name), file.Content, 0o644); err != nil {
 			return err
 		}
 	}

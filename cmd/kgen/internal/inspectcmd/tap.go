@@ -12,6 +12,7 @@ import (
 	"syscall"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 	"github.com/kgen-go/kgen/internal/inspect/capture"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/inspect/tap"
@@ -97,7 +98,11 @@ func (opts *tapOptions) forward(ctx context.Context, catalog *layout.Catalog, p 
 		err := opts.serve(ctx, catalog, calls, std)
 		return errors.Join(err, calls.Err())
 	}
-	f, err := os.Create(opts.write)
+	path, err := sandbox.Current().Redirect(opts.write)
+	if err != nil {
+		return err
+	}
+	f, err := os.Create(path)
 	if err != nil {
 		return err
 	}
