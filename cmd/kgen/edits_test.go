@@ -1,15 +1,13 @@
+//go:build unix
+
 package main
 
 import (
-	"bytes"
-	"fmt"
-	"io/fs"
 	"maps"
 	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -19,206 +17,132 @@ import (
 	"github.com/kgen-go/kgen/internal/testing/randomschema"
 )
 
-// TestRandomEdits: after any edit to a directive, a schema or a generated file,
-// -check must report exactly what "go generate" would change. KGEN_EDITS is the
-// number of edits.
+// TestRandomEdits builds repositories of random shapes, makes one edit in each, and
+// compares kgen's check and update with go generate.
+//
+// KGEN_EDITS sets the number of cases. KGEN_EDITS_BIN names a directory with another kgen
+// to test.
 func TestRandomEdits(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
-	edits := 3
+	for _, tool := range []string{"git", "make"} {
+		if _, err := exec.LookPath(tool); err != nil {
+			t.Skip(err)
+		}
+	}
+	cases := len(wrappers)
 	if text := os.Getenv("KGEN_EDITS"); text != "" {
 		var err error
-		if edits, err = strconv.Atoi(text); err != nil {
+		if cases, err = strconv.Atoi(text); err != nil {
 			t.Fatalf("KGEN_EDITS: %v", err)
 		}
+	}
+	if dir := os.Getenv("KGEN_EDITS_BIN"); dir != "" {
+		t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
 	}
 	seed, err := randomschema.Seed()
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Setenv("GOFLAGS", "-trimpath")
-	r := rand.New(rand.NewPCG(seed, 0))
-	modules := []map[string]string{
-		editedModule(t, false, false),
-		editedModule(t, true, false),
-		editedModule(t, false, true),
-	}
-	for number := range edits {
-		files := maps.Clone(modules[number%len(modules)])
-		edit := editFile(r, files)
-		dir := t.TempDir()
-		writeTree(t, dir, files)
-		t.Chdir(dir)
-
-		var out, messages bytes.Buffer
-		got := run([]string{"-check", "./..."}, strings.NewReader(""), &out, &messages)
-		if diff := cmp.Diff(files, readTree(t, dir)); diff != "" {
-			t.Fatalf("edit %d: -check has changed files:\n%s", number, diff)
-		}
-		generated, err := exec.Command("go", "generate", "./...").CombinedOutput()
-		want := 0
-		switch changed := !maps.Equal(files, readTree(t, dir)); {
-		case err != nil:
-			want = 2
-		case changed:
-			want = 1
-		}
-		t.Logf("edit %d, exit code %d: %s", number, got, edit)
-		if got != want {
-			t.Errorf("edit %d (%s): exit code %d, want %d\n%s%s\ngo generate:\n%s", number, edit, got, want, &out, &messages, generated)
-		}
+	for i := range cases {
+		t.Run(strconv.Itoa(i), func(t *testing.T) {
+			repo := newRandomRepo(t, rand.New(rand.NewPCG(seed, uint64(i))), wrappers[i%len(wrappers)])
+			repo.must("go", "generate", "./...")
+			repo.addDistractions()
+			repo.edit()
+			if checkPredictsGenerate(t, repo) {
+				checkNothingIsLost(t, repo)
+			}
+		})
 	}
 }
 
-// editedModule returns the files of a module with ten packages, whose directives
-// run kgen in all ways that people use. It can have a workspace or a vendor folder.
-func editedModule(t *testing.T, workspace, vendored bool) map[string]string {
-	t.Helper()
-	root, err := filepath.Abs(filepath.Join("..", ".."))
-	if err != nil {
-		t.Fatal(err)
+// checkPredictsGenerate verifies that a check writes nothing, and that its exit code says
+// what go generate then does. It reports whether go generate succeeded.
+func checkPredictsGenerate(t *testing.T, repo *randomRepo) bool {
+	before := checksums(t, repo.top)
+	mode := repo.pick("mode", "-check", "-check", "-diff")
+	pattern := repo.pick("pattern", "./...", "./...", "example.com/app/...", repo.wd+"/...")
+	got, checkOutput := repo.run("kgen", mode, pattern)
+	if d := cmp.Diff(before, checksums(t, repo.top)); d != "" {
+		t.Fatalf("the check wrote files (-before +after):\n%s", d)
 	}
-	files := map[string]string{
-		"generate.sh":     "exec kgen -schemas ../schemas -only \"$1\"\n",
-		"nested/p/doc.go": "package p\n\n//go:generate kgen -schemas ../../schemas -only Ping\n",
+	code, generateOutput := repo.run("go", "generate", "-skip", otherTools, "./...")
+	want := 0
+	switch {
+	case code != 0:
+		want = 2
+	case !maps.Equal(before, checksums(t, repo.top)):
+		want = 1
 	}
-	directives := []string{
-		"kgen -schemas ../schemas -only Ping",
-		"go tool kgen -schemas ../schemas -only Ping,Other",
-		"-command wire kgen -schemas \"../schemas\"\n//go:generate wire -only Note",
-		"env A=b kgen -schemas ../schemas -only Ping",
-		"sh -c \"cd .. && kgen -schemas schemas -out p4 -only Ping\"",
-		"sh ../generate.sh Ping",
-		"kgen -schemas ../schemas -only Note -out ../p7\n//go:generate kgen -schemas ../schemas -only Ping",
-		"",
-		"kgen -schemas ../schemas -only Ping",
-		"kgen -schemas $PWD/../schemas -only Ping -package $GOPACKAGE",
+	if got != want {
+		t.Fatalf("the check exited with %d, want %d\n%s\ngo generate:\n%s", got, want, checkOutput, generateOutput)
 	}
-	for number, directive := range directives {
-		name := fmt.Sprintf("p%d", number)
-		switch {
-		case directive == "":
-			files[name+"/doc.go"] = "package " + name + "\n"
-		case number == 8: // in a test of another package
-			files[name+"/doc.go"] = "package p8\n"
-			files[name+"/generate_test.go"] = "package p8_test\n\n//go:generate " + directive + " -package p8\n"
-		default:
-			files[name+"/doc.go"] = "package " + name + "\n\n//go:generate " + directive + "\n"
-		}
+	if repo.unverifiable != "" && want != 2 && !strings.Contains(checkOutput, repo.unverifiable) {
+		t.Fatalf("the check does not mention %s, which it cannot verify:\n%s", repo.unverifiable, checkOutput)
 	}
-	for _, name := range []string{"Ping", "Note", "Other"} {
-		files["schemas/"+name+".json"] = fmt.Sprintf(`{
-  "type": "data", "name": "%s", "validVersions": "0-1", "flexibleVersions": "0+",
-  "fields": [{ "name": "Text", "type": "string", "versions": "0+", "about": "The text." }]
+	return code == 0
 }
-`, name)
-	}
-	dir := t.TempDir()
-	writeTree(t, dir, files)
-	setUp := func(dir string, args ...string) {
+
+// checkNothingIsLost verifies that no form of -update undoes go generate.
+func checkNothingIsLost(t *testing.T, repo *randomRepo) {
+	want := repo.generated()
+	expectSame := func(args ...string) {
 		t.Helper()
-		cmd := exec.Command("go", args...)
-		cmd.Dir = dir
-		if out, err := cmd.CombinedOutput(); err != nil {
-			t.Fatalf("go %s: %v\n%s", strings.Join(args, " "), err, out)
+		repo.must("kgen", args...)
+		if d := cmp.Diff(want, repo.generated()); d != "" {
+			t.Fatalf("kgen %q changed the package (-want +got):\n%s", args, d)
 		}
 	}
-	const kgen = "github.com/kgen-go/kgen"
-	for _, module := range []string{dir, filepath.Join(dir, "nested")} {
-		setUp(module, "mod", "init", "example.com/"+filepath.Base(module))
-		setUp(module, "mod", "edit", "-require", kgen+"@v0.0.0", "-replace", kgen+"="+root, "-tool", kgen+"/cmd/kgen")
-		setUp(module, "mod", "tidy")
-	}
-	if workspace {
-		setUp(dir, "work", "init", ".", "nested")
-	}
-	if vendored {
-		setUp(dir, "mod", "vendor")
-	}
-	setUp(dir, "generate", "./...")
-	setUp(filepath.Join(dir, "nested"), "generate", "./...")
-	return readTree(t, dir)
-}
+	expectSame("-update", repo.out)
 
-// editFile makes a random edit to a directive, a schema or a generated file, and
-// describes it.
-func editFile(r *rand.Rand, files map[string]string) string {
-	var directives, schemas, generated []string
-	for _, name := range slices.Sorted(maps.Keys(files)) {
-		switch {
-		case strings.HasPrefix(name, "vendor/"):
-		case strings.Contains(files[name], "//go:generate"):
-			directives = append(directives, name)
-		case strings.HasPrefix(name, "schemas/"):
-			schemas = append(schemas, name)
-		case strings.Contains(files[name], "Code generated by kgen"):
-			generated = append(generated, name)
+	// New schemas for another package must not reach this one.
+	repo.must("kgen", "-schemas", "private", "-out", "audit")
+	for name := range want {
+		if !repo.directiveRemoved { // also compare with a fresh generation
+			repo.check(os.Remove(filepath.Join(repo.out, name)))
 		}
 	}
-	pick := func(names []string) string { return names[r.IntN(len(names))] }
-	replace := func(name, old, replacement string) string {
-		files[name] = strings.ReplaceAll(files[name], old, replacement)
-		return fmt.Sprintf("%s: %q becomes %q", name, old, replacement)
-	}
-	switch r.IntN(12) {
-	case 0:
-		return replace(pick(directives), "Ping", "Other")
-	case 1:
-		return replace(pick(directives), "//go:generate", "// go:generate")
-	case 2:
-		return replace(pick(directives), "-schemas", "-side client -schemas")
-	case 3:
-		return replace(pick(directives), "-only", "-onyl")
-	case 4:
-		return replace("generate.sh", "-only", "-tests -only")
-	case 5:
-		return replace(pick(schemas), "The text.", "Another text.")
-	case 6:
-		return replace(pick(schemas), `"string"`, `"int32"`)
-	case 7:
-		name := pick(schemas)
-		delete(files, name)
-		return "delete " + name
-	case 8:
-		name := pick(generated)
-		files[name] += "\n// By hand.\n"
-		return "append to " + name
-	case 9:
-		name := pick(generated)
-		delete(files, name)
-		return "delete " + name
-	case 10:
-		return replace(pick(generated), "\n", "\r\n")
-	default:
-		name := filepath.ToSlash(filepath.Join(filepath.Dir(pick(generated)), "stale.go"))
-		files[name] = files[pick(generated)]
-		return "add " + name
-	}
+	expectSame("-update", "./...")
+	expectSame("-update", "-schemas", "private", "./...")
 }
 
-// writeTree writes files, whose names are relative to dir.
-func writeTree(t *testing.T, dir string, files map[string]string) {
-	t.Helper()
-	for name, content := range files {
-		writeFile(t, filepath.Join(dir, filepath.FromSlash(name)), content)
+// edit makes a random edit to the command, a schema or a generated file.
+func (repo *randomRepo) edit() {
+	schema := filepath.Join(repo.schemas, "Ping.json")
+	generated := filepath.Join(repo.out, repo.pick("generated file", "ping.go", "registry.go"))
+	edits := []struct {
+		name  string
+		apply func()
+	}{
+		{"none", func() {}},
+		{"other message", func() { repo.replace(repo.commandFile, "-only Ping", "-only Note") }},
+		{"new release", func() { repo.replace(repo.commandFile, "release1", "release2") }},
+		{"new release, old one deleted", func() {
+			repo.replace(repo.commandFile, "release1", "release2")
+			repo.check(os.RemoveAll(repo.schemas))
+		}},
+		{"new flag", func() { repo.replace(repo.commandFile, "-only", "-side client -only") }},
+		{"unknown flag", func() { repo.replace(repo.commandFile, "-only", "-onyl") }},
+		{"unknown command", func() { repo.replace(repo.commandFile, "-only", "genrate -only") }},
+		{"open quote", func() { repo.replace(repo.commandFile, "-only ", `-only "`) }},
+		{"directive removed", func() {
+			repo.replace(repo.directiveFile, "//go:generate", "// go:generate")
+			repo.must("kgen", "-schemas", "private", "-out", "audit") // so that the pattern matches
+			repo.directiveRemoved = true
+			repo.unverifiable = ""
+		}},
+		{"schema changed", func() { repo.replace(schema, `"string"`, `"int32"`) }},
+		{"schema deleted", func() { repo.check(os.Remove(schema)) }},
+		{"output edited", func() { repo.replace(generated, "\nimport", "\n// By hand.\nimport") }},
+		{"output deleted", func() { repo.check(os.Remove(generated)) }},
+		{"output saved on Windows", func() {
+			repo.write(generated, "\ufeff"+strings.ReplaceAll(repo.read(generated), "\n", "\r\n"))
+		}},
+		{"stale file", func() { repo.write(filepath.Join(repo.out, "stale.go"), repo.read(generated)) }},
 	}
-}
-
-// readTree reads all files below dir.
-func readTree(t *testing.T, dir string) map[string]string {
-	t.Helper()
-	files := map[string]string{}
-	err := fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
-			return err
-		}
-		content, err := os.ReadFile(filepath.Join(dir, name))
-		files[name] = string(content)
-		return err
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return files
+	edit := edits[repo.rand.IntN(len(edits))]
+	repo.t.Logf("edit: %s", edit.name)
+	edit.apply()
 }

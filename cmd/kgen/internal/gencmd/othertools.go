@@ -47,15 +47,25 @@ func (s *survey) runWithSiblings(job *packageJob) bool {
 // mayPrepare reports whether st mentions an input of the job, or is in the same package
 // while an input is missing.
 func (st *step) mayPrepare(job *packageJob) bool {
+	if len(job.opts.inputs()) == 0 {
+		return false
+	}
 	wd := sandbox.RealPath(".")
-	dir := resolve(wd, st.Dir())
+	root := directive.RepositoryRoot(wd)
+	locate := func(path string) string {
+		if filepath.IsAbs(path) {
+			return viaRoot(root, filepath.Clean(path))
+		}
+		return filepath.Join(wd, path)
+	}
+	dir := locate(st.Dir())
 	for _, input := range job.opts.inputs() {
 		if st.Dir() == job.step.Dir() && job.files == nil && !hasContent(*input) {
 			return true
 		}
-		input := resolve(wd, fileOf(*input))
+		input := locate(fileOf(*input))
 		mentions := func(path string) bool {
-			path = resolve(wd, path)
+			path = locate(path)
 			if sandbox.Contains(input, dir) { // every word would count
 				return filepath.Dir(path) == input && filepath.Ext(path) == ".json"
 			}

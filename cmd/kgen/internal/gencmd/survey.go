@@ -72,7 +72,7 @@ func (s *survey) addSteps(directives []directive.Directive) {
 		switch {
 		case d.Err == nil:
 			s.steps = append(s.steps, st)
-		case st.Evidence == directive.RunsKgen:
+		case st.Evidence != directive.OtherTool:
 			s.fail(st, d.Err)
 		default:
 			warnf(s.std, "go generate stops at %s: %v", d.Pos(), d.Err)

@@ -1,0 +1,94 @@
+package directive
+
+import (
+	"fmt"
+	"go/build"
+	"path/filepath"
+	"testing"
+)
+
+// inWire parses a directive in package wire.
+func inWire(command string) *Directive {
+	return &parse(&build.Default, "wire/doc.go", []byte("package wire\n"+prefix+" "+command+"\n"))[0]
+}
+
+func TestInvocation(t *testing.T) {
+	for command, want := range map[string]string{
+		"../bin/kgen.exe -v":                             "wire [-v]",
+		"env -u A -C .. B=kgen kgen -v":                  ". [-v]",
+		"go -C ../tools tool -modfile x.mod kgen -v":     "tools [-v]",
+		"go run -C=../tools -race -tags a ./kgen -out b": "tools [-out b]",
+		"go run " + kgenPackage + "@v1.0.0":              "wire []",
+		"go run -tags kgen ./other":                      "",
+		"go tool mockgen -package kgen":                  "",
+		"go build ./kgen":                                "",
+		"env -C":                                         "",
+	} {
+		got := ""
+		if inv := inWire(command).Invocation(); inv != nil {
+			got = fmt.Sprint(inv.Dir, " ", inv.Args)
+		}
+		if got != want {
+			t.Errorf("%s: directory and arguments = %q, want %q", command, got, want)
+		}
+	}
+}
+
+func TestIsRunningKgen(t *testing.T) {
+	if testing.Short() {
+		t.Skip("starts the go command")
+	}
+	t.Setenv("GOPROXY", "off")
+	checkout := absolute("../../..")
+	writeTree(t, map[string]string{
+		"go.mod":            fmt.Sprintf("module a\ngo 1.24.0\nrequire %s v0.0.0\nreplace %[1]s => %q\n", kgenModule, checkout),
+		"wire/kgen/main.go": "package main\n",
+		"old/go.mod":        "module old\ngo 1.24.0\nrequire " + kgenModule + " v0.0.1\n",
+
+		"old/vendor/modules.txt": "# " + kgenModule + " v0.0.1\n## explicit\n" + kgenPackage + "\n",
+	})
+	var r Resolver
+	for command, want := range map[string]bool{
+		"go tool kgen":                      true,
+		"env A=b go -C .. tool kgen":        true,
+		"go -C ../old tool kgen":            false,
+		"go run " + kgenPackage + "@v0.0.1": false,
+		"go run ./kgen":                     false,
+		"env PATH=bin kgen":                 false,
+		"env -i kgen":                       false,
+
+		fmt.Sprintf("go run %q", filepath.Join(checkout, "cmd", "kgen")): true,
+	} {
+		if got := r.IsRunningKgen(inWire(command).Invocation()); got != want {
+			t.Errorf("%s: IsRunningKgen() = %t, want %t", command, got, want)
+		}
+	}
+}
+
+func TestInspect(t *testing.T) {
+	writeTree(t, map[string]string{
+		"Makefile":          "include build/wire.mk\n",
+		"build/wire.mk":     "wire:\n\t@$(KGEN) -out wire\n",
+		"scripts/all.sh":    "$(dirname $0)/wire.sh\n",
+		"scripts/wire.sh":   "\ufeffkgen\r\n",
+		"scripts/proto.sh":  "# unlike kgen\nprotoc\nsh proto.sh\n",
+		"wire/gen/main.go":  `exec.Command("go", "tool", "kgen")`,
+		"wire/enum/main.go": `import "` + kgenModule + `/kwire"`,
+		"kgen/doc.go":       "package kgen\n",
+	})
+	for command, want := range map[string]Evidence{
+		`sh -c "cd .. && go tool kgen"`: RunsKgen,
+		"../scripts/all.sh":             RunsKgen,
+		"make -C .. wire":               MayRunKgen,
+		"go run ./gen":                  MayRunKgen,
+		"mise exec -- kgen":             MayRunKgen,
+		"sh ../scripts/proto.sh":        OtherTool,
+		"go run ./enum":                 OtherTool,
+		"gofmt -w ../kgen":              OtherTool,
+		"go tool mockgen -package kgen": OtherTool,
+	} {
+		if got := inWire(command).Inspect().Evidence; got != want {
+			t.Errorf("%s: evidence = %d, want %d", command, got, want)
+		}
+	}
+}
