@@ -37,7 +37,7 @@ func TestReadOnlyFolder(t *testing.T) {
 		return string(out), err
 	}
 	out, err := run()
-	want := "kgen: cannot write to folder " + dir + ": permission denied\n"
+	want := "kgen: cannot write to directory " + dir + ": permission denied\n"
 	if err == nil || out != want {
 		t.Errorf("%v, %q, want %q", err, out, want)
 	}

@@ -54,31 +54,31 @@
 //	kgen generate [flags]
 //	kgen generate -check|-diff|-update [flags] PACKAGE...
 //
-// Generate reads message schemas and writes a Go file for each message to one
-// folder. It removes its own files that no longer belong there and leaves all
-// others alone. If a schema has mistakes, it writes nothing. "kgen help output" has
-// the details, and "kgen help packages" describes work on several packages.
+// Generate reads message schemas and writes a Go package with one file per message.
+// It removes generated files that are no longer needed and touches no others. If a
+// schema has errors, it writes nothing. See "kgen help output" for details, and
+// "kgen help packages" for checking and updating several packages at once.
 //
-// The word generate can be left out:
+// The word generate is optional:
 //
-//	kgen -out gen/kafka                                    the schemas that come with kgen
-//	kgen -schemas schemas -out gen/kafka                   a folder of schemas
-//	kgen -schemas kafka-clients-4.4.0.jar -out kafka       the schemas of a Kafka release
-//	kgen -schemas schemas -out kafka -only Fetch,Produce   two APIs of many
-//	kgen -schemas schemas -out kafka -check                is the output up to date?
-//	kgen -schemas schemas -out kafka -diff | git apply     the same as generating
-//	kgen -check ./...                                      are all packages up to date?
+//	kgen -out gen/kafka                                    use the built-in schemas
+//	kgen -schemas schemas -out gen/kafka                   use a directory of schemas
+//	kgen -schemas kafka-clients-4.4.0.jar -out kafka       use a Kafka release
+//	kgen -schemas schemas -out kafka -only Fetch,Produce   generate only two APIs
+//	kgen -schemas schemas -out kafka -check                check for stale output
+//	kgen -schemas schemas -out kafka -diff | git apply     apply the changes as a patch
+//	kgen -check ./...                                      check every package
 //
-// The flags -only, -listener, -since and -versions leave out APIs and versions, and
-// with them the fields, structs and code that nothing else needs. The rest encodes
-// and decodes as before. If a field can only be null in versions that are left out,
-// it loses its null, and perhaps changes its Go type.
+// The -only, -listener, -since and -versions flags omit APIs and versions, along with
+// the fields and structs that only they use. The remaining versions encode the same
+// bytes. A field that is nullable only in omitted versions is no longer nullable,
+// which may change its Go type.
 //
 //	kgen -out wire -only ApiVersions,Metadata,Produce,Fetch -since 2.8
 //
-// -since assumes that both sides use the highest version they know. Brokers that use
-// older versions on purpose, as during an upgrade, need -versions instead. All
-// versions of ApiVersions stay, because brokers answer unknown versions in version 0.
+// -since assumes that peers negotiate the highest common version. Use -versions for
+// brokers that are pinned to older versions, as during a rolling upgrade. ApiVersions
+// keeps all its versions, because brokers respond to an unknown one with version 0.
 //
 // Flags:
 //
@@ -87,14 +87,13 @@
 //	    of rules (default releases)
 //	-check
 //	    write nothing; list missing, changed and stale files, and exit with
-//	    1 if there are any
+//	    status 1 if there are any
 //	-diff
-//	    write nothing; print the changes as a unified diff, and exit with 1
-//	    if there are any. Apply it in the working directory, or in the
-//	    output folder if that is outside
+//	    like -check, but print a unified diff. Its paths are relative to the
+//	    working directory, or to the output directory if that is outside it
 //	-format text|json|github
-//	    print mistakes in schemas as lines that editors can jump from, as
-//	    lines of JSON, or as annotations for GitHub Actions (default text)
+//	    print diagnostics as file:line:column text, JSON lines, or GitHub
+//	    Actions annotations (default text)
 //	-history
 //	    add the versions that Kafka 4 dropped from APIs that still exist,
 //	    such as Produce 0-2 and Fetch 0-3
@@ -105,64 +104,58 @@
 //	-license FILE
 //	    start each generated file with the plain text in FILE, as a comment
 //	-listener LISTENER
-//	    leave out the APIs that brokers do not answer on this LISTENER:
-//	    broker, which clients use, or controller, for KRaft controllers
+//	    omit the APIs that are not served on LISTENER: broker, which clients
+//	    use, or controller, for KRaft controllers
 //	-omit-absent
 //	    make Encode skip fields that the version lacks, instead of failing
 //	    if they are set
 //	-only LIST
-//	    generate only the messages (FetchRequest) or APIs (Fetch, for both
-//	    the request and the response) in LIST, separated by commas; may be
-//	    repeated. RequestHeader and ResponseHeader always stay. Mistakes in
-//	    other schemas are ignored
+//	    generate only the messages (FetchRequest) or APIs (Fetch) in the
+//	    comma-separated LIST; may be repeated. RequestHeader and
+//	    ResponseHeader are always kept. Errors in other schemas are ignored
 //	-out DIR
-//	    write to the folder DIR, which is created if it is missing (default
-//	    .)
+//	    write to DIR, creating it if necessary (default .)
 //	-overlay LIST
 //	    replace schemas with those of the same file name in the files or
 //	    folders in LIST
 //	-package NAME
-//	    the NAME of the Go package (default the name in other Go files of
-//	    the output folder, else $GOPACKAGE if go generate runs kgen for that
-//	    folder, else the name of the folder without invalid characters)
+//	    the NAME of the Go package (default: the package of the output
+//	    directory's other Go files, or $GOPACKAGE if go generate runs there,
+//	    or the directory's name)
 //	-report text|json|markdown
-//	    print what changes for Go code that uses the package, and which part
-//	    of its version to raise; "kgen help report" has more
+//	    print what changes for code that uses the package, and recommend a
+//	    major, minor or patch bump; see "kgen help report"
 //	-schemas LIST
 //	    read schemas from the folders, files, jars or embedded sets in LIST,
 //	    separated by commas; may be repeated (default embedded:kafka)
 //	-side client|server
-//	    leave out code that only the other side needs: a client encodes
-//	    requests and decodes responses. The other methods exist but return
+//	    omit the code that only the other side needs: a client encodes
+//	    requests and decodes responses. The other methods return
 //	    kwire.ErrOtherSide
 //	-since RELEASE
-//	    leave out the versions that are only used with brokers older than
-//	    Kafka RELEASE, such as 2.8
+//	    omit the versions that are only used with brokers older than Kafka
+//	    RELEASE, such as 2.8
 //	-standalone
 //	    copy the runtime to internal/kgen in the module and import it from
 //	    there, so that the package needs only the standard library. See
 //	    docs/replacing.md
 //	-templates DIR
-//	    also generate files from the templates in DIR: message/*.tmpl makes
-//	    one file for each message, set/*.tmpl one for all, and
-//	    override/*.tmpl replaces definitions of kgen's own templates. See
-//	    docs/templates.md
+//	    also render the templates in DIR: message/*.tmpl once per message
+//	    and set/*.tmpl once per package; override/*.tmpl redefines built-in
+//	    templates. See docs/templates.md
 //	-tests
-//	    also generate kgen_test.go: the bytes of every message and version,
-//	    made from the schemas without the generated code, round trips, and a
-//	    fuzz target
+//	    also generate kgen_test.go, with independently computed bytes for
+//	    every message and version, round trips, and a fuzz target
 //	-unknown-keys error|warn
 //	    deprecated: warn is short for -accept
 //	    unknown-key,unknown-listener,unknown-entity (default error)
 //	-update
-//	    bring the given packages up to date (./... means all), each with its
-//	    own flags
+//	    regenerate the given packages, each with its own flags
 //	-v
 //	    list every file with its state, and the total
 //	-versions LIST
-//	    keep only these versions of the messages or APIs in LIST, such as
-//	    Fetch=4-12 or FetchRequest=12+, separated by commas; may be
-//	    repeated. This overrides -since
+//	    keep only the versions in the comma-separated LIST, such as
+//	    Fetch=4-12 or FetchRequest=12+; may be repeated. Overrides -since
 //
 // # Create a package of generated code
 //
@@ -201,53 +194,49 @@
 //	-license FILE
 //	    start each generated file with the plain text in FILE, as a comment
 //	-listener LISTENER
-//	    leave out the APIs that brokers do not answer on this LISTENER:
-//	    broker, which clients use, or controller, for KRaft controllers
+//	    omit the APIs that are not served on LISTENER: broker, which clients
+//	    use, or controller, for KRaft controllers
 //	-omit-absent
 //	    make Encode skip fields that the version lacks, instead of failing
 //	    if they are set
 //	-only LIST
-//	    generate only the messages (FetchRequest) or APIs (Fetch, for both
-//	    the request and the response) in LIST, separated by commas; may be
-//	    repeated. RequestHeader and ResponseHeader always stay. Mistakes in
-//	    other schemas are ignored
+//	    generate only the messages (FetchRequest) or APIs (Fetch) in the
+//	    comma-separated LIST; may be repeated. RequestHeader and
+//	    ResponseHeader are always kept. Errors in other schemas are ignored
 //	-overlay LIST
 //	    replace schemas with those of the same file name in the files or
 //	    folders in LIST
 //	-package NAME
-//	    the NAME of the Go package (default the name in other Go files of
-//	    the output folder, else $GOPACKAGE if go generate runs kgen for that
-//	    folder, else the name of the folder without invalid characters)
+//	    the NAME of the Go package (default: the package of the output
+//	    directory's other Go files, or $GOPACKAGE if go generate runs there,
+//	    or the directory's name)
 //	-schemas LIST
 //	    read schemas from the folders, files, jars or embedded sets in LIST,
 //	    separated by commas; may be repeated (default embedded:kafka)
 //	-side client|server
-//	    leave out code that only the other side needs: a client encodes
-//	    requests and decodes responses. The other methods exist but return
+//	    omit the code that only the other side needs: a client encodes
+//	    requests and decodes responses. The other methods return
 //	    kwire.ErrOtherSide
 //	-since RELEASE
-//	    leave out the versions that are only used with brokers older than
-//	    Kafka RELEASE, such as 2.8
+//	    omit the versions that are only used with brokers older than Kafka
+//	    RELEASE, such as 2.8
 //	-standalone
 //	    copy the runtime to internal/kgen in the module and import it from
 //	    there, so that the package needs only the standard library. See
 //	    docs/replacing.md
 //	-templates DIR
-//	    also generate files from the templates in DIR: message/*.tmpl makes
-//	    one file for each message, set/*.tmpl one for all, and
-//	    override/*.tmpl replaces definitions of kgen's own templates. See
-//	    docs/templates.md
+//	    also render the templates in DIR: message/*.tmpl once per message
+//	    and set/*.tmpl once per package; override/*.tmpl redefines built-in
+//	    templates. See docs/templates.md
 //	-tests
-//	    also generate kgen_test.go: the bytes of every message and version,
-//	    made from the schemas without the generated code, round trips, and a
-//	    fuzz target
+//	    also generate kgen_test.go, with independently computed bytes for
+//	    every message and version, round trips, and a fuzz target
 //	-unknown-keys error|warn
 //	    deprecated: warn is short for -accept
 //	    unknown-key,unknown-listener,unknown-entity (default error)
 //	-versions LIST
-//	    keep only these versions of the messages or APIs in LIST, such as
-//	    Fetch=4-12 or FetchRequest=12+, separated by commas; may be
-//	    repeated. This overrides -since
+//	    keep only the versions in the comma-separated LIST, such as
+//	    Fetch=4-12 or FetchRequest=12+; may be repeated. Overrides -since
 //
 // # Report likely bugs in code that uses generated packages
 //
@@ -584,8 +573,8 @@
 //	    add the versions that Kafka 4 dropped from APIs that still exist,
 //	    such as Produce 0-2 and Fetch 0-3
 //	-listener LISTENER
-//	    leave out the APIs that brokers do not answer on this LISTENER:
-//	    broker, which clients use, or controller, for KRaft controllers
+//	    omit the APIs that are not served on LISTENER: broker, which clients
+//	    use, or controller, for KRaft controllers
 //	-only LIST
 //	    describe only the messages (FetchRequest) or APIs (Fetch) in LIST,
 //	    besides the headers
@@ -596,12 +585,11 @@
 //	    read schemas from the folders, files, jars or embedded sets in LIST,
 //	    separated by commas; may be repeated (default embedded:kafka)
 //	-since RELEASE
-//	    leave out the versions that are only used with brokers older than
-//	    Kafka RELEASE, such as 2.8
+//	    omit the versions that are only used with brokers older than Kafka
+//	    RELEASE, such as 2.8
 //	-versions LIST
-//	    keep only these versions of the messages or APIs in LIST, such as
-//	    Fetch=4-12 or FetchRequest=12+, separated by commas; may be
-//	    repeated. This overrides -since
+//	    keep only the versions in the comma-separated LIST, such as
+//	    Fetch=4-12 or FetchRequest=12+; may be repeated. Overrides -since
 //
 // # Forward clients to brokers and print the calls
 //
@@ -748,62 +736,76 @@
 //
 // # Check and update several packages at once
 //
-// With packages as arguments, -check, -diff and -update work on each one with its own
-// flags. These are the flags in its go:generate line, or, if there is no such line,
-// the flags that it was generated with, which its registry.go has.
-//
-// A package is a folder. "/..." after a folder includes all folders below it, except
-// those that the go command leaves out: other modules, vendor, testdata, and names
-// that begin with a dot or an underscore. Kgen finds the packages there that it has
-// made, so this is all that CI needs:
+// Given packages, -check, -diff and -update process each one with its own flags: those
+// in its go:generate directive or, if the packages contain no directive for it, those
+// recorded in its registry.go. This is all that CI needs:
 //
 //	go tool kgen -check ./...
 //
-// With -schemas, the packages are compared with other schemas, such as those of a new
-// release of Kafka. -update -schemas moves a package to them if no go:generate line
-// names its schemas.
+// The patterns are those of go generate: directories, import paths, Go files, "..."
+// wildcards and "work". A directory may be in another module, and ./... at the root of
+// a workspace covers its modules.
+//
+// A check exits with status 1 if generated code is stale, and 2 if a kgen directive is
+// broken. It prints a warning for anything that it cannot verify, such as another
+// tool's failing directive.
+//
+// Directives that invoke kgen directly are interpreted, not run. One that may start
+// kgen through a script or makefile runs in a temporary copy of the repository, with
+// KGEN_CHECK set so that kgen writes only to the copy. The script's other commands do
+// run, and versions of kgen that predate the variable ignore it. See docs/generating.md.
+//
+// With -schemas, the packages are compared with other schemas, such as a new Kafka
+// release, and -update moves those that have no directive. A package that you name gets
+// exactly these schemas. With a wildcard, they replace only the sources that have mostly
+// the same messages, and packages without such a source are skipped with a warning.
 //
 // # What an update changes for your Go code
 //
-// With -report, generate compares the new Go code with the old code that it replaces,
-// and prints what changes for code that uses the package: what no longer works with
-// other programs, what no longer compiles, what compiles but means something else, and
-// what is new. All differences follow, with the classes of "kgen help compare".
+// With -report, generate compares the new Go code with the code that it replaces and
+// explains the effect on your program: what no longer interoperates, what no longer
+// compiles, what compiles but behaves differently, and what is new. It then lists every
+// difference, classified as in "kgen help compare".
 //
-// The first lines name the part of its version that a module should raise if it
-// offers the package to others: major for wire, drops and source, minor for added,
-// and patch for changes within functions or texts.
+// If you publish the package, the report recommends a version bump: major for wire,
+// drops and source, minor for added, and patch for changes to function bodies or comments.
 //
 //	kgen -check -report text ./...
 //	kgen -check -report text -schemas kafka-clients-4.5.0.jar ./...
 //	go tool kgen -update -report markdown ./... >changes.md
 //
-// With -check nothing is written, and the list of files goes to standard error. With
-// packages, there is a report for each one that changes. There is no report if
-// nothing changes, or if the old files were edited; then kgen prints the reason and
-// continues. In JSON, a line with the package, the level and the reason comes first,
-// then the lines of compare.
+// With -check, nothing is written and the list of files goes to standard error. Each
+// package that changes gets a report. If its old files were edited and cannot be
+// compared, kgen says so and continues. In JSON, the first line has the package, the
+// level and the reason, and the remaining lines are those of compare.
 //
 // # Which files kgen writes and removes
 //
-// One run owns the generated files of one folder. It writes a file for each message,
-// and removes the files of messages that no longer exist, which it prints. A second
-// run with other flags would remove the files of the first, so use one run with a
-// longer -schemas or -only instead. Under go generate, kgen refuses to run if it
-// finds a second go:generate line for the same folder.
+// One invocation owns all generated files in a directory. It writes a file per message
+// and removes the files of messages that are gone, printing their names. To combine
+// schemas in one package, list them in one -schemas or -only. Under go generate, a
+// second directive for the same directory is an error.
 //
-// Kgen recognises its files by their first line. It never removes or replaces other
-// files, and fails if it would have to.
+// Kgen only replaces or removes files that carry its "Code generated" header, and fails
+// if another file is in the way. Like the go command, it ignores Go files whose names
+// begin with a dot or an underscore.
 //
-// Nothing is written unless all schemas are valid, and nothing changes if the disk is
-// full or a signal ends the run. Files that would not change, apart from line ends,
-// are not touched. The output depends only on the schemas, the flags and the name of
-// the package.
+// Your own files in the package take precedence over generated helpers. If one
+// declares a Get method, the constructor of a nested struct, or SetDefaults for a
+// nested struct whose defaults are all zero, kgen omits its version. Generated code
+// never calls yours. Any other name that both declare is reported with both positions.
 //
-// Under go generate, kgen empties Go files instead of removing them, because go
-// generate fails if a file disappears while it runs. You can delete an emptied file;
-// otherwise kgen removes it together with its next change to the folder.
+// An invalid schema, a full disk or an interrupt leaves the directory unchanged. Files
+// that differ only in line endings or a byte order mark are not rewritten.
 //
-// Results go to standard output: a report, the list of -check, the patch of -diff.
+// The output depends only on the schemas, the flags, the package name and the helpers
+// that you declare. The flags are recorded in registry.go. Paths outside the repository
+// vary between machines, so a different path that yields the same code is not a change.
+//
+// Go generate fails if a file disappears while it runs, so kgen then empties stale Go
+// files instead of removing them. The next go generate removes them, unless it starts
+// kgen through a script; "kgen -update ./..." always does. A check only warns about them.
+//
+// Reports, the list from -check and the patch from -diff go to standard output.
 // Everything else goes to standard error.
 package main

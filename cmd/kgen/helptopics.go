@@ -35,69 +35,83 @@ of further rules, which "kgen lint -rules" lists:
 var packagesTopic = base.Command{
 	Usage: "packages",
 	Short: "check and update several packages at once",
-	Long: `With packages as arguments, -check, -diff and -update work on each one with its own
-flags. These are the flags in its go:generate line, or, if there is no such line,
-the flags that it was generated with, which its registry.go has.
-
-A package is a folder. "/..." after a folder includes all folders below it, except
-those that the go command leaves out: other modules, vendor, testdata, and names
-that begin with a dot or an underscore. Kgen finds the packages there that it has
-made, so this is all that CI needs:
+	Long: `Given packages, -check, -diff and -update process each one with its own flags: those
+in its go:generate directive or, if the packages contain no directive for it, those
+recorded in its registry.go. This is all that CI needs:
 
 	go tool kgen -check ./...
 
-With -schemas, the packages are compared with other schemas, such as those of a new
-release of Kafka. -update -schemas moves a package to them if no go:generate line
-names its schemas.
+The patterns are those of go generate: directories, import paths, Go files, "..."
+wildcards and "work". A directory may be in another module, and ./... at the root of
+a workspace covers its modules.
+
+A check exits with status 1 if generated code is stale, and 2 if a kgen directive is
+broken. It prints a warning for anything that it cannot verify, such as another
+tool's failing directive.
+
+Directives that invoke kgen directly are interpreted, not run. One that may start
+kgen through a script or makefile runs in a temporary copy of the repository, with
+KGEN_CHECK set so that kgen writes only to the copy. The script's other commands do
+run, and versions of kgen that predate the variable ignore it. See docs/generating.md.
+
+With -schemas, the packages are compared with other schemas, such as a new Kafka
+release, and -update moves those that have no directive. A package that you name gets
+exactly these schemas. With a wildcard, they replace only the sources that have mostly
+the same messages, and packages without such a source are skipped with a warning.
 `,
 }
 
 var reportTopic = base.Command{
 	Usage: "report",
 	Short: "what an update changes for your Go code",
-	Long: `With -report, generate compares the new Go code with the old code that it replaces,
-and prints what changes for code that uses the package: what no longer works with
-other programs, what no longer compiles, what compiles but means something else, and
-what is new. All differences follow, with the classes of "kgen help compare".
+	Long: `With -report, generate compares the new Go code with the code that it replaces and
+explains the effect on your program: what no longer interoperates, what no longer
+compiles, what compiles but behaves differently, and what is new. It then lists every
+difference, classified as in "kgen help compare".
 
-The first lines name the part of its version that a module should raise if it
-offers the package to others: major for wire, drops and source, minor for added,
-and patch for changes within functions or texts.
+If you publish the package, the report recommends a version bump: major for wire,
+drops and source, minor for added, and patch for changes to function bodies or comments.
 
 	kgen -check -report text ./...
 	kgen -check -report text -schemas kafka-clients-4.5.0.jar ./...
 	go tool kgen -update -report markdown ./... >changes.md
 
-With -check nothing is written, and the list of files goes to standard error. With
-packages, there is a report for each one that changes. There is no report if
-nothing changes, or if the old files were edited; then kgen prints the reason and
-continues. In JSON, a line with the package, the level and the reason comes first,
-then the lines of compare.
+With -check, nothing is written and the list of files goes to standard error. Each
+package that changes gets a report. If its old files were edited and cannot be
+compared, kgen says so and continues. In JSON, the first line has the package, the
+level and the reason, and the remaining lines are those of compare.
 `,
 }
 
 var outputTopic = base.Command{
 	Usage: "output",
 	Short: "which files kgen writes and removes",
-	Long: `One run owns the generated files of one folder. It writes a file for each message,
-and removes the files of messages that no longer exist, which it prints. A second
-run with other flags would remove the files of the first, so use one run with a
-longer -schemas or -only instead. Under go generate, kgen refuses to run if it
-finds a second go:generate line for the same folder.
+	Long: `One invocation owns all generated files in a directory. It writes a file per message
+and removes the files of messages that are gone, printing their names. To combine
+schemas in one package, list them in one -schemas or -only. Under go generate, a
+second directive for the same directory is an error.
 
-Kgen recognises its files by their first line. It never removes or replaces other
-files, and fails if it would have to.
+Kgen only replaces or removes files that carry its "Code generated" header, and fails
+if another file is in the way. Like the go command, it ignores Go files whose names
+begin with a dot or an underscore.
 
-Nothing is written unless all schemas are valid, and nothing changes if the disk is
-full or a signal ends the run. Files that would not change, apart from line ends,
-are not touched. The output depends only on the schemas, the flags and the name of
-the package.
+Your own files in the package take precedence over generated helpers. If one
+declares a Get method, the constructor of a nested struct, or SetDefaults for a
+nested struct whose defaults are all zero, kgen omits its version. Generated code
+never calls yours. Any other name that both declare is reported with both positions.
 
-Under go generate, kgen empties Go files instead of removing them, because go
-generate fails if a file disappears while it runs. You can delete an emptied file;
-otherwise kgen removes it together with its next change to the folder.
+An invalid schema, a full disk or an interrupt leaves the directory unchanged. Files
+that differ only in line endings or a byte order mark are not rewritten.
 
-Results go to standard output: a report, the list of -check, the patch of -diff.
+The output depends only on the schemas, the flags, the package name and the helpers
+that you declare. The flags are recorded in registry.go. Paths outside the repository
+vary between machines, so a different path that yields the same code is not a change.
+
+Go generate fails if a file disappears while it runs, so kgen then empties stale Go
+files instead of removing them. The next go generate removes them, unless it starts
+kgen through a script; "kgen -update ./..." always does. A check only warns about them.
+
+Reports, the list from -check and the patch from -diff go to standard output.
 Everything else goes to standard error.
 `,
 }

@@ -7,12 +7,12 @@ import (
 	"github.com/rogpeppe/go-internal/diff"
 )
 
-// Diff returns the changes that Write would make, as a unified diff for git
+// Diff returns the changes that Apply would make, as a unified diff for git
 // apply or patch -p1. It is empty if nothing would change. The path of each
 // file consists of prefix, which must use forward slashes, and the file name.
 //
 // If an outdated file has CRLF line endings, the diff replaces all its lines,
-// because Write replaces the line endings too.
+// because Apply replaces the line endings too.
 func (p *Plan) Diff(prefix string) []byte {
 	const none = "/dev/null"
 	var out bytes.Buffer

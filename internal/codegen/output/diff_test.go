@@ -90,7 +90,7 @@ func TestDiffApplies(t *testing.T) {
 	cmd := exec.Command(git, "apply", "-")
 	cmd.Dir = patched
 	// Ignore the user's settings, and repositories that contain the temporary
-	// folder.
+	// directory.
 	cmd.Env = append(os.Environ(), "GIT_CONFIG_GLOBAL="+os.DevNull, "GIT_CONFIG_NOSYSTEM=1", "GIT_CEILING_DIRECTORIES="+filepath.Dir(patched))
 	cmd.Stdin = strings.NewReader(string(compare(t, patched, files...).Diff("")))
 	if out, err := cmd.CombinedOutput(); err != nil {

@@ -46,7 +46,7 @@ func Header(name string) (line string, known bool) {
 	return c.begin + headerText + c.end, known
 }
 
-// Below returns content below a notice, such as a licence. The notice is plain
+// Below returns content below a notice, such as a license. The notice is plain
 // text, which becomes a comment in the language of the file. content begins with
 // the line that [Header] returns.
 func Below(notice, name string, content []byte) []byte {

@@ -46,7 +46,7 @@ func TestWritePart(t *testing.T) {
 	}
 }
 
-// TestLeftoverStays: if a staging folder from a killed run cannot be removed,
+// TestLeftoverStays: if a staging directory from a killed run cannot be removed,
 // Write must return the error. Here, this is because removing it needs two open
 // files.
 func TestLeftoverStays(t *testing.T) {

@@ -11,10 +11,8 @@ import (
 	"github.com/rogpeppe/go-internal/lockedfile"
 )
 
-// lock locks the folder dir, which must exist, until unlock is called or the
-// process ends. If another run has locked the folder, it waits. Folders cannot
-// be locked on this operating system, so it uses a lock file among the
-// temporary files.
+// lock blocks until it holds an exclusive lock for dir, which must exist. This system
+// cannot lock directories, so it locks a file in the temporary directory.
 func lock(dir string) (unlock func(), err error) {
 	path, err := filepath.Abs(dir)
 	if err != nil {

@@ -10,9 +10,9 @@ import (
 	"regexp"
 )
 
-// stagingName matches the names of staging folders. Files are written to a
-// staging folder and then moved to their final place. The go command ignores
-// these folders, because their names start with a dot.
+// stagingName matches the names of staging directories. Files are written to a
+// staging directory and then moved to their final place. The go command ignores
+// these directories, because their names start with a dot.
 var stagingName = regexp.MustCompile(`^\.kgen-[0-9]+\.tmp$`)
 
 // Apply makes files the generated files of dir, which it creates if necessary, and returns
@@ -23,7 +23,7 @@ var stagingName = regexp.MustCompile(`^\.kgen-[0-9]+\.tmp$`)
 // started, it writes to the check's sandbox instead.
 func Apply(ctx context.Context, dir string, files []File, adjust func(*Plan)) (*Plan, error) {
 	if err := checkFiles(files); err != nil {
-		return nil, err // without creating the folder
+		return nil, err // without creating the directory
 	}
 	dir, err := makeDir(dir)
 	if err != nil {
@@ -72,7 +72,7 @@ func (p *Plan) write(ctx context.Context) error {
 	}
 	staging, err := os.MkdirTemp(p.Dir, ".kgen-*.tmp")
 	if err != nil {
-		return fmt.Errorf("cannot write to folder %s: %w", p.Dir, cause(err))
+		return fmt.Errorf("cannot write to directory %s: %w", p.Dir, cause(err))
 	}
 	defer os.RemoveAll(staging) // also after an error, which the caller gets instead of this one
 	if err := p.stage(ctx, staging); err != nil {
@@ -112,7 +112,7 @@ func (p *Plan) path(c Change) string { return filepath.Join(p.Dir, c.Name) }
 // writes reports whether the file gets new content.
 func (c Change) writes() bool { return c.Action == Create || c.Action == Update || c.Action == Empty }
 
-// stage writes the new content of all files to the staging folder.
+// stage writes the new content of all files to the staging directory.
 func (p *Plan) stage(ctx context.Context, staging string) error {
 	for _, c := range p.Changes {
 		if !c.writes() {
@@ -159,7 +159,7 @@ func writeNew(path string, c Change) error {
 // file.
 func cause(err error) error { return cmp.Or(errors.Unwrap(err), err) }
 
-// removeLeftovers removes the staging folders that killed runs have left in
+// removeLeftovers removes the staging directories that killed runs have left in
 // dir.
 func removeLeftovers(dir string) error {
 	entries, err := os.ReadDir(dir)

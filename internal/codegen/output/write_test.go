@@ -22,7 +22,7 @@ func TestWrite(t *testing.T) {
 		"crlf.go":    crlf,
 		"stale.go":   generated(""),
 		"hand.go":    "package p\n",
-		// Staging folders of killed runs, and files and folders with similar
+		// Staging directories of killed runs, and files and directories with similar
 		// names.
 		".kgen-123.tmp/new.go": "half a fi",
 		".kgen-124.tmp/new.go": "half a fi",
@@ -100,7 +100,7 @@ func TestWriteFailure(t *testing.T) {
 	})
 	content := []byte(generated("// new"))
 	plan := compare(t, dir, File{"a.go", content}, File{"b.go", content}, File{"c.go", content})
-	// Create a folder with the name of a file after the comparison.
+	// Create a directory with the name of a file after the comparison.
 	if err := os.MkdirAll(filepath.Join(dir, "b.go", "sub"), 0o755); err != nil {
 		t.Fatal(err)
 	}

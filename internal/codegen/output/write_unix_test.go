@@ -11,10 +11,10 @@ import (
 	"testing"
 )
 
-// TestModes: the umask must apply to new files and folders, but not to files
+// TestModes: the umask must apply to new files and directories, but not to files
 // that already exist.
 func TestModes(t *testing.T) {
-	for umask, want := range map[int]struct{ folder, file os.FileMode }{0: {0o755, 0o644}, 0o077: {0o700, 0o600}} {
+	for umask, want := range map[int]struct{ directory, file os.FileMode }{0: {0o755, 0o644}, 0o077: {0o700, 0o600}} {
 		dir := writeTree(t, map[string]string{"changed.go": generated("// old")})
 		if err := os.Chmod(filepath.Join(dir, "changed.go"), 0o646); err != nil {
 			t.Fatal(err)
@@ -27,7 +27,7 @@ func TestModes(t *testing.T) {
 		if err != nil || errApply != nil || errWrite != nil {
 			t.Fatal(err, errApply, errWrite)
 		}
-		for name, mode := range map[string]os.FileMode{"changed.go": 0o646, "new.go": want.file, "applied": want.folder, "written": want.folder} {
+		for name, mode := range map[string]os.FileMode{"changed.go": 0o646, "new.go": want.file, "applied": want.directory, "written": want.directory} {
 			if got := stat(t, dir, name).Mode().Perm(); got != mode {
 				t.Errorf("umask %o: %s has mode %o, want %o", umask, name, got, mode)
 			}
@@ -68,7 +68,7 @@ func TestNoMoreFiles(t *testing.T) {
 	}
 }
 
-// TestLongFolder: the functions must return an error if the path of the folder
+// TestLongFolder: the functions must return an error if the path of the directory
 // is so long that no file in it can have a valid path.
 func TestLongFolder(t *testing.T) {
 	plan := compare(t, t.TempDir(), contents(1, "new")...)
@@ -86,7 +86,7 @@ func TestLongFolder(t *testing.T) {
 		t.Errorf("Compare: error %v", err)
 	}
 	plan.Dir = dir
-	want := "cannot write to folder " + dir + ": file name too long"
+	want := "cannot write to directory " + dir + ": file name too long"
 	if err := plan.write(t.Context()); err == nil || err.Error() != want {
 		t.Errorf("Write: error %v\nwant %s", err, want)
 	}

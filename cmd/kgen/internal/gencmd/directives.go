@@ -16,13 +16,9 @@ var FindCommand func(name string) (*base.Command, error)
 // underGoGenerate reports whether go generate started kgen, perhaps through a script.
 func underGoGenerate() bool { return os.Getenv("GOFILE") != "" }
 
-// checkDirectives returns an error if go generate is running and two directives write
-// to out, because each would remove the other's files. It looks in the working
-// directory and in out.
-func checkDirectives(out string) error {
-	if !underGoGenerate() {
-		return nil
-	}
+// directivesFor returns the positions of the direct invocations that write to out. It
+// looks in the working directory and in out.
+func directivesFor(out string) []string {
 	directives := directive.ReadDir(".")
 	if !sameDir(out, ".") {
 		directives = append(directives, directive.ReadDir(out)...)
@@ -38,10 +34,7 @@ func checkDirectives(out string) error {
 			positions = append(positions, d.Pos())
 		}
 	}
-	if len(positions) > 1 {
-		return sameOutputError(positions...)
-	}
-	return nil
+	return positions
 }
 
 func sameOutputError(positions ...string) error {

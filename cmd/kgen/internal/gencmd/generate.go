@@ -20,31 +20,31 @@ var GenerateCommand = base.Command{
 	Usage: `generate [flags]
 generate -check|-diff|-update [flags] PACKAGE...`,
 	Short: "generate Go code",
-	Long: `Generate reads message schemas and writes a Go file for each message to one
-folder. It removes its own files that no longer belong there and leaves all
-others alone. If a schema has mistakes, it writes nothing. "kgen help output" has
-the details, and "kgen help packages" describes work on several packages.
+	Long: `Generate reads message schemas and writes a Go package with one file per message.
+It removes generated files that are no longer needed and touches no others. If a
+schema has errors, it writes nothing. See "kgen help output" for details, and
+"kgen help packages" for checking and updating several packages at once.
 
-The word generate can be left out:
+The word generate is optional:
 
-	kgen -out gen/kafka                                    the schemas that come with kgen
-	kgen -schemas schemas -out gen/kafka                   a folder of schemas
-	kgen -schemas kafka-clients-4.4.0.jar -out kafka       the schemas of a Kafka release
-	kgen -schemas schemas -out kafka -only Fetch,Produce   two APIs of many
-	kgen -schemas schemas -out kafka -check                is the output up to date?
-	kgen -schemas schemas -out kafka -diff | git apply     the same as generating
-	kgen -check ./...                                      are all packages up to date?
+	kgen -out gen/kafka                                    use the built-in schemas
+	kgen -schemas schemas -out gen/kafka                   use a directory of schemas
+	kgen -schemas kafka-clients-4.4.0.jar -out kafka       use a Kafka release
+	kgen -schemas schemas -out kafka -only Fetch,Produce   generate only two APIs
+	kgen -schemas schemas -out kafka -check                check for stale output
+	kgen -schemas schemas -out kafka -diff | git apply     apply the changes as a patch
+	kgen -check ./...                                      check every package
 
-The flags -only, -listener, -since and -versions leave out APIs and versions, and
-with them the fields, structs and code that nothing else needs. The rest encodes
-and decodes as before. If a field can only be null in versions that are left out,
-it loses its null, and perhaps changes its Go type.
+The -only, -listener, -since and -versions flags omit APIs and versions, along with
+the fields and structs that only they use. The remaining versions encode the same
+bytes. A field that is nullable only in omitted versions is no longer nullable,
+which may change its Go type.
 
 	kgen -out wire -only ApiVersions,Metadata,Produce,Fetch -since 2.8
 
--since assumes that both sides use the highest version they know. Brokers that use
-older versions on purpose, as during an upgrade, need -versions instead. All
-versions of ApiVersions stay, because brokers answer unknown versions in version 0.
+-since assumes that peers negotiate the highest common version. Use -versions for
+brokers that are pinned to older versions, as during a rolling upgrade. ApiVersions
+keeps all its versions, because brokers respond to an unknown one with version 0.
 `,
 	Options: func() base.Options { return &generateOptions{} },
 }
@@ -78,6 +78,7 @@ type generateOptions struct {
 
 	forPackage   bool   // the package was selected by a pattern
 	forRuntime   bool   // the output is a directory of the runtime that -standalone copies
+	soleWriter   bool   // go generate writes the output directory only once
 	recorded     bool   // the flags come from the package's registry
 	otherSchemas bool   // -schemas replaces the package's own schemas
 	fallback     string // package name to use if no hand-written file declares one
@@ -90,36 +91,40 @@ func (opts *generateOptions) AddFlags(flags *flag.FlagSet) {
 	flags.BoolVar(&opts.standalone, "standalone", false, "copy the runtime to internal/kgen in the module and import it from there, "+
 		"so that the package needs only the standard library. See docs/replacing.md")
 	flags.BoolVar(&opts.omitAbsent, "omit-absent", false, "make Encode skip fields that the version lacks, instead of failing if they are set")
-	flags.StringVar(&opts.out, "out", ".", "write to the folder `DIR`, which is created if it is missing")
-	flags.StringVar(&opts.packageName, "package", "", "the `NAME` of the Go package (default the name in other Go files of the output folder, "+
-		"else $GOPACKAGE if go generate runs kgen for that folder, else the name of the folder without invalid characters)")
-	flags.Var(&opts.only, "only", "generate only the messages (FetchRequest) or APIs (Fetch, for both the request and the response) in `LIST`, "+
-		"separated by commas; may be repeated. RequestHeader and ResponseHeader always stay. Mistakes in other schemas are ignored")
+	flags.StringVar(&opts.out, "out", ".", "write to `DIR`, creating it if necessary")
+	flags.StringVar(&opts.packageName, "package", "", "the `NAME` of the Go package (default: the package of the "+
+		"output directory's other Go files, or $GOPACKAGE if go generate runs there, or the directory's name)")
+	flags.Var(&opts.only, "only", "generate only the messages (FetchRequest) or APIs (Fetch) in the comma-separated "+
+		"`LIST`; may be repeated. RequestHeader and ResponseHeader are always kept. Errors in other schemas are ignored")
 	opts.need.AddFlags(flags)
-	base.ChoiceFlag(flags, &opts.need.side, "side", "", "leave out code that only the other side needs: a client encodes requests and decodes responses. "+
-		"The other methods exist but return kwire.ErrOtherSide", string(gogen.ClientSide), string(gogen.ServerSide))
-	flags.StringVar(&opts.templates, "templates", "", "also generate files from the templates in `DIR`: message/*.tmpl makes one file for each message, "+
-		"set/*.tmpl one for all, and override/*.tmpl replaces definitions of kgen's own templates. See docs/templates.md")
+	base.ChoiceFlag(flags, &opts.need.side, "side", "", "omit the code that only the other side needs: a client "+
+		"encodes requests and decodes responses. The other methods return kwire.ErrOtherSide",
+		string(gogen.ClientSide), string(gogen.ServerSide))
+	flags.StringVar(&opts.templates, "templates", "", "also render the templates in `DIR`: message/*.tmpl once per "+
+		"message and set/*.tmpl once per package; override/*.tmpl redefines built-in templates. See docs/templates.md")
 	flags.StringVar(&opts.license, "license", "", "start each generated file with the plain text in `FILE`, as a comment")
 	flags.StringVar(&opts.license, "licence", "", "alias for -license `FILE`")
-	flags.BoolVar(&opts.tests, "tests", false, "also generate kgen_test.go: the bytes of every message and version, made from the schemas without "+
-		"the generated code, round trips, and a fuzz target")
-	flags.BoolVar(&opts.check, "check", false, "write nothing; list missing, changed and stale files, and exit with 1 if there are any")
-	flags.BoolVar(&opts.diff, "diff", false, "write nothing; print the changes as a unified diff, and exit with 1 if there are any. Apply it in the "+
-		"working directory, or in the output folder if that is outside")
-	flags.BoolVar(&opts.update, "update", false, "bring the given packages up to date (./... means all), each with its own flags")
+	flags.BoolVar(&opts.tests, "tests", false, "also generate kgen_test.go, with independently computed bytes for "+
+		"every message and version, round trips, and a fuzz target")
+	flags.BoolVar(&opts.check, "check", false, "write nothing; list missing, changed and stale files, "+
+		"and exit with status 1 if there are any")
+	flags.BoolVar(&opts.diff, "diff", false, "like -check, but print a unified diff. Its paths are relative to the "+
+		"working directory, or to the output directory if that is outside it")
+	flags.BoolVar(&opts.update, "update", false, "regenerate the given packages, each with its own flags")
 	flags.BoolVar(&opts.keepStale, "keep-stale", false, "keep the generated files of messages that no longer exist")
-	base.ChoiceFlag(flags, &opts.report, "report", "", `print what changes for Go code that uses the package, and which part of its version to raise; "kgen help report" has more`,
+	base.ChoiceFlag(flags, &opts.report, "report", "", "print what changes for code that uses the package, "+
+		`and recommend a major, minor or patch bump; see "kgen help report"`,
 		base.FormatText, base.FormatJSON, base.FormatMarkdown)
 	base.OverlayFlag(flags, &opts.overlay, "overlay", "")
 	base.AcceptFlag(flags, &opts.accept)
 	base.UnknownKeysFlag(flags)
-	base.ChoiceFlag(flags, &opts.format, "format", base.FormatText, "print mistakes in schemas as lines that editors can jump from, as lines of JSON, or as annotations for GitHub Actions",
+	base.ChoiceFlag(flags, &opts.format, "format", base.FormatText, "print diagnostics as file:line:column text, "+
+		"JSON lines, or GitHub Actions annotations",
 		base.FormatText, base.FormatJSON, base.FormatGitHub)
 	flags.BoolVar(&opts.verbose, "v", false, "list every file with its state, and the total")
 }
 
-// parseGenerate reads the arguments of generate. All errors are usageErrors.
+// parseGenerate parses the arguments of generate. Any error is a [base.UsageError].
 func parseGenerate(args []string) (*generateOptions, error) {
 	opts := &generateOptions{}
 	err := base.Parse("generate", opts, args)
@@ -164,8 +169,7 @@ func (opts *generateOptions) Complete(packages []string) error {
 	return base.CheckAccept(opts.accept)
 }
 
-// checkForPackages refuses flags that each package has of its own, except for
-// -schemas.
+// checkForPackages rejects per-package flags, other than -schemas, next to package patterns.
 func (opts *generateOptions) checkForPackages() error {
 	var err error
 	opts.flags.Visit(func(f *flag.Flag) {
@@ -184,8 +188,12 @@ func (opts *generateOptions) Run(std base.Stdio) error {
 	if len(opts.packages) > 0 {
 		return generateEach(opts, std)
 	}
-	if err := checkDirectives(opts.out); err != nil {
-		return err
+	if underGoGenerate() {
+		positions := directivesFor(opts.out)
+		if len(positions) > 1 {
+			return sameOutputError(positions...)
+		}
+		opts.soleWriter = len(positions) == 1
 	}
 	if box := sandbox.Current(); box != "" {
 		opts.readFromOriginal(box)
@@ -196,7 +204,7 @@ func (opts *generateOptions) Run(std base.Stdio) error {
 	return generate(opts, std)
 }
 
-// generate generates into one folder, or checks it.
+// generate generates into one directory, or checks it.
 func generate(opts *generateOptions, std base.Stdio) error {
 	files, err := generateFiles(opts, std)
 	if err != nil {
@@ -205,7 +213,7 @@ func generate(opts *generateOptions, std base.Stdio) error {
 	return deliver(opts, keepStamp(opts, files), std)
 }
 
-// deliver writes the files of a package, or reports how its folder differs.
+// deliver writes the files of a package, or reports how its directory differs.
 func deliver(opts *generateOptions, files []output.File, std base.Stdio) error {
 	if !opts.check && !opts.diff {
 		return write(opts, files, std)
@@ -228,8 +236,7 @@ func deliver(opts *generateOptions, files []output.File, std base.Stdio) error {
 	return reportDiff(plan, opts, std)
 }
 
-// write brings the output folder up to date. If a signal ends kgen, the folder is
-// unchanged or complete.
+// write updates the output directory. An interrupt leaves it either unchanged or complete.
 func write(opts *generateOptions, files []output.File, std base.Stdio) error {
 	ctx, stop := interruptContext()
 	defer stop()
@@ -237,8 +244,15 @@ func write(opts *generateOptions, files []output.File, std base.Stdio) error {
 	switch {
 	case opts.keepStale:
 		adjust = (*output.Plan).KeepStale
-	case underGoGenerate():
+	case underGoGenerate() && opts.soleWriter:
 		adjust = (*output.Plan).EmptyStale
+	case underGoGenerate():
+		// Several directives may call the same script, so the placeholders may be from
+		// this go generate, which still has to read them.
+		adjust = func(plan *output.Plan) {
+			plan.EmptyStale()
+			plan.Emptied = nil
+		}
 	}
 	plan, err := output.Apply(ctx, opts.out, files, adjust)
 	if err != nil {

@@ -17,9 +17,9 @@ func TestIdentifier(t *testing.T) {
 		"/":           "",
 		"...":         "",
 	}
-	for folder, want := range tests {
-		if got := identifier(folder); got != want {
-			t.Errorf("identifier(%q) = %q, want %q", folder, got, want)
+	for directory, want := range tests {
+		if got := identifier(directory); got != want {
+			t.Errorf("identifier(%q) = %q, want %q", directory, got, want)
 		}
 	}
 }
@@ -35,16 +35,16 @@ func TestNotPackageName(t *testing.T) {
 	}
 }
 
-// Every folder name must become a valid identifier or an error.
+// Every directory name must become a valid identifier or an error.
 func FuzzIdentifier(f *testing.F) {
 	f.Add("go-kafka.v2")
 	f.Add("44")
 	f.Add("\xff\u0301a")
-	f.Fuzz(func(t *testing.T, folder string) {
-		name := identifier(folder)
+	f.Fuzz(func(t *testing.T, directory string) {
+		name := identifier(directory)
 		if name == "" || name == "_" || notPackageName(name) == "" || name == ignoredPackage || token.IsKeyword(name) {
 			return
 		}
-		t.Errorf("identifier(%q) = %q, which is not an identifier", folder, name)
+		t.Errorf("identifier(%q) = %q, which is not an identifier", directory, name)
 	})
 }

@@ -131,7 +131,7 @@ func absolute(path string) string {
 	return path
 }
 
-// sameFile reports whether both paths lead to the same file or folder.
+// sameFile reports whether both paths lead to the same file or directory.
 func sameFile(a, b string) bool {
 	x, errX := os.Stat(a)
 	y, errY := os.Stat(b)

@@ -22,11 +22,12 @@ type need struct {
 }
 
 func (n *need) AddFlags(flags *flag.FlagSet) {
-	flags.StringVar(&n.listener, "listener", "", "leave out the APIs that brokers do not answer on this `LISTENER`: broker, which clients use, "+
-		"or controller, for KRaft controllers")
-	flags.StringVar(&n.since, "since", "", "leave out the versions that are only used with brokers older than Kafka `RELEASE`, such as 2.8")
-	flags.Var(&n.versions, "versions", "keep only these versions of the messages or APIs in `LIST`, such as Fetch=4-12 or FetchRequest=12+, "+
-		"separated by commas; may be repeated. This overrides -since")
+	flags.StringVar(&n.listener, "listener", "", "omit the APIs that are not served on `LISTENER`: "+
+		"broker, which clients use, or controller, for KRaft controllers")
+	flags.StringVar(&n.since, "since", "", "omit the versions that are only used with brokers older than "+
+		"Kafka `RELEASE`, such as 2.8")
+	flags.Var(&n.versions, "versions", "keep only the versions in the comma-separated `LIST`, such as Fetch=4-12 or "+
+		"FetchRequest=12+; may be repeated. Overrides -since")
 }
 
 // selection returns what to keep of a set.
@@ -59,7 +60,7 @@ func (v *versionsByName) Set(text string) error {
 			return err
 		}
 		if versions.Empty() {
-			return fmt.Errorf("no versions for %s; to leave it out, use -only", name)
+			return fmt.Errorf("no versions for %s; to omit it, use -only", name)
 		}
 		if _, given := (*v)[name]; given {
 			return fmt.Errorf("%s is given twice", name)

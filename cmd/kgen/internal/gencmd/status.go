@@ -17,7 +17,7 @@ import (
 	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
-// The words for the actions of a plan: after they are done, and for -check.
+// How actions are printed after writing, and by -check.
 var (
 	doneWords = map[output.Action]string{
 		output.Create: "created", output.Update: "updated", output.Keep: "unchanged", output.Remove: "removed", output.Empty: "emptied",
@@ -44,7 +44,7 @@ func reportWritten(plan *output.Plan, verbose bool, std base.Stdio) {
 		printChange(std.Err, plan, output.Change{Name: name, Action: output.Remove}, doneWords)
 	}
 	if plan.Count(output.Empty) > 0 {
-		warnf(std, "run go generate again to remove the emptied files")
+		warnf(std, "go generate fails if files disappear; delete the emptied files, or run kgen -update ./...")
 	}
 	if verbose {
 		printTotal(std.Err, plan, doneWords)
@@ -70,7 +70,7 @@ func reportCheck(plan *output.Plan, opts *generateOptions, std base.Stdio) error
 	}
 	for _, name := range plan.Emptied {
 		dir, _ := shortPath(plan.Dir)
-		warnf(std, "%s is an empty placeholder; regenerate to remove it", path.Join(dir, name))
+		warnf(std, "%s is an empty placeholder; delete it, or run kgen -update ./...", path.Join(dir, name))
 	}
 	if plan.UpToDate() {
 		return nil
@@ -91,7 +91,8 @@ func annotate(plan *output.Plan, advice string, w io.Writer) error {
 	var stale []schema.Finding
 	for _, c := range plan.Changes {
 		if c.Action != output.Keep {
-			stale = append(stale, schema.Finding{Path: path.Join(dir, c.Name), Message: fmt.Sprintf("%s: %s", checkWords[c.Action], advice)})
+			message := checkWords[c.Action] + ": " + advice
+			stale = append(stale, schema.Finding{Path: path.Join(dir, c.Name), Message: message})
 		}
 	}
 	return findings.Print(w, stale, findings.GitHub)
@@ -110,7 +111,7 @@ func remedy(plan *output.Plan, opts *generateOptions) string {
 		return "use -update instead of -check to write"
 	}
 	if _, found := readPackage(plan.Dir); !found && hasPackagesBelow(plan.Dir) {
-		return "to check the packages below this folder, run kgen -check " + dir + "/..."
+		return "to check the packages below this directory, run kgen -check " + dir + "/..."
 	}
 	plain := true // without flags that shape the output
 	opts.flags.Visit(func(f *flag.Flag) { plain = plain && slices.Contains(notStamped, f.Name) && f.Name != "out" })
@@ -120,12 +121,12 @@ func remedy(plan *output.Plan, opts *generateOptions) string {
 	return "run kgen without -check to write"
 }
 
-// hasPackagesBelow reports whether kgen has made a package below dir.
+// hasPackagesBelow reports whether kgen has generated a package below dir.
 func hasPackagesBelow(dir string) bool {
 	found := false
 	filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
 		if err != nil || !e.IsDir() {
-			return nil // only an advice depends on it
+			return nil // this is only for a hint
 		}
 		if path != dir && directive.IsSkipped(e.Name()) {
 			return fs.SkipDir
@@ -140,8 +141,8 @@ func hasPackagesBelow(dir string) bool {
 }
 
 // reportDiff prints the patch. Its paths start at the working directory, or at the
-// output folder if that is outside, because git rejects paths that lead out of its
-// folder.
+// output directory if that is outside, because git rejects paths that lead out of its
+// directory.
 func reportDiff(plan *output.Plan, opts *generateOptions, std base.Stdio) error {
 	prefix, within := shortPath(plan.Dir)
 	if !within && !opts.forRuntime { // the runtime is never in the output directory

@@ -49,17 +49,14 @@ func reportUpgrade(plan *output.Plan, form string, written bool, std base.Stdio)
 // false if the old one has none.
 func argumentsDiffer(plan *output.Plan, dir string) (compare.Finding, bool) {
 	find := func(files []output.File) (text, side string, found bool) {
-		for _, f := range files {
-			if f.Name == codegen.RegistryFile {
-				if arguments, found, err := codegen.StampedArguments(f.Content); found && err == nil {
-					if opts, err := parseGenerate(arguments); err == nil {
-						side = opts.need.side
-					}
-					return strings.TrimSpace("kgen " + directive.JoinWords(arguments)), side, true
-				}
-			}
+		arguments, found, err := codegen.StampedArguments(registryOf(files))
+		if err != nil || !found {
+			return "", "", false
 		}
-		return "", "", false
+		if opts, err := parseGenerate(arguments); err == nil {
+			side = opts.need.side
+		}
+		return strings.TrimSpace("kgen " + directive.JoinWords(arguments)), side, true
 	}
 	was, oldSide, wasFound := find(plan.Before())
 	is, side, isFound := find(plan.After())
