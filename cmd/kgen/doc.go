@@ -15,7 +15,7 @@
 //	generate    generate Go code
 //	init        create a package of generated code
 //	vet         report likely bugs in code that uses generated packages
-//	lint        find mistakes in schemas
+//	lint        check schemas for errors
 //	compare     compare two sets of schemas
 //	layout      show the bytes of a message, field by field
 //	decode      explain encoded messages, captures and log files
@@ -29,7 +29,7 @@
 //
 // Topics:
 //
-//	schemas     where schemas come from, and which mistakes are tolerated
+//	schemas     schema sources, overlays and accepted errors
 //	packages    check and update several packages at once
 //	report      what an update changes for your Go code
 //	output      which files kgen writes and removes
@@ -83,8 +83,8 @@
 // Flags:
 //
 //	-accept LIST
-//	    only warn about the mistakes in LIST: releases, none or all, and ids
-//	    of rules (default releases)
+//	    downgrade the schema errors in LIST to warnings: a level (releases,
+//	    none or all) and rule IDs (default releases)
 //	-check
 //	    write nothing; list missing, changed and stale files, and exit with
 //	    status 1 if there are any
@@ -117,7 +117,7 @@
 //	    write to DIR, creating it if necessary (default .)
 //	-overlay LIST
 //	    replace schemas with those of the same file name in the files or
-//	    folders in LIST
+//	    directories in LIST
 //	-package NAME
 //	    the NAME of the Go package (default: the package of the output
 //	    directory's other Go files, or $GOPACKAGE if go generate runs there,
@@ -126,8 +126,9 @@
 //	    print what changes for code that uses the package, and recommend a
 //	    major, minor or patch bump; see "kgen help report"
 //	-schemas LIST
-//	    read schemas from the folders, files, jars or embedded sets in LIST,
-//	    separated by commas; may be repeated (default embedded:kafka)
+//	    read schemas from the comma-separated LIST of directories, files,
+//	    archives, patterns or embedded sets; may be repeated (default
+//	    embedded:kafka)
 //	-side client|server
 //	    omit the code that only the other side needs: a client encodes
 //	    requests and decodes responses. The other methods return
@@ -184,8 +185,8 @@
 // Flags:
 //
 //	-accept LIST
-//	    only warn about the mistakes in LIST: releases, none or all, and ids
-//	    of rules (default releases)
+//	    downgrade the schema errors in LIST to warnings: a level (releases,
+//	    none or all) and rule IDs (default releases)
 //	-history
 //	    add the versions that Kafka 4 dropped from APIs that still exist,
 //	    such as Produce 0-2 and Fetch 0-3
@@ -205,14 +206,15 @@
 //	    ResponseHeader are always kept. Errors in other schemas are ignored
 //	-overlay LIST
 //	    replace schemas with those of the same file name in the files or
-//	    folders in LIST
+//	    directories in LIST
 //	-package NAME
 //	    the NAME of the Go package (default: the package of the output
 //	    directory's other Go files, or $GOPACKAGE if go generate runs there,
 //	    or the directory's name)
 //	-schemas LIST
-//	    read schemas from the folders, files, jars or embedded sets in LIST,
-//	    separated by commas; may be repeated (default embedded:kafka)
+//	    read schemas from the comma-separated LIST of directories, files,
+//	    archives, patterns or embedded sets; may be repeated (default
+//	    embedded:kafka)
 //	-side client|server
 //	    omit the code that only the other side needs: a client encodes
 //	    requests and decodes responses. The other methods return
@@ -279,23 +281,23 @@
 //	-tests
 //	    also check test files
 //
-// # Find mistakes in schemas
+// # Check schemas for errors
 //
 // Usage:
 //
 //	kgen lint [flags] SOURCE...
 //	kgen lint -rules
 //
-// Lint prints mistakes in schemas, which keep kgen from generating, and warnings
-// about likely mistakes. It checks syntax and meaning, requests and responses that
-// do not fit together, and names that clash in Go. Each argument is one set of
-// schemas: a list of sources separated by commas, as for -schemas of generate.
+// Lint reports errors in schemas, which prevent generation, and warns about
+// suspicious constructs. It checks syntax and semantics, mismatched requests and
+// responses, and Go name clashes. Each argument is one set of schemas, written as a
+// comma-separated list of sources; see "kgen help schemas".
 //
 //	kgen lint schemas
-//	kgen lint -format sarif kafka-clients-4.4.0.jar >findings.sarif
+//	kgen lint -format sarif kafka-clients-4.4.0.jar >lint.sarif
 //
-// A comment above a key, a list item or the whole schema silences one warning about
-// it. The comment needs the id of the rule and a reason:
+// To suppress a warning, put a comment with the rule ID and a reason above the key,
+// the list element or the whole schema:
 //
 //	// kgen:allow file-name the build writes this file
 //
@@ -304,18 +306,16 @@
 // Flags:
 //
 //	-accept LIST
-//	    only warn about the mistakes in LIST: releases, none or all, and ids
-//	    of rules (default releases)
+//	    downgrade the schema errors in LIST to warnings: a level (releases,
+//	    none or all) and rule IDs (default releases)
 //	-format text|json|github|sarif
-//	    print findings as lines that editors can jump from, as lines of
-//	    JSON, as annotations for GitHub Actions, or as SARIF, which code
-//	    hosts read (default text)
+//	    output format for diagnostics (default text)
 //	-overlay LIST
 //	    replace schemas with those of the same file name in the files or
-//	    folders in LIST
+//	    directories in LIST
 //	-rules
-//	    print the rules instead, each with its id, its level and an example
-//	    that breaks it
+//	    list the rules, each with its ID, its severity and an example
+//	    violation
 //	-v
 //	    print the number of messages in each set, and the files that are
 //	    skipped
@@ -358,8 +358,8 @@
 // Flags:
 //
 //	-accept LIST
-//	    only warn about the mistakes in LIST: releases, none or all, and ids
-//	    of rules (default releases)
+//	    downgrade the schema errors in LIST to warnings: a level (releases,
+//	    none or all) and rule IDs (default releases)
 //	-breaking wire|drops|source|added|words|none
 //	    exit with status 1 for differences of this class or a more severe
 //	    one (default source)
@@ -368,13 +368,13 @@
 //	    text)
 //	-old-overlay LIST
 //	    replace schemas of OLD with those of the same file name in the files
-//	    or folders in LIST
+//	    or directories in LIST
 //	-only LIST
 //	    compare only the messages (FetchRequest) or APIs (Fetch) in the
 //	    comma-separated LIST
 //	-overlay LIST
 //	    replace schemas of NEW with those of the same file name in the files
-//	    or folders in LIST
+//	    or directories in LIST
 //	-unknown-keys error|warn
 //	    deprecated: warn is short for -accept
 //	    unknown-key,unknown-listener,unknown-entity (default error)
@@ -402,8 +402,8 @@
 // Flags:
 //
 //	-accept LIST
-//	    only warn about the mistakes in LIST: releases, none or all, and ids
-//	    of rules (default releases)
+//	    downgrade the schema errors in LIST to warnings: a level (releases,
+//	    none or all) and rule IDs (default releases)
 //	-color auto|always|never
 //	    when to use color; auto requires a terminal, and honors NO_COLOR and
 //	    TERM=dumb (default auto)
@@ -419,7 +419,7 @@
 //	    metadata, coordinator-key or coordinator-value
 //	-overlay LIST
 //	    replace schemas with those of the same file name in the files or
-//	    folders in LIST
+//	    directories in LIST
 //	-schemas LIST
 //	    load each source in the comma-separated LIST as a schema set; may be
 //	    repeated (default all built-in sets)
@@ -467,8 +467,8 @@
 // Flags:
 //
 //	-accept LIST
-//	    only warn about the mistakes in LIST: releases, none or all, and ids
-//	    of rules (default releases)
+//	    downgrade the schema errors in LIST to warnings: a level (releases,
+//	    none or all) and rule IDs (default releases)
 //	-color auto|always|never
 //	    when to use color; auto requires a terminal, and honors NO_COLOR and
 //	    TERM=dumb (default auto)
@@ -491,7 +491,7 @@
 //	    decode the body of message NAME (default: detect request frames)
 //	-overlay LIST
 //	    replace schemas with those of the same file name in the files or
-//	    folders in LIST
+//	    directories in LIST
 //	-pcap FILE
 //	    list the calls in the packet capture FILE (pcap or pcapng)
 //	-schemas LIST
@@ -529,8 +529,8 @@
 // Flags:
 //
 //	-accept LIST
-//	    only warn about the mistakes in LIST: releases, none or all, and ids
-//	    of rules (default releases)
+//	    downgrade the schema errors in LIST to warnings: a level (releases,
+//	    none or all) and rule IDs (default releases)
 //	-format hex|raw|base64
 //	    output format (default hex)
 //	-frame
@@ -545,7 +545,7 @@
 //	    -format json)
 //	-overlay LIST
 //	    replace schemas with those of the same file name in the files or
-//	    folders in LIST
+//	    directories in LIST
 //	-schemas LIST
 //	    load each source in the comma-separated LIST as a schema set; may be
 //	    repeated (default all built-in sets)
@@ -565,8 +565,8 @@
 // Flags:
 //
 //	-accept LIST
-//	    only warn about the mistakes in LIST: releases, none or all, and ids
-//	    of rules (default releases)
+//	    downgrade the schema errors in LIST to warnings: a level (releases,
+//	    none or all) and rule IDs (default releases)
 //	-format json
 //	    the format of the output (default json)
 //	-history
@@ -580,10 +580,11 @@
 //	    besides the headers
 //	-overlay LIST
 //	    replace schemas with those of the same file name in the files or
-//	    folders in LIST
+//	    directories in LIST
 //	-schemas LIST
-//	    read schemas from the folders, files, jars or embedded sets in LIST,
-//	    separated by commas; may be repeated (default embedded:kafka)
+//	    read schemas from the comma-separated LIST of directories, files,
+//	    archives, patterns or embedded sets; may be repeated (default
+//	    embedded:kafka)
 //	-since RELEASE
 //	    omit the versions that are only used with brokers older than Kafka
 //	    RELEASE, such as 2.8
@@ -612,8 +613,8 @@
 // Flags:
 //
 //	-accept LIST
-//	    only warn about the mistakes in LIST: releases, none or all, and ids
-//	    of rules (default releases)
+//	    downgrade the schema errors in LIST to warnings: a level (releases,
+//	    none or all) and rule IDs (default releases)
 //	-color auto|always|never
 //	    when to use color; auto requires a terminal, and honors NO_COLOR and
 //	    TERM=dumb (default auto)
@@ -629,7 +630,7 @@
 //	    forwarded
 //	-overlay LIST
 //	    replace schemas with those of the same file name in the files or
-//	    folders in LIST
+//	    directories in LIST
 //	-schemas LIST
 //	    load each source in the comma-separated LIST as a schema set; may be
 //	    repeated (default all built-in sets)
@@ -660,8 +661,8 @@
 // Flags:
 //
 //	-accept LIST
-//	    only warn about the mistakes in LIST: releases, none or all, and ids
-//	    of rules (default releases)
+//	    downgrade the schema errors in LIST to warnings: a level (releases,
+//	    none or all) and rule IDs (default releases)
 //	-decoder
 //	    add the in-browser decoder; requires the go command, and the first
 //	    build takes about a minute
@@ -672,7 +673,7 @@
 //	    write the site to DIR, creating it if necessary
 //	-overlay LIST
 //	    replace schemas with those of the same file name in the files or
-//	    folders in LIST
+//	    directories in LIST
 //	-schemas LIST
 //	    load each source in the comma-separated LIST as a schema set; may be
 //	    repeated (default all built-in sets)
@@ -709,30 +710,37 @@
 // Version prints the module, the version of kgen and the version of Go. The flag
 // -version does the same, and at a terminal so does -v alone.
 //
-// # Where schemas come from, and which mistakes are tolerated
+// # Schema sources, overlays and accepted errors
 //
-// The flag -schemas takes a list of sources, separated by commas. It may be repeated,
-// and the order does not matter. A backslash before a comma makes it part of a path.
+// The -schemas flag takes a comma-separated list of sources, in any order, and may
+// be repeated. Escape a comma in a path with a backslash.
 //
-//	schemas                                      each *.json directly in a folder
-//	schemas/FetchRequest.json                    a file
-//	kafka-clients-4.4.0.jar                      the schemas of a Kafka release
-//	kafka-clients-4.4.0.jar!common/message       a folder in a jar
-//	embedded:kafka                               a set that comes with kgen
+//	schemas                      the *.json files directly in a directory
+//	schemas/Fetch*.json          a file, or the files that match a pattern
+//	kafka-clients-4.4.0.jar      the client schemas of a Kafka release
+//	../kafka                     the same, from a checkout or a libs directory
+//	kafka_2.13-4.4.0.tgz         the same, from a binary or source archive
+//	fork.zip!protocol            a directory, file or jar in an archive
+//	main:schemas                 a directory or file in a git revision
+//	embedded:kafka               a built-in set
+//	embedded:headers             only Kafka's headers, to frame a private protocol
 //
-// With -overlay, schemas replace those of the same file name. This is for a fork that
-// changes three schemas of two hundred.
+// kgen prints which schemas it picked from a checkout or distribution. If the choice
+// is ambiguous, it lists the sources to choose from.
 //
-// With -accept, kgen only warns about some mistakes. The flag takes a level, and ids
-// of further rules, which "kgen lint -rules" lists:
+// The -overlay flag replaces schemas with others of the same file name, so that a
+// fork need only keep the files that it changes.
 //
-//	releases  what releases of Kafka were built from: no flexibleVersions, which
-//	          means none; closing brackets after the schema; a tagged struct
-//	          without versions, which has those of its tag; empty fields on a
-//	          type that has none. This is the default
-//	none      nothing
-//	all       also keys and words that kgen does not know, such as those of a
-//	          future Kafka. Without them the bytes may be wrong
+// The -accept flag downgrades some errors to warnings. It takes rule IDs, which
+// "kgen lint -rules" lists, and one of these levels:
+//
+//	releases  (default) errors that occur in Kafka's releases: no
+//	          flexibleVersions, which means none; closing brackets after the
+//	          schema; a tagged struct without versions, which gets those of its
+//	          tag; an empty fields list on a type that is not a struct
+//	none      no errors
+//	all       also unknown keys and values, such as those of a future Kafka.
+//	          kgen ignores them, so the encoding may be wrong
 //
 // # Check and update several packages at once
 //

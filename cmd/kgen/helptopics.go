@@ -6,29 +6,36 @@ import (
 
 var schemasTopic = base.Command{
 	Usage: "schemas",
-	Short: "where schemas come from, and which mistakes are tolerated",
-	Long: `The flag -schemas takes a list of sources, separated by commas. It may be repeated,
-and the order does not matter. A backslash before a comma makes it part of a path.
+	Short: "schema sources, overlays and accepted errors",
+	Long: `The -schemas flag takes a comma-separated list of sources, in any order, and may
+be repeated. Escape a comma in a path with a backslash.
 
-	schemas                                      each *.json directly in a folder
-	schemas/FetchRequest.json                    a file
-	kafka-clients-4.4.0.jar                      the schemas of a Kafka release
-	kafka-clients-4.4.0.jar!common/message       a folder in a jar
-	embedded:kafka                               a set that comes with kgen
+	schemas                      the *.json files directly in a directory
+	schemas/Fetch*.json          a file, or the files that match a pattern
+	kafka-clients-4.4.0.jar      the client schemas of a Kafka release
+	../kafka                     the same, from a checkout or a libs directory
+	kafka_2.13-4.4.0.tgz         the same, from a binary or source archive
+	fork.zip!protocol            a directory, file or jar in an archive
+	main:schemas                 a directory or file in a git revision
+	embedded:kafka               a built-in set
+	embedded:headers             only Kafka's headers, to frame a private protocol
 
-With -overlay, schemas replace those of the same file name. This is for a fork that
-changes three schemas of two hundred.
+kgen prints which schemas it picked from a checkout or distribution. If the choice
+is ambiguous, it lists the sources to choose from.
 
-With -accept, kgen only warns about some mistakes. The flag takes a level, and ids
-of further rules, which "kgen lint -rules" lists:
+The -overlay flag replaces schemas with others of the same file name, so that a
+fork need only keep the files that it changes.
 
-	releases  what releases of Kafka were built from: no flexibleVersions, which
-	          means none; closing brackets after the schema; a tagged struct
-	          without versions, which has those of its tag; empty fields on a
-	          type that has none. This is the default
-	none      nothing
-	all       also keys and words that kgen does not know, such as those of a
-	          future Kafka. Without them the bytes may be wrong
+The -accept flag downgrades some errors to warnings. It takes rule IDs, which
+"kgen lint -rules" lists, and one of these levels:
+
+	releases  (default) errors that occur in Kafka's releases: no
+	          flexibleVersions, which means none; closing brackets after the
+	          schema; a tagged struct without versions, which gets those of its
+	          tag; an empty fields list on a type that is not a struct
+	none      no errors
+	all       also unknown keys and values, such as those of a future Kafka.
+	          kgen ignores them, so the encoding may be wrong
 `,
 }
 

@@ -14,7 +14,7 @@ import (
 // in a release of Kafka violate.
 type Accept struct {
 	Level Level
-	Rules []string // ids of further rules
+	Rules []string // IDs of further rules
 }
 
 // Level is a set of accepted rules.
@@ -37,7 +37,7 @@ const (
 	OnDemand                     // kgen may misunderstand the schema, for example if it has new keys
 )
 
-// ParseAccept parses names of levels and ids of rules. If there are several
+// ParseAccept parses names of levels and IDs of rules. If there are several
 // levels, the last one counts. The default level is releases.
 func ParseAccept(words []string) (Accept, error) {
 	var a Accept
@@ -55,7 +55,7 @@ func ParseAccept(words []string) (Accept, error) {
 	return a, nil
 }
 
-// acceptable returns the ids of the rules that can be accepted.
+// acceptable returns the IDs of the rules that can be accepted.
 func acceptable() []string {
 	var ids []string
 	for _, rule := range Rules() {
@@ -76,7 +76,7 @@ func (a Accept) accepts(rule Rule) bool {
 }
 
 // setSeverity makes f a warning if a accepts the rule, and an error otherwise.
-// The error then mentions how to accept the rule. Findings of rules that can
+// The error then mentions how to accept the rule. Diagnostics of rules that can
 // never be accepted stay as they are.
 func (a Accept) setSeverity(rule Rule, f schema.Finding) schema.Finding {
 	if rule.Accepted == Never {
@@ -89,7 +89,7 @@ func (a Accept) setSeverity(rule Rule, f schema.Finding) schema.Finding {
 	return f
 }
 
-// setSeverities returns the findings of package schema with their severity set.
+// setSeverities returns the diagnostics of package schema with their severity set.
 func (a Accept) setSeverities(findings []schema.Finding) []schema.Finding {
 	rules := rulesByID()
 	result := slices.Clone(findings)

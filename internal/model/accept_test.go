@@ -38,7 +38,7 @@ func TestParseAccept(t *testing.T) {
 	}
 }
 
-// Each level must accept the right rules. The findings are of a rule that
+// Each level must accept the right rules. The diagnostics are of a rule that
 // releases of Kafka violate, a rule for future schemas, and a rule that can
 // never be accepted.
 func TestAccept(t *testing.T) {

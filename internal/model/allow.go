@@ -9,17 +9,17 @@ import (
 	"github.com/kgen-go/kgen/internal/schema"
 )
 
-// ruleAllow is the id of findings about kgen:allow comments.
+// ruleAllow is the ID of diagnostics about kgen:allow comments.
 const ruleAllow = "allow-comment"
 
-// allowMarker is the start of a comment that hides a finding.
+// allowMarker is the start of a comment that hides a diagnostic.
 const allowMarker = "kgen:allow"
 
-// allowance is a comment that hides a finding, such as
+// allowance is a comment that hides a diagnostic, such as
 //
 //	// kgen:allow file-name the build writes the file
 //
-// It applies to the key, list element or schema below it, and hides one finding
+// It applies to the key, list element or schema below it, and hides one diagnostic
 // of the given rule there.
 type allowance struct {
 	path         string
@@ -28,7 +28,7 @@ type allowance struct {
 	first, last  schema.Pos // the range of text that it applies to
 }
 
-// allow removes the findings that comments in files hide. It adds a warning for
+// allow removes the diagnostics that comments in files hide. It adds a warning for
 // each comment that hides nothing or is invalid.
 func allow(files []*schema.File, findings []schema.Finding) []schema.Finding {
 	rules := rulesByID()

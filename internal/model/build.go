@@ -21,7 +21,7 @@ type Options struct {
 }
 
 // Build checks the parsed files of a set and returns its messages. If there is
-// an error among the findings, the set is nil. The findings are sorted, and the
+// an error among the diagnostics, the set is nil. The diagnostics are sorted, and the
 // order of the files does not matter.
 func Build(files []*schema.File, opts Options) (*Set, []schema.Finding) {
 	set, findings := BuildSound(files, nil, opts)
@@ -32,7 +32,7 @@ func Build(files []*schema.File, opts Options) (*Set, []schema.Finding) {
 }
 
 // BuildSound is like Build but returns the valid messages even if others have
-// errors. The earlier findings, from parsing the files, are included in the
+// errors. The earlier diagnostics, from parsing the files, are included in the
 // result.
 func BuildSound(files []*schema.File, earlier []schema.Finding, opts Options) (*Set, []schema.Finding) {
 	files = slices.SortedStableFunc(slices.Values(files), func(a, b *schema.File) int {

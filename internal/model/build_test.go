@@ -283,7 +283,7 @@ func TestManyPaths(t *testing.T) {
 	}
 }
 
-// A message with an error must be left out, even if it also has a warning.
+// A message with an error must be omitted, even if it also has a warning.
 func TestBuildSound(t *testing.T) {
 	files := parse(t,
 		`{ "type": "data", "name": "File0", "validVersions": "0", "flexibleVersions": "none", "x": 1, "fields": [

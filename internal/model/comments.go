@@ -8,7 +8,7 @@ import (
 
 // comments returns the comment lines between the keys of m. They usually
 // describe the history of the versions. Comments above the object are not
-// included, because they contain the licence.
+// included, because they contain the license.
 func (m *messageSpec) comments() []string {
 	root := m.file.Root
 	return paragraphs(append(memberComments(root), root.EndComments))

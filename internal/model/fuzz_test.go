@@ -6,7 +6,7 @@ import (
 	"github.com/kgen-go/kgen/internal/schema"
 )
 
-// Build must never panic. Each finding must have a position, and each set must
+// Build must never panic. Each diagnostic must have a position, and each set must
 // be complete.
 func FuzzBuild(f *testing.F) {
 	f.Add([]byte(fetchRequest))
@@ -53,7 +53,7 @@ func checkWhole(t *testing.T, set *Set) {
 		}
 		listed, uses := map[*Struct]bool{m.Body: true}, map[*Struct]int{}
 		for _, s := range m.Structs {
-			if listed[s] || s.Versions.Empty() && !s.Common || !m.Valid.ContainsAll(s.Versions) {
+			if listed[s] || (s.Versions.Empty() && !s.Common) || !m.Valid.ContainsAll(s.Versions) {
 				t.Fatalf("struct is %+v", s)
 			}
 			listed[s] = true

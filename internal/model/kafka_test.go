@@ -13,7 +13,7 @@ import (
 )
 
 // The project's own schemas must have no errors and few warnings. The same
-// applies to the schemas in the folder KGEN_SCHEMAS, if it is set. It can
+// applies to the schemas in the directory KGEN_SCHEMAS, if it is set. It can
 // contain jars of Kafka releases, or a subfolder for each set.
 func TestKafkaSchemas(t *testing.T) {
 	embedded, err := fs.ReadDir(schemas.FS(), ".")
@@ -60,7 +60,7 @@ func checkSources(t *testing.T, sources []string) {
 	t.Logf("%d messages", messages)
 }
 
-// kafkaSources returns the jars in root and the subfolders with schemas.
+// kafkaSources returns the jars in root and the subdirectories with schemas.
 func kafkaSources(t *testing.T, root string) []string {
 	t.Helper()
 	sources, err := filepath.Glob(filepath.Join(root, "*.jar"))

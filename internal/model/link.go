@@ -50,7 +50,7 @@ func (m *messageSpec) findUsedVersions() {
 	for changed := true; changed; { // a new version of a struct can add versions to the structs in it
 		changed = false
 		for _, f := range m.fields {
-			if f.target == nil || f.parent.uses == 0 && f.parent != m.body {
+			if f.target == nil || (f.parent.uses == 0 && f.parent != m.body) {
 				continue
 			}
 			used := f.target.usedVersions.Hull(f.onWire())
@@ -87,7 +87,8 @@ func (m *messageSpec) countUses() {
 			if f.target == nil {
 				continue
 			}
-			if f.target.uses++; f.target.uses == 1 {
+			f.target.uses++
+			if f.target.uses == 1 {
 				needed = append(needed, f.target)
 			}
 		}

@@ -9,7 +9,7 @@ import (
 	"github.com/kgen-go/kgen/internal/schema"
 )
 
-// validSet is a set without findings. The test adds one mistake at a time.
+// validSet is a set without diagnostics. The test adds one error at a time.
 var validSet = map[string]string{
 	"AskRequest.json": `{
   "apiKey": 900, "type": "request", "listeners": ["broker"], "name": "AskRequest",
@@ -55,10 +55,10 @@ var validSet = map[string]string{
 	"MarkValue.json":    `{ "apiKey": 1, "type": "coordinator-value", "name": "MarkValue", "validVersions": "0", "flexibleVersions": "0+", "fields": [] }`,
 }
 
-// mistake is a mistake that the author of a schema can make. It replaces old by
-// new in a file, which must cause a single finding of the given rule. The
-// finding must be at the text at, and its message must contain words. If rule
-// is empty, there must be no finding, because the new text is valid too.
+// error is an error that the author of a schema can make. It replaces old by
+// new in a file, which must cause a single diagnostic of the given rule. The
+// diagnostic must be at the text at, and its message must contain words. If rule
+// is empty, there must be no diagnostic, because the new text is valid too.
 type mistake struct {
 	file, old, new  string
 	rule, at, words string

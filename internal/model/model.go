@@ -12,7 +12,7 @@ import (
 	"github.com/kgen-go/kgen/internal/schema"
 )
 
-// Set is the messages of a schema folder. A set becomes a Go package.
+// Set is the messages of a schema directory. A set becomes a Go package.
 type Set struct {
 	// Messages are sorted by name.
 	Messages []*Message
@@ -61,10 +61,10 @@ type Message struct {
 
 	// Comments are the lines of comments between the keys of the message, which
 	// usually describe its versions. Empty strings separate paragraphs. The
-	// licence at the top of the file is not included.
+	// license at the top of the file is not included.
 	Comments []string
 
-	// Path is the path to print in findings, and File is the name of the file.
+	// Path is the path to print in diagnostics, and File is the name of the file.
 	Path string
 	File string
 	Pos  schema.Pos

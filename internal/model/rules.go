@@ -46,7 +46,7 @@ func rulesByID() map[string]Rule {
 	return rules
 }
 
-// checker runs the rules and collects their findings.
+// checker runs the rules and collects their diagnostics.
 type checker struct {
 	options  Options
 	rule     *Rule        // the current rule
@@ -94,7 +94,7 @@ func (c *checker) runOnMessage(m *messageSpec) {
 	}
 }
 
-// report adds a finding of the current rule in the current file.
+// report adds a diagnostic of the current rule in the current file.
 func (c *checker) report(pos schema.Pos, format string, args ...any) {
 	c.reportAlso(pos, nil, format, args...)
 }

@@ -126,10 +126,10 @@ func checkCommonUsed(c *checker, s *structSpec) {
 	if !s.common || s.uses > 0 {
 		return
 	}
-	misspelt := slices.ContainsFunc(s.message.fields, func(f *fieldSpec) bool {
+	misspelled := slices.ContainsFunc(s.message.fields, func(f *fieldSpec) bool {
 		return f.target == nil && strings.TrimPrefix(f.suggestType(), "[]") == s.name.value
 	})
-	if !misspelt {
+	if !misspelled {
 		c.report(s.namePos(), "common %s is not used", s)
 	}
 }

@@ -146,7 +146,7 @@ func (m *messageSpec) structNames(f *fieldSpec) []string {
 		names = append(names, s.name.value)
 	}
 	if f.inline != nil {
-		names = append(names, capitalised(strings.TrimSpace(strings.TrimPrefix(f.typeText.value, "[]"))))
+		names = append(names, capitalize(strings.TrimSpace(strings.TrimPrefix(f.typeText.value, "[]"))))
 	}
 	return names
 }

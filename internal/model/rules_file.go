@@ -94,11 +94,14 @@ func (o *objectSpec) hasWrong(key string) bool {
 	return slices.ContainsFunc(o.wrong, func(w wrongValue) bool { return w.key == key })
 }
 
-// alreadyReported reports whether another finding explains why o seems to have
+// alreadyReported reports whether another diagnostic explains why o seems to have
 // no value for key. Either the value has the wrong type, or the key has a typo.
-// Then a finding about a missing key would be misleading.
+// Then a diagnostic about a missing key would be misleading.
 func (c *checker) alreadyReported(o *objectSpec, key string) bool {
-	return o.hasWrong(key) || !c.options.Accept.accepts(unknownKey) &&
+	if o.hasWrong(key) {
+		return true
+	}
+	return !c.options.Accept.accepts(unknownKey) &&
 		slices.ContainsFunc(o.unknown, func(m *schema.Member) bool { return o.suggestKey(m.Key) == key })
 }
 

@@ -126,7 +126,7 @@ func checkHeadersRise(c *checker, m *messageSpec) {
 }
 
 func checkAPIVersionsHeader(c *checker, m *messageSpec) {
-	if !m.answersAPIVersions() {
+	if !m.isAPIVersionsResponse() {
 		return
 	}
 	for _, h := range m.sortedHeaders() {
@@ -136,9 +136,9 @@ func checkAPIVersionsHeader(c *checker, m *messageSpec) {
 	}
 }
 
-// answersAPIVersions reports whether m is the ApiVersionsResponse, which always
+// isAPIVersionsResponse reports whether m is the ApiVersionsResponse, which always
 // has header version 0.
-func (m *messageSpec) answersAPIVersions() bool {
+func (m *messageSpec) isAPIVersionsResponse() bool {
 	return m.is(Response) && m.apiKey.value == apiVersionsKey
 }
 
@@ -155,7 +155,7 @@ func (h headerInfo) declared() *schema.Place {
 	if h.message == nil {
 		return nil
 	}
-	return otherPlace(h.message, "declared", h.message.valid.pos)
+	return positionIn(h.message, "declared", h.message.valid.pos)
 }
 
 // headerInfos returns the headers of requests and responses. If the set does
@@ -191,7 +191,7 @@ func checkHeadersExist(c *checker, messages []*messageSpec) {
 				continue
 			}
 			flexible := h.bodies.Intersect(m.flexible.Versions).Intersect(m.body.effective)
-			if !flexible.Empty() && !header.flexible.Contains(version) && !m.answersAPIVersions() {
+			if !flexible.Empty() && !header.flexible.Contains(version) && !m.isAPIVersionsResponse() {
 				c.report(h.pos, "%s: version %d is flexible, but version %d of %s is not", m, flexible.Low, version, header.name)
 			}
 		}
@@ -222,7 +222,7 @@ func checkImpliedHeaders(c *checker, messages []*messageSpec) {
 			}
 			reported[id] = true
 			c.file = header.message.file
-			c.reportAlso(header.message.valid.pos, otherPlace(m, "needed", m.namePos()), "%s has no version %d, which version %d of %s needs", header.message, needed, version, m)
+			c.reportAlso(header.message.valid.pos, positionIn(m, "needed", m.namePos()), "%s has no version %d, which version %d of %s needs", header.message, needed, version, m)
 		}
 	}
 }
@@ -260,7 +260,7 @@ func (m *messageSpec) impliedHeader(version int16) int16 {
 		header++
 	}
 	switch {
-	case m.answersAPIVersions():
+	case m.isAPIVersionsResponse():
 		return 0
 	case m.legacyHeader && version == 0:
 		return 0

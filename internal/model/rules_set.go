@@ -62,7 +62,7 @@ func checkKeyUnique(c *checker, messages []*messageSpec, t MessageType) {
 			wrong, other = other, m
 		}
 		c.file = wrong.file
-		c.reportAlso(wrong.apiKey.pos, otherPlace(other, "first used", other.apiKey.pos),
+		c.reportAlso(wrong.apiKey.pos, positionIn(other, "first used", other.apiKey.pos),
 			"%s: apiKey %d is already used by %s%s", wrong, wrong.apiKey.value, other,
 			acrossSources(wrong, other, "; select one of them with -only"))
 	}
@@ -104,7 +104,7 @@ func checkAPIKeyPair(c *checker, messages []*messageSpec) {
 
 // checkPartner reports messages of type t if no message of type other has the
 // same key. If the partner exists but its key is different, missing or a
-// duplicate, there must be a single finding. Either the rule about keys reports
+// duplicate, there must be a single diagnostic. Either the rule about keys reports
 // it, or checkPartner does so for the second message of the pair.
 func checkPartner(c *checker, messages []*messageSpec, t, other MessageType) {
 	users := map[int64]int{} // number of messages of type other with each key
@@ -123,7 +123,7 @@ func checkPartner(c *checker, messages []*messageSpec, t, other MessageType) {
 			c.report(m.apiKey.pos, "%s: missing %s with apiKey %d", m, other, m.apiKey.value)
 		case p == nil || !p.apiKey.given || !fitsInt16(p.apiKey.value) || users[p.apiKey.value] > 1:
 		case t == Response || t == CoordinatorValue:
-			c.reportAlso(m.apiKey.pos, otherPlace(p, "declared", p.apiKey.pos), "%s has apiKey %d, but %s has %d", m, m.apiKey.value, p, p.apiKey.value)
+			c.reportAlso(m.apiKey.pos, positionIn(p, "declared", p.apiKey.pos), "%s has apiKey %d, but %s has %d", m, m.apiKey.value, p, p.apiKey.value)
 		}
 	}
 }
@@ -134,10 +134,10 @@ func checkMessageUnique(c *checker, messages []*messageSpec) {
 		if !m.name.given {
 			continue
 		}
-		name := capitalised(m.name.value) // the Go name
+		name := capitalize(m.name.value) // the Go name
 		if other := first[name]; other != nil {
 			c.file = m.file
-			c.reportAlso(m.name.pos, otherPlace(other, "first declared", other.name.pos),
+			c.reportAlso(m.name.pos, positionIn(other, "first declared", other.name.pos),
 				"%s is declared twice%s", m, acrossSources(m, other, "; to replace a schema, use -overlay"))
 			continue
 		}
@@ -153,7 +153,7 @@ func acrossSources(a, b *messageSpec, hint string) string {
 	return hint
 }
 
-// otherPlace returns a position in the file of m, for reportAlso.
-func otherPlace(m *messageSpec, note string, pos schema.Pos) *schema.Place {
+// positionIn returns a position in the file of m, for reportAlso.
+func positionIn(m *messageSpec, note string, pos schema.Pos) *schema.Place {
 	return &schema.Place{Path: m.file.Path, Pos: pos, Note: note}
 }

@@ -72,7 +72,7 @@ func checkFieldUnique(c *checker, s *structSpec) {
 func checkFieldUniqueCapital(c *checker, s *structSpec) {
 	first := map[string]*fieldSpec{}
 	for _, f := range s.fields {
-		name := capitalised(f.name.value)
+		name := capitalize(f.name.value)
 		other := first[name]
 		if other == nil {
 			first[name] = f

@@ -6,7 +6,7 @@ import (
 )
 
 // suspiciousRules returns warnings about schemas that Kafka accepts although
-// they are probably mistakes.
+// they are probably unintended.
 func suspiciousRules() []Rule {
 	return []Rule{
 		{
@@ -154,7 +154,7 @@ func checkPairValid(c *checker, messages []*messageSpec) {
 			m, other = response, request
 		}
 		c.file = m.file
-		c.reportAlso(m.valid.pos, otherPlace(other, "declared", other.valid.pos), "%s has validVersions %s, but %s has %s", m, m.valid, other, other.valid)
+		c.reportAlso(m.valid.pos, positionIn(other, "declared", other.valid.pos), "%s has validVersions %s, but %s has %s", m, m.valid, other, other.valid)
 	})
 }
 
@@ -177,6 +177,6 @@ func checkPairFlexible(c *checker, messages []*messageSpec) {
 			m, other = response, request
 		}
 		c.file = m.file
-		c.reportAlso(m.flexible.pos, otherPlace(other, "declared", other.flexible.pos), "%s has flexibleVersions %s, but %s has %s", m, m.flexible, other, other.flexible)
+		c.reportAlso(m.flexible.pos, positionIn(other, "declared", other.flexible.pos), "%s has flexibleVersions %s, but %s has %s", m, m.flexible, other, other.flexible)
 	})
 }

@@ -98,7 +98,7 @@ func checkTaggedNullable(c *checker, f *fieldSpec) {
 }
 
 // checkTaggedFieldFlexible checks fields with flexibleVersions. Rule
-// tagged-flexible checks all others, so no field has findings of both rules.
+// tagged-flexible checks all others, so no field has diagnostics of both rules.
 func checkTaggedFieldFlexible(c *checker, f *fieldSpec) {
 	if f.flexible.ok() && !f.flexible.ContainsAll(f.tagged.Versions) {
 		c.report(f.tagged.pos, "%s: taggedVersions %s must be within its flexibleVersions, %s", f, f.tagged, f.flexible)

@@ -17,15 +17,15 @@ import (
 	"github.com/kgen-go/kgen/internal/schema"
 )
 
-// expectation matches a comment in a test schema with the expected finding for
+// expectation matches a comment in a test schema with the expected diagnostic for
 // its line:
 //
 //	// ERROR "regexp of the message" rule-id at text
 //
-// The finding must point to the text. For warnings, ERROR is WARNING.
+// The diagnostic must point to the text. For warnings, ERROR is WARNING.
 var expectation = regexp.MustCompile(`// (ERROR|WARNING) "(.*?)" ([a-z-]+) at (.*?)(?: // |$)`)
 
-// faultySets returns the sets of schemas in testdata by name. Files in a folder
+// faultySets returns the sets of schemas in testdata by name. Files in a directory
 // of an archive form a set, and each other file is a separate set.
 func faultySets(t testing.TB) map[string][]txtar.File {
 	t.Helper()
@@ -64,7 +64,7 @@ func parseSet(t *testing.T, files []txtar.File) []*schema.File {
 	return parsed
 }
 
-// The schemas in testdata must have exactly the findings in their comments.
+// The schemas in testdata must have exactly the diagnostics in their comments.
 func TestRules(t *testing.T) {
 	for name, files := range faultySets(t) {
 		t.Run(name, func(t *testing.T) {
@@ -95,7 +95,7 @@ func TestRules(t *testing.T) {
 	}
 }
 
-// dropExpected removes the finding that matches an expectation. group returns
+// dropExpected removes the diagnostic that matches an expectation. group returns
 // the groups of the expectation.
 func dropExpected(t *testing.T, findings []schema.Finding, file string, number int, line string, group func(int) string) []schema.Finding {
 	t.Helper()
@@ -115,7 +115,7 @@ func dropExpected(t *testing.T, findings []schema.Finding, file string, number i
 	return findings
 }
 
-// Each rule must have a unique id, a sentence, an example, and a test case if
+// Each rule must have a unique ID, a sentence, an example, and a test case if
 // it has a function.
 func TestRuleTable(t *testing.T) {
 	tested, warns := map[string]bool{}, map[string]bool{}

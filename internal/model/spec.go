@@ -64,7 +64,7 @@ type wrongValue struct {
 	want string // the right type
 }
 
-// namePos returns the position of the name, for findings about the whole
+// namePos returns the position of the name, for diagnostics about the whole
 // object. If there is no name, it returns the start of the object.
 func (o *objectSpec) namePos() schema.Pos {
 	if o.name.given {
@@ -73,7 +73,7 @@ func (o *objectSpec) namePos() schema.Pos {
 	return o.pos
 }
 
-// String returns text such as "field Topics", for findings.
+// String returns text such as "field Topics", for diagnostics.
 func (o *objectSpec) String() string {
 	if !o.name.given {
 		return o.level + " without a name"
@@ -117,7 +117,7 @@ func (m *messageSpec) is(types ...MessageType) bool {
 }
 
 // likelyType returns the type of the message. If the type has a typo, it
-// returns the most similar one, so that the typo causes only a single finding.
+// returns the most similar one, so that the typo causes only a single diagnostic.
 func (m *messageSpec) likelyType() MessageType {
 	word := m.typeWord.value
 	if !slices.Contains(messageTypes, word) {

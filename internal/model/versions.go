@@ -28,7 +28,7 @@ func (v Versions) Contains(version int16) bool { return v.Low <= version && vers
 
 // ContainsAll reports whether every version of w is in v.
 func (v Versions) ContainsAll(w Versions) bool {
-	return w.Empty() || v.Low <= w.Low && w.High <= v.High
+	return w.Empty() || (v.Low <= w.Low && w.High <= v.High)
 }
 
 // Intersect returns the versions that are in both v and w, or None.

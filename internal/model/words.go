@@ -22,8 +22,8 @@ func isName(s string) bool {
 
 func isCapital(c byte) bool { return 'A' <= c && c <= 'Z' }
 
-// capitalised returns a name with its first letter in upper case.
-func capitalised(s string) string {
+// capitalize returns a name with its first letter in upper case.
+func capitalize(s string) string {
 	if s == "" || isCapital(s[0]) {
 		return s
 	}

@@ -42,7 +42,7 @@ func (p *parser) list(v *Value, closing byte, element func() (*Value, *syntaxErr
 		}
 		c := p.peek()
 		switch {
-		case p.mistakes >= maxMistakes:
+		case p.errorCount >= maxMistakes:
 			return p.errorf("too many syntax errors")
 		case c == closing:
 			if comma.IsValid() {
@@ -67,7 +67,8 @@ func (p *parser) list(v *Value, closing byte, element func() (*Value, *syntaxErr
 			return err
 		case last != nil && !comma.IsValid():
 			err := p.errorf("missing comma before %s", p.found())
-			if c != '"' && (closing == '}' || c != '{' && c != '[' && c != '-' && !isDigit(c)) {
+			startsElement := closing != '}' && (c == '{' || c == '[' || c == '-' || isDigit(c))
+			if c != '"' && !startsElement {
 				return err // no element starts here, so more than the comma is wrong
 			}
 			p.report(err)
@@ -99,7 +100,7 @@ func wantedIn(closing byte, last *Value, comma Pos) string {
 }
 
 // member parses a key, a colon and a value, and adds them to object. If object
-// already has the key, member reports a finding instead.
+// already has the key, member reports a diagnostic instead.
 func (p *parser) member(object *Value) (*Member, *syntaxError) {
 	m := &Member{KeyPos: p.pos(), Comments: p.takeComments()}
 	var err *syntaxError
@@ -147,7 +148,7 @@ func (p *parser) key() (string, *syntaxError) {
 	}
 	err := p.errorf("want a key in double quotes, found %s", p.found())
 	bare := bareKey.FindSubmatch(p.text[p.offset:])
-	if bare == nil || p.mistakeLine == p.line { // perhaps a word within a string
+	if bare == nil || p.errorLine == p.line { // perhaps a word within a string
 		return "", err
 	}
 	p.report(err)

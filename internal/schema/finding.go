@@ -14,7 +14,7 @@ type Finding struct {
 	Path    string
 	Pos     Pos
 	Message string
-	Rule    string // id of the rule, such as "tag-unique"; it never changes
+	Rule    string // ID of the rule, such as "tag-unique"; it never changes
 	// Also is a second position that helps to understand the message, or nil.
 	Also    *Place
 	Warning bool // the schema can still be used
@@ -27,7 +27,7 @@ type Place struct {
 	Note string
 }
 
-// String returns the finding as one line, in a format that editors recognise:
+// String returns the diagnostic as one line, in a format that editors recognize:
 //
 //	path:line:col: message (note at line:col) [rule]
 //

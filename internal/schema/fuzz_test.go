@@ -76,7 +76,7 @@ func checkPlace(t *testing.T, text []byte, offsets []int, pos Pos) int {
 		t.Fatalf("position %s is not in the text, which has %d lines", pos, len(offsets))
 	}
 	offset := offsets[pos.Line-1] + pos.Col - 1
-	if offset > len(text) || pos.Line < len(offsets) && offset >= offsets[pos.Line] {
+	if offset > len(text) || (pos.Line < len(offsets) && offset >= offsets[pos.Line]) {
 		t.Fatalf("position %s is after the end of its line", pos)
 	}
 	return offset

@@ -16,7 +16,7 @@ import (
 	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
-// EmbeddedPrefix is the prefix of sources that are folders of the embedded
+// EmbeddedPrefix is the prefix of sources that are directories of the embedded
 // schemas, such as "embedded:kafka".
 const EmbeddedPrefix = "embedded:"
 
@@ -61,7 +61,7 @@ type Loaded struct {
 	Files    []*File
 	Unparsed []Unparsed
 	Findings []Finding
-	// Skipped lists the paths of hidden files in the folders, such as
+	// Skipped lists the paths of hidden files in the directories, such as
 	// "._A.json" and ".#A.json". Editors and archivers create them as copies of
 	// other files.
 	Skipped []string
@@ -97,11 +97,11 @@ type loader struct {
 	Loaded
 }
 
-// origin is the location of a file system: a folder, an archive or a git
+// origin is the location of a file system: a directory, an archive or a git
 // revision.
 type origin struct {
 	shown  string // prefix of File.Path
-	id     string // prefix of the absolute path, to recognise a file that comes twice
+	id     string // prefix of the absolute path, to detect duplicates
 	packed bool   // whether its files are compressed
 	nested bool   // whether it is a jar inside another source
 }
@@ -150,7 +150,7 @@ func (l *loader) source(source string) error {
 // remoteSource matches URLs and Maven coordinates, which would otherwise pass for git revisions.
 var remoteSource = regexp.MustCompile(`^\w{2,}://|^\w+(\.\w+)+:[\w.-]+:\d[\w.-]*$`)
 
-// originOf returns the origin for a folder or archive on disk. The shown path
+// originOf returns the origin for a directory or archive on disk. The shown path
 // has forward slashes, and is relative to the working directory if that is
 // shorter.
 func originOf(name, separator string) origin {
@@ -225,7 +225,7 @@ func (l *loader) tree(fsys fs.FS, root string, at origin) error {
 	return l.directory(fsys, found, at)
 }
 
-// directory loads all *.json files in dir, sorted by name, without subfolders.
+// directory loads all *.json files in dir, sorted by name, without subdirectories.
 func (l *loader) directory(fsys fs.FS, dir string, at origin) error {
 	entries, err := fs.ReadDir(fsys, dir)
 	if err != nil {
@@ -297,7 +297,8 @@ func (l *loader) file(fsys fs.FS, name string, at origin) error {
 // countUnpacked adds the size of a compressed schema to l.unpacked. It returns
 // an error if the total exceeds maxUnpacked.
 func (l *loader) countUnpacked(shown string, size int) error {
-	if l.unpacked += size; l.unpacked > maxUnpacked {
+	l.unpacked += size
+	if l.unpacked > maxUnpacked {
 		return fmt.Errorf("%s: the compressed schemas have more than %d bytes in total; unpack them first", shown, maxUnpacked)
 	}
 	return nil

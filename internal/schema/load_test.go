@@ -18,7 +18,7 @@ import (
 
 const aSchema = `{ "name": "A", "validVersions": "0" }`
 
-// writeFiles writes files to a new folder and makes it the working directory.
+// writeFiles writes files to a new directory and makes it the working directory.
 func writeFiles(t *testing.T, files map[string]string) {
 	t.Helper()
 	t.Chdir(t.TempDir())
@@ -52,7 +52,7 @@ func writeZip(t *testing.T, name string, entries ...entry) {
 	for _, e := range entries {
 		header := &zip.FileHeader{Name: e.name, Method: zip.Deflate}
 		if len(e.text) < 100 {
-			header.Method = zip.Store // so that damage finds the text
+			header.Method = zip.Store // so that corrupt finds the text
 		}
 		w, err := z.CreateHeader(header)
 		if err != nil {
@@ -67,8 +67,8 @@ func writeZip(t *testing.T, name string, entries ...entry) {
 	}
 }
 
-// damage replaces a part of a file with other bytes of the same length.
-func damage(t *testing.T, name, old, replacement string) {
+// corrupt replaces a part of a file with other bytes of the same length.
+func corrupt(t *testing.T, name, old, replacement string) {
 	t.Helper()
 	text, err := os.ReadFile(name)
 	if err != nil {
@@ -190,7 +190,7 @@ func TestOriginShorterPath(t *testing.T) {
 	}
 	levels := (len(root) + 1) / len("../")
 	for _, test := range []struct {
-		levels int // the number of folders between root and the working directory
+		levels int // the number of directories between root and the working directory
 		want   string
 	}{
 		{levels - 1, strings.Repeat("../", levels-1)},
@@ -224,8 +224,8 @@ func TestLoadErrors(t *testing.T) {
 	// A path with ".." in an archive must not give access to files outside.
 	writeZip(t, "hostile.zip", entry{"../../../etc/A.json", aSchema})
 
-	writeZip(t, "damaged.zip", entry{"a/A.json", aSchema})
-	damage(t, "damaged.zip", aSchema, strings.ToUpper(aSchema))
+	writeZip(t, "corrupt.zip", entry{"a/A.json", aSchema})
+	corrupt(t, "corrupt.zip", aSchema, strings.ToUpper(aSchema))
 	gone := "empty/gone.json: " + syscall.ENOENT.Error()
 	if runtime.GOOS == "windows" { // creating links needs more rights there
 		gone = "no *.json files in directory empty"
@@ -240,7 +240,7 @@ func TestLoadErrors(t *testing.T) {
 		{"missing.jar!a", "cannot read archive missing.jar: " + syscall.ENOENT.Error()},
 		{"dir.json", "no *.json files in directory dir.json"},
 		{"empty", gone},
-		{"damaged.zip!a", "damaged.zip!a/A.json: zip: checksum error"},
+		{"corrupt.zip!a", "corrupt.zip!a/A.json: zip: checksum error"},
 		{"large/L.json", "large/L.json: larger than 4194304 bytes, the limit for a schema"},
 		{"large", "large/L.json: larger than 4194304 bytes, the limit for a schema"},
 		{"broken.zip", "cannot read archive broken.zip: zip: not a valid zip file"},
@@ -323,7 +323,7 @@ func TestLoadExplodingArchive(t *testing.T) {
 	}
 }
 
-// The search must skip very deep folders. Without the limit, it would take 10
+// The search must skip very deep directories. Without the limit, it would take 10
 // seconds and more than a gigabyte of memory for this archive.
 func TestLoadDeepArchive(t *testing.T) {
 	t.Chdir(t.TempDir())
@@ -340,7 +340,7 @@ func TestLoadDeepArchive(t *testing.T) {
 	}
 }
 
-// Compressed schemas must be limited to 8 MiB in total. Folders on disk have no
+// Compressed schemas must be limited to 8 MiB in total. Directories on disk have no
 // such limit.
 func TestLoadExplodingSchemas(t *testing.T) {
 	half := aSchema + strings.Repeat(" ", 4<<20-len(aSchema))

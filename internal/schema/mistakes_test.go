@@ -104,7 +104,7 @@ func TestParseSeveralErrors(t *testing.T) {
 	}
 }
 
-// A single wrong character in a valid schema must cause a single finding. The
+// A single wrong character in a valid schema must cause a single diagnostic. The
 // test removes, repeats and replaces characters in the embedded schemas.
 func TestParseSingleTypo(t *testing.T) {
 	names, err := fs.Glob(schemas.FS(), "*/*.json")
@@ -114,7 +114,8 @@ func TestParseSingleTypo(t *testing.T) {
 	typos, turn := 0, 0
 	// try replaces the bytes from at to end.
 	try := func(name, change string, text []byte, at, end int, by ...byte) {
-		if turn++; turn%41 != 0 {
+		turn++
+		if turn%41 != 0 {
 			return
 		}
 		typos++

@@ -34,7 +34,7 @@ func TestOverlay(t *testing.T) {
 	if want := "A.json base,B.json mine,Broken.json mine"; strings.Join(from, ",") != want {
 		t.Errorf("got %v, want %s", from, want)
 	}
-	// A file with a syntax error must replace a file too. The findings of files
+	// A file with a syntax error must replace a file too. The diagnostics of files
 	// that are not replaced must stay.
 	got, err = base.Overlay(loadAll(t, "wrong"))
 	if err != nil || len(got.Findings) != 2 || got.Findings[0].Path != "base/Broken.json" || got.Findings[1].Path != "wrong/A.json" || len(got.Files) != 1 {

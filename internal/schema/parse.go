@@ -9,7 +9,7 @@ import (
 	"github.com/kgen-go/kgen/internal/text/charset"
 )
 
-// Ids of the rules that Parse checks.
+// IDs of the rules that Parse checks.
 const (
 	RuleSyntax      = "json-syntax"
 	RuleRepeatedKey = "json-repeated-key"
@@ -30,7 +30,7 @@ const maxDepth = 200
 // extra comma. After others, such as a missing quote, it stops, because the
 // next errors would only be consequences.
 //
-// Other mistakes do not prevent a file:
+// It still returns a file after these errors:
 //
 //   - A duplicate key is an error if the values differ, and a warning if they are equal. The file has the first value.
 //   - Extra closing brackets at the end are a warning.
@@ -52,10 +52,10 @@ func parse(path, name string, text []byte) (*File, []Finding) {
 	// err is likely a consequence of the previous syntax error, and not reported,
 	// if it is on the same line or the next one, or if nothing could be parsed in
 	// between. For example, an extra quote can look like a missing comma.
-	if err != nil && (p.mistakes == 0 || err.pos.Line > p.mistakeLine+1 && p.recovered) {
+	if err != nil && (p.errorCount == 0 || (err.pos.Line > p.errorLine+1 && p.recovered)) {
 		p.report(err)
 	}
-	if p.mistakes > 0 {
+	if p.errorCount > 0 {
 		return nil, SortFindings(p.findings)
 	}
 	file.Path, file.Name = path, name
@@ -77,19 +77,19 @@ type parser struct {
 	keys     map[objectKey]keyUse
 	findings []Finding
 
-	mistakes    int  // number of syntax errors in findings
-	mistakeLine int  // line of the latest syntax error, or 0
-	recovered   bool // an element was parsed after that error
-	notUTF8     bool // invalid UTF-8 was reported
+	errorCount int  // number of syntax errors so far
+	errorLine  int  // line of the latest syntax error, or 0
+	recovered  bool // an element was parsed after that error
+	notUTF8    bool // invalid UTF-8 was reported
 }
 
 // maxMistakes is the number of syntax errors after which Parse stops.
 const maxMistakes = 50
 
-// report adds a finding for a syntax error.
+// report adds a diagnostic for a syntax error.
 func (p *parser) report(err *syntaxError) {
-	p.mistakes++
-	p.mistakeLine, p.recovered = err.pos.Line, false
+	p.errorCount++
+	p.errorLine, p.recovered = err.pos.Line, false
 	p.findings = append(p.findings, Finding{Path: p.path, Pos: err.pos, Message: err.message, Rule: RuleSyntax, Also: err.also})
 }
 
@@ -189,7 +189,7 @@ func (p *parser) file() (*File, *syntaxError) {
 }
 
 // extraBrackets checks that only space, comments and closing brackets follow
-// the schema. It adds a finding for the first bracket.
+// the schema. It adds a diagnostic for the first bracket.
 func (p *parser) extraBrackets() *syntaxError {
 	for reported := false; ; p.offset++ {
 		if err := p.skipSpace(); err != nil {
@@ -240,7 +240,8 @@ func (p *parser) value() (*Value, *syntaxError) {
 // nested calls read to parse an array or object, unless it is nested too
 // deeply.
 func (p *parser) nested(v *Value, read func(*Value) *syntaxError) *syntaxError {
-	if p.depth++; p.depth > maxDepth {
+	p.depth++
+	if p.depth > maxDepth {
 		return p.errorf("nested more than %d levels deep", maxDepth)
 	}
 	p.offset++ // the opening bracket
@@ -281,4 +282,4 @@ func (p *parser) canEndAt(end int) bool {
 
 func isDigit(c byte) bool { return '0' <= c && c <= '9' }
 
-func isLetter(c byte) bool { return 'a' <= c|0x20 && c|0x20 <= 'z' || c == '_' }
+func isLetter(c byte) bool { return ('a' <= c|0x20 && c|0x20 <= 'z') || c == '_' }

@@ -11,7 +11,7 @@ import (
 	"strings"
 )
 
-// revision loads a folder or file from a revision of the git repository that
+// revision loads a directory or file from a revision of the git repository that
 // contains the working directory. The source is a revision and a path, such as
 // "v1.2:schemas". The path starts at the top of the repository, or at the
 // working directory if it begins with a dot.
@@ -42,20 +42,20 @@ func (l *loader) revision(source string) error {
 		}
 		return nil
 	}
-	return l.revisionFolder(source)
+	return l.revisionDir(source)
 }
 
-// gitFile is a file in a folder of a revision.
+// gitFile is a file in a directory of a revision.
 type gitFile struct {
 	id      string // of the blob
 	size    int
 	regular bool // false for a symbolic link
 }
 
-// revisionFolder loads the schemas in a folder of a revision. It does not use
+// revisionDir loads the schemas in a directory of a revision. It does not use
 // git archive, which omits files with the attribute export-ignore.
-func (l *loader) revisionFolder(source string) error {
-	files, names, err := gitFolder(source)
+func (l *loader) revisionDir(source string) error {
+	files, names, err := gitDir(source)
 	if err != nil {
 		return fmt.Errorf("cannot read schemas from %s: %w", source, err)
 	}
@@ -101,16 +101,16 @@ func (l *loader) revisionFolder(source string) error {
 	return nil
 }
 
-// gitFolder returns the files in a folder of a revision, and their names in
-// order. It does not include subfolders.
-func gitFolder(source string) (files map[string]gitFile, names []string, err error) {
+// gitDir returns the files in a directory of a revision, and their names in
+// order. It does not include subdirectories.
+func gitDir(source string) (files map[string]gitFile, names []string, err error) {
 	out, err := git("ls-tree", "-z", "-l", "--full-tree", source)
 	if err != nil {
 		return nil, nil, err
 	}
 	files = map[string]gitFile{}
 	for entry := range strings.SplitSeq(string(out), "\x00") {
-		// An entry has the mode, type, id and size, separated by spaces, then a
+		// An entry has the mode, type, ID and size, separated by spaces, then a
 		// tab and the name.
 		properties, name, _ := strings.Cut(entry, "\t")
 		fields := strings.Fields(properties)

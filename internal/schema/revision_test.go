@@ -63,7 +63,7 @@ func TestLoadRevision(t *testing.T) {
 }
 
 // Load must work in any subfolder of the repository, even if the revision does
-// not have that folder.
+// not have that directory.
 func TestLoadRevisionFromSubfolder(t *testing.T) {
 	repository(t, map[string]string{"s/A.json": aSchema, "s/s/B.json": aSchema})
 	if err := os.Mkdir("new", 0o755); err != nil {
@@ -140,7 +140,7 @@ func TestLoadExplodingRevision(t *testing.T) {
 	}
 }
 
-// Load must return the error of git if an object is damaged.
+// Load must return the error of git if an object is corrupt.
 func TestLoadDamagedRevision(t *testing.T) {
 	repository(t, map[string]string{"s/A.json": aSchema})
 	id, err := git("rev-parse", "v1:s/A.json")

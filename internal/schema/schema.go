@@ -19,7 +19,7 @@ func (p Pos) String() string { return fmt.Sprintf("%d:%d", p.Line, p.Col) }
 
 // File is a parsed schema file.
 type File struct {
-	// Path is the path to print in findings. It is relative to the working
+	// Path is the path to print in diagnostics. It is relative to the working
 	// directory if that is shorter. A file in an archive has a path such as
 	// "kafka.jar!common/message/X.json".
 	Path string

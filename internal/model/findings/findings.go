@@ -1,5 +1,4 @@
-// Package findings prints the findings about schemas, in forms for people and for
-// programs.
+// Package findings prints diagnostics as text, JSON, GitHub annotations or SARIF.
 package findings
 
 import (
@@ -15,13 +14,13 @@ import (
 
 // The formats.
 const (
-	Text   = "text"   // lines that editors can jump from
+	Text   = "text"   // file:line:col: message
 	JSON   = "json"   // an object on each line
 	GitHub = "github" // annotations for GitHub Actions
 	SARIF  = "sarif"  // the Static Analysis Results Interchange Format, version 2.1.0
 )
 
-// Print prints findings in the given format.
+// Print prints diagnostics in the given format.
 func Print(w io.Writer, findings []schema.Finding, format string) error {
 	return PrintWithRules(w, findings, format, model.Rules())
 }
@@ -50,18 +49,18 @@ func PrintWithRules(w io.Writer, findings []schema.Finding, format string, rules
 	return nil
 }
 
-// jsonFinding is a finding as a line of JSON. Scripts rely on its keys.
+// jsonFinding is a diagnostic as a line of JSON. Scripts rely on its keys.
 type jsonFinding struct {
-	Path    string     `json:"path"`
-	Line    int        `json:"line"`
-	Col     int        `json:"col"` // in bytes, from 1
-	Rule    string     `json:"rule"`
-	Message string     `json:"message"`
-	Warning bool       `json:"warning"`
-	Also    *jsonPlace `json:"also,omitempty"`
+	Path    string        `json:"path"`
+	Line    int           `json:"line"`
+	Col     int           `json:"col"` // in bytes, from 1
+	Rule    string        `json:"rule"`
+	Message string        `json:"message"`
+	Warning bool          `json:"warning"`
+	Also    *jsonPosition `json:"also,omitempty"`
 }
 
-type jsonPlace struct {
+type jsonPosition struct {
 	Path string `json:"path"`
 	Line int    `json:"line"`
 	Col  int    `json:"col"`
@@ -69,17 +68,17 @@ type jsonPlace struct {
 }
 
 func newJSONFinding(f schema.Finding) jsonFinding {
-	pos := jumpable(f.Pos)
+	pos := orFileStart(f.Pos)
 	j := jsonFinding{f.Path, pos.Line, pos.Col, f.Rule, f.Message, f.Warning, nil}
 	if a := f.Also; a != nil {
-		pos := jumpable(a.Pos)
-		j.Also = &jsonPlace{a.Path, pos.Line, pos.Col, a.Note}
+		pos := orFileStart(a.Pos)
+		j.Also = &jsonPosition{a.Path, pos.Line, pos.Col, a.Note}
 	}
 	return j
 }
 
-// jumpable returns pos, or the start of the file for a finding about all of it.
-func jumpable(pos schema.Pos) schema.Pos {
+// orFileStart returns pos, or the start of the file for a diagnostic about the whole file.
+func orFileStart(pos schema.Pos) schema.Pos {
 	if !pos.IsValid() {
 		return schema.Pos{Line: 1, Col: 1}
 	}
@@ -92,7 +91,7 @@ var (
 	gitHubValue = strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A", ":", "%3A", ",", "%2C")
 )
 
-// gitHubCommand returns the command that makes GitHub Actions show a finding at its
+// gitHubCommand returns the command that makes GitHub Actions show a diagnostic at its
 // line.
 func gitHubCommand(f schema.Finding) string {
 	level := "error"
@@ -101,12 +100,12 @@ func gitHubCommand(f schema.Finding) string {
 	}
 	text := f.Message
 	if a := f.Also; a != nil {
-		text += fmt.Sprintf(" (%s at %s:%s)", a.Note, a.Path, jumpable(a.Pos))
+		text += fmt.Sprintf(" (%s at %s:%s)", a.Note, a.Path, orFileStart(a.Pos))
 	}
 	if f.Rule != "" {
 		text += " [" + f.Rule + "]"
 	}
-	pos := jumpable(f.Pos)
+	pos := orFileStart(f.Pos)
 	return fmt.Sprintf("::%s file=%s,line=%d,col=%d::%s", level, printable.Line(gitHubValue.Replace(f.Path)),
 		pos.Line, pos.Col, printable.Line(gitHubText.Replace(text)))
 }

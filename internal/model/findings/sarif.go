@@ -44,10 +44,10 @@ type (
 		RelatedLocations []sarifLocation `json:"relatedLocations,omitempty"`
 	}
 	sarifLocation struct {
-		PhysicalLocation sarifPlace `json:"physicalLocation"`
-		Message          *sarifText `json:"message,omitempty"`
+		PhysicalLocation sarifPhysicalLocation `json:"physicalLocation"`
+		Message          *sarifText            `json:"message,omitempty"`
 	}
-	sarifPlace struct {
+	sarifPhysicalLocation struct {
 		ArtifactLocation struct {
 			URI string `json:"uri"`
 		} `json:"artifactLocation"`
@@ -85,7 +85,7 @@ func printSARIF(w io.Writer, findings []schema.Finding, rules []model.Rule) erro
 
 func newSARIFLocation(path string, pos schema.Pos, note string) sarifLocation {
 	var location sarifLocation
-	pos = jumpable(pos)
+	pos = orFileStart(pos)
 	location.PhysicalLocation.ArtifactLocation.URI = fileURI(path)
 	location.PhysicalLocation.Region.StartLine = pos.Line
 	location.PhysicalLocation.Region.StartColumn = pos.Col

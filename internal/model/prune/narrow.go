@@ -3,7 +3,7 @@ package prune
 import "github.com/kgen-go/kgen/internal/model"
 
 // narrow returns a copy of m that is limited to the given versions. Fields and
-// structs without any of these versions are left out. If no version of m
+// structs without any of these versions are omitted. If no version of m
 // remains, the result is like a message with validVersions "none". The copy
 // shares no structs and fields with m.
 func narrow(m *model.Message, versions model.Versions) *model.Message {

@@ -30,8 +30,7 @@ type Selection struct {
 
 // Set returns the part of set that s selects. If s is the zero value, it
 // returns set itself. Headers are always kept, because every request needs one.
-// An error means that a value in s is wrong. It mentions the flag of the
-// command that sets this value.
+// An error names the command-line flag whose value is invalid.
 func Set(set *model.Set, s Selection) (*model.Set, error) {
 	if s.isZero() {
 		return set, nil
@@ -53,7 +52,7 @@ func Set(set *model.Set, s Selection) (*model.Set, error) {
 		switch {
 		case !narrowed.Valid.Empty():
 			selected.Messages = append(selected.Messages, narrowed)
-		case s.isNamed(m): // other messages are left out without an error
+		case s.isNamed(m): // other messages are omitted without an error
 			return nil, fmt.Errorf("%s excludes all versions of %s, %s%s", flag, m.Name, m.Valid, historyHint(m, versions))
 		}
 	}
@@ -105,7 +104,7 @@ func (s Selection) versions(m *model.Message) (versions model.Versions, flag str
 			return versions, fmt.Sprintf("-versions %s=%s", name, versions)
 		}
 	}
-	if s.Since == "" || m.Type != model.Request && m.Type != model.Response {
+	if s.Since == "" || (m.Type != model.Request && m.Type != model.Response) {
 		return model.Versions{Low: 0, High: model.MaxVersion}, ""
 	}
 	versions = versionsSince(m.APIName(), s.Since)

@@ -216,7 +216,8 @@ func TestReleasesAreComplete(t *testing.T) {
 		if m.Type != model.Request || m.Valid.Empty() {
 			continue
 		}
-		if want[m.APIName()] = m.Valid.High; m.Unstable {
+		want[m.APIName()] = m.Valid.High
+		if m.Unstable {
 			want[m.APIName()]--
 		}
 	}

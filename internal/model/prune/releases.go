@@ -13,7 +13,7 @@ import (
 func Releases() []string { return releases.Names() }
 
 // apiVersions is an API for which all versions are kept. If a broker does not
-// know the version of the request, it answers in version 0.
+// know the version of the request, it responds with version 0.
 const apiVersions = "ApiVersions"
 
 // versionsSince returns the versions of an API that clients use with brokers of

@@ -21,17 +21,18 @@ type Command struct {
 	Options func() Options
 }
 
-// Options are the options of a command, which the command line fills.
+// Options hold the parsed command line of a command.
 type Options interface {
 	AddFlags(flags *flag.FlagSet)
 	// Complete adds the arguments that are not flags and checks the whole command
-	// line. All its errors are mistakes there.
+	// line. Any error is a usage error.
 	Complete(args []string) error
-	// Run does the command's work. It returns errFound if it has reported mistakes
+	// Run does the command's work. It returns [ErrFound] if it has reported errors
 	// in the user's files; the caller prints all other errors.
 	Run(std Stdio) error
 }
 
+// Name returns the first word of the usage line.
 func (c *Command) Name() string {
 	name, _, _ := strings.Cut(c.Usage, " ")
 	return name
@@ -49,7 +50,10 @@ func Suggest(word string, known []string) string {
 			longer = append(longer, k)
 		}
 	}
-	similar := cmp.Or(model.Nearest(word, sameLetter), model.Nearest(word, known), strings.Join(longer[:min(1, len(longer))], ""))
+	similar := cmp.Or(model.Nearest(word, sameLetter), model.Nearest(word, known))
+	if similar == "" && len(longer) > 0 {
+		similar = longer[0]
+	}
 	if similar == "" {
 		return ""
 	}
@@ -74,7 +78,7 @@ func (c *Command) Start(args []string, std Stdio) error {
 }
 
 // Parse fills the options of the command called name with its arguments. Every
-// error is a usageError or flag.ErrHelp.
+// error is a [UsageError] or flag.ErrHelp.
 func Parse(name string, opts Options, args []string) error {
 	flags := NewFlagSet(name)
 	opts.AddFlags(flags)
@@ -96,7 +100,7 @@ func NoArguments(args []string) error {
 	return nil
 }
 
-// NewFlagSet returns a flag set that leaves printing errors to run.
+// NewFlagSet returns a flag set that leaves printing errors to the caller.
 func NewFlagSet(name string) *flag.FlagSet {
 	flags := flag.NewFlagSet(name, flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
@@ -124,7 +128,7 @@ func ParseMixed(flags *flag.FlagSet, args []string) ([]string, error) {
 }
 
 // missingValue returns an error if another flag follows one that needs a value.
-// The flag package would take the second flag for the value.
+// The flag package would treat the second flag as the value.
 func missingValue(flags *flag.FlagSet, args []string) error {
 	known := func(arg string) *flag.Flag {
 		if !strings.HasPrefix(arg, "-") {
@@ -140,7 +144,8 @@ func missingValue(flags *flag.FlagSet, args []string) error {
 		if b, ok := f.Value.(interface{ IsBoolFlag() bool }); ok && b.IsBoolFlag() {
 			continue
 		}
-		if i++; known(args[i]) != nil {
+		i++
+		if known(args[i]) != nil {
 			return fmt.Errorf("-%s needs a value, but %s follows it", f.Name, args[i])
 		}
 	}
@@ -169,11 +174,11 @@ type Stdio struct {
 	Out, Err io.Writer
 }
 
-// ErrFound means that the command has done its work and has reported mistakes or
+// ErrFound means that the command has done its work and has reported errors or
 // differences.
 var ErrFound = errors.New("found")
 
-// A UsageError is a mistake in the command line.
+// A UsageError reports an invalid command line.
 type UsageError struct {
 	Command string // the command whose help to point to; empty for kgen's own
 	text    string
@@ -181,7 +186,7 @@ type UsageError struct {
 
 func (e *UsageError) Error() string { return e.text }
 
-// Usagef returns a usageError for the running command.
+// Usagef returns a [UsageError] for the running command.
 func Usagef(format string, args ...any) error {
 	return &UsageError{text: fmt.Errorf(format, args...).Error()}
 }

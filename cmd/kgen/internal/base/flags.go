@@ -22,9 +22,9 @@ type Choice struct {
 
 // ChoiceFlag adds a flag that takes one of words. It also takes an empty value if
 // that is its default.
-func ChoiceFlag(flags *flag.FlagSet, value *string, name, standard, usage string, words ...string) {
-	*value = standard
-	flags.Var(&Choice{value: value, Words: words, optional: standard == ""}, name, usage)
+func ChoiceFlag(flags *flag.FlagSet, value *string, name, defaultValue, usage string, words ...string) {
+	*value = defaultValue
+	flags.Var(&Choice{value: value, Words: words, optional: defaultValue == ""}, name, usage)
 }
 
 func (c *Choice) String() string {
@@ -60,7 +60,7 @@ func (l *List) String() string {
 func (l *List) Set(text string) error {
 	text = strings.ReplaceAll(text, `\,`, comma)
 	if os.PathSeparator == '\\' {
-		text = afterFolders(text, func(path string) bool {
+		text = splitAfterDirs(text, func(path string) bool {
 			_, err := os.Stat(path)
 			return err == nil
 		})
@@ -78,18 +78,19 @@ func (l *List) Set(text string) error {
 // comma replaces a comma that is part of a value. No value can contain a zero byte.
 const comma = "\x00"
 
-// afterFolders replaces the commas after the name of a folder by separators. On
-// Windows, the backslash before such a comma belongs to the folder, as in
-// "schemas\,more", unless there is a folder with a comma in its name.
-func afterFolders(text string, exists func(path string) bool) string {
+// splitAfterDirs replaces the commas after the name of a directory by separators. On
+// Windows, the backslash before such a comma belongs to the directory, as in
+// "schemas\,more", unless there is a directory with a comma in its name.
+func splitAfterDirs(text string, exists func(path string) bool) string {
 	first, rest, found := strings.Cut(text, comma)
 	for found {
 		var next string
 		next, rest, found = strings.Cut(rest, comma)
-		folder := first[strings.LastIndex(first, ",")+1:]
+		dir := first[strings.LastIndex(first, ",")+1:]
 		following, _, _ := strings.Cut(next, ",")
 		between := comma
-		if whole := folder + comma + following; exists(strings.ReplaceAll(folder, comma, ",")) && !exists(strings.ReplaceAll(whole, comma, ",")) {
+		whole := dir + comma + following
+		if exists(strings.ReplaceAll(dir, comma, ",")) && !exists(strings.ReplaceAll(whole, comma, ",")) {
 			between = ","
 		}
 		first += between + next

@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// On Windows, a backslash before a comma can end the name of a folder.
-func TestAfterFolders(t *testing.T) {
+// On Windows, a backslash before a comma can end the name of a directory.
+func TestSplitAfterDirs(t *testing.T) {
 	folders := []string{"schemas", "more", "with,comma", "with"}
 	for text, want := range map[string]string{
 		`schemas\,more`:             "schemas|more",
@@ -17,7 +17,7 @@ func TestAfterFolders(t *testing.T) {
 		`a\,b`:                      "a,b",
 		`more,a\,b`:                 "more|a,b",
 	} {
-		got := afterFolders(strings.ReplaceAll(text, `\,`, comma), func(path string) bool { return slices.Contains(folders, path) })
+		got := splitAfterDirs(strings.ReplaceAll(text, `\,`, comma), func(path string) bool { return slices.Contains(folders, path) })
 		if got = strings.NewReplacer(",", "|", comma, ",").Replace(got); got != want {
 			t.Errorf("%s: got %s, want %s", text, got, want)
 		}

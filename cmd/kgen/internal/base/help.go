@@ -37,7 +37,8 @@ func describeFlags(flags *flag.FlagSet) string {
 	flags.VisitAll(func(f *flag.Flag) {
 		value, usage := flag.UnquoteUsage(f)
 		if c, ok := f.Value.(*Choice); ok {
-			if value = strings.Join(c.Words, "|"); len(value) > 50 {
+			value = strings.Join(c.Words, "|")
+			if len(value) > 50 {
 				value = strings.ToUpper(f.Name)
 				usage += ": " + phrase.Or(c.Words)
 			}
@@ -53,7 +54,7 @@ func describeFlags(flags *flag.FlagSet) string {
 	return b.String()
 }
 
-// Wrap breaks text into lines of at most the given width, if its words allow it.
+// Wrap breaks text into lines of at most the given width, without splitting words.
 func Wrap(text string, width int) []string {
 	var lines []string
 	line := ""

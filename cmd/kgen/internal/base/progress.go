@@ -27,6 +27,7 @@ func Announce(w io.Writer, work string) (done func()) {
 	}
 }
 
+// IsTerminal reports whether w is a terminal.
 func IsTerminal(w io.Writer) bool {
 	f, isFile := w.(*os.File)
 	if !isFile {

@@ -19,14 +19,15 @@ type ReadOptions struct {
 	Overlay List
 	Accept  List
 	History bool      // restore the versions that Kafka 4 dropped
-	Only    List      // names of messages or APIs, if mistakes in others are ignored
+	Only    List      // if set, ignore errors outside these messages and APIs
 	Skipped io.Writer // where to report skipped files, or nil
 	Notes   io.Writer // where to report which schemas were chosen from a download or pattern, or nil
 }
 
 // SchemasFlag adds the flag that selects one set of schemas.
 func SchemasFlag(flags *flag.FlagSet, sources *List) {
-	flags.Var(sources, "schemas", "read schemas from the folders, files, jars or embedded sets in `LIST`, separated by commas; may be repeated (default "+DefaultSchemas+")")
+	flags.Var(sources, "schemas", "read schemas from the comma-separated `LIST` of directories, files, "+
+		"archives, patterns or embedded sets; may be repeated (default "+DefaultSchemas+")")
 }
 
 // HistoryFlag adds the flag that restores old versions.
@@ -34,9 +35,10 @@ func HistoryFlag(flags *flag.FlagSet, history *bool) {
 	flags.BoolVar(history, "history", false, "add the versions that Kafka 4 dropped from APIs that still exist, such as Produce 0-2 and Fetch 0-3")
 }
 
-// AcceptFlag adds the flag that tolerates mistakes.
+// AcceptFlag adds the flag that downgrades errors to warnings.
 func AcceptFlag(flags *flag.FlagSet, accept *List) {
-	flags.Var(accept, "accept", "only warn about the mistakes in `LIST`: releases, none or all, and ids of rules (default releases)")
+	flags.Var(accept, "accept", "downgrade the schema errors in `LIST` to warnings: "+
+		"a level (releases, none or all) and rule IDs (default releases)")
 }
 
 // UnknownKeysFlag adds the flag that the first release of kgen had instead of
@@ -53,10 +55,11 @@ func UnknownKeysFlag(flags *flag.FlagSet) {
 	flags.Var(&Choice{value: &level, Words: []string{"error", "warn"}, set: set}, "unknown-keys", "deprecated: warn is short for -accept "+rules)
 }
 
-// OverlayFlag adds a flag for schemas that replace others. The flag and its
-// description can be for one set of two.
+// OverlayFlag adds a flag for schemas that replace others. In a command that
+// reads two sets, the phrase "of" says which one it applies to.
 func OverlayFlag(flags *flag.FlagSet, overlay *List, name, of string) {
-	flags.Var(overlay, name, "replace schemas"+of+" with those of the same file name in the files or folders in `LIST`")
+	flags.Var(overlay, name, "replace schemas"+of+" with those of the same file name in the "+
+		"files or directories in `LIST`")
 }
 
 // CheckAccept returns an error for words that -accept does not know.
@@ -68,7 +71,7 @@ func CheckAccept(words List) error {
 }
 
 // ReadSet reads the schemas of sources and checks them as one set. It returns the
-// findings of all files. If one is an error, the set has only the messages without
+// diagnostics of all files. If one is an error, the set has only the messages without
 // errors. The error is for a source that cannot be read.
 func ReadSet(opts ReadOptions) (*model.Set, []*schema.File, []schema.Finding, error) {
 	accept, err := model.ParseAccept(opts.Accept)

@@ -1,20 +1,17 @@
 package gencmd
 
 import (
-	"context"
 	"errors"
 	"flag"
 	"fmt"
-	"os"
-	"os/signal"
 	"slices"
 	"strings"
-	"syscall"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/codegen/standalone"
 	"github.com/kgen-go/kgen/internal/gotool/directive"
 	"github.com/kgen-go/kgen/internal/gotool/gomod"
+	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 )
 
 var InitCommand = base.Command{
@@ -68,6 +65,9 @@ func (opts *initOptions) Complete(dirs []string) error {
 }
 
 func (opts *initOptions) Run(std base.Stdio) error {
+	if sandbox.Current() != "" {
+		return errors.New("init cannot run during a check")
+	}
 	module, err := gomod.Find(opts.out)
 	if errors.Is(err, gomod.ErrNoModule) {
 		return fmt.Errorf("%s is not in a Go module; to create one, run: go mod init example.com/app", opts.out)
@@ -98,7 +98,7 @@ func (opts *initOptions) Run(std base.Stdio) error {
 	if pkg.files, err = generateFiles(&opts.generateOptions, std); err != nil {
 		return err
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+	ctx, stop := interruptContext()
 	defer stop()
 	done := base.Announce(std.Err, "adding kgen to the module and compiling it; this can take a minute the first time")
 	changes, err := create(ctx, module)

@@ -24,7 +24,7 @@ import (
 )
 
 // generateFiles reads the schemas and returns all generated files. It prints the
-// findings of each step, and stops after a step that found an error.
+// diagnostics of each step, and stops after a step that found an error.
 func generateFiles(opts *generateOptions, std base.Stdio) ([]output.File, error) {
 	goPackage, err := packageName(opts.packageName, opts.out, opts.fallback)
 	if err != nil {
@@ -125,7 +125,7 @@ func readLicense(path string) (string, error) {
 		return "", fmt.Errorf("%s: %w", path, err)
 	}
 	if !utf8.Valid(text) || len(bytes.TrimSpace(text)) == 0 {
-		return "", fmt.Errorf("%s is not a text", path)
+		return "", fmt.Errorf("%s is not a text file, or is empty", path)
 	}
 	return string(text), nil
 }
@@ -142,13 +142,13 @@ func (opts *generateOptions) printWarnings(w io.Writer, warnings []schema.Findin
 	return findings.Print(w, warnings, opts.format)
 }
 
-// failWith prints findings with at least one error, and the result of the run.
+// failWith prints diagnostics, at least one of which is an error, and a summary.
 func failWith(w io.Writer, found []schema.Finding, format string) error {
 	if err := findings.Print(w, found, format); err != nil {
 		return err
 	}
-	if format != base.FormatJSON { // programs want only lines of JSON
-		fmt.Fprintf(w, "kgen: %s, nothing written\n", phrase.Count(len(found), "finding"))
+	if format != base.FormatJSON { // keep the output valid JSON Lines
+		fmt.Fprintf(w, "kgen: %s, nothing written\n", phrase.Count(len(found), "diagnostic"))
 	}
 	return base.ErrFound
 }

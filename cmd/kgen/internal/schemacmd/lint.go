@@ -17,17 +17,17 @@ import (
 var LintCommand = base.Command{
 	Usage: `lint [flags] SOURCE...
 lint -rules`,
-	Short: "find mistakes in schemas",
-	Long: `Lint prints mistakes in schemas, which keep kgen from generating, and warnings
-about likely mistakes. It checks syntax and meaning, requests and responses that
-do not fit together, and names that clash in Go. Each argument is one set of
-schemas: a list of sources separated by commas, as for -schemas of generate.
+	Short: "check schemas for errors",
+	Long: `Lint reports errors in schemas, which prevent generation, and warns about
+suspicious constructs. It checks syntax and semantics, mismatched requests and
+responses, and Go name clashes. Each argument is one set of schemas, written as a
+comma-separated list of sources; see "kgen help schemas".
 
 	kgen lint schemas
-	kgen lint -format sarif kafka-clients-4.4.0.jar >findings.sarif
+	kgen lint -format sarif kafka-clients-4.4.0.jar >lint.sarif
 
-A comment above a key, a list item or the whole schema silences one warning about
-it. The comment needs the id of the rule and a reason:
+To suppress a warning, put a comment with the rule ID and a reason above the key,
+the list element or the whole schema:
 
 	// kgen:allow file-name the build writes this file
 
@@ -42,15 +42,15 @@ type lintOptions struct {
 	format  string
 	rules   bool
 	verbose bool
-	sources []string // each one set
+	sources []string // one per set
 }
 
 func (opts *lintOptions) AddFlags(flags *flag.FlagSet) {
 	base.AcceptFlag(flags, &opts.read.Accept)
 	base.OverlayFlag(flags, &opts.read.Overlay, "overlay", "")
-	base.ChoiceFlag(flags, &opts.format, "format", base.FormatText, "print findings as lines that editors can jump from, as lines of JSON, as annotations for GitHub Actions, "+
-		"or as SARIF, which code hosts read", base.FormatText, base.FormatJSON, base.FormatGitHub, base.FormatSARIF)
-	flags.BoolVar(&opts.rules, "rules", false, "print the rules instead, each with its id, its level and an example that breaks it")
+	base.ChoiceFlag(flags, &opts.format, "format", base.FormatText, "output format for diagnostics",
+		base.FormatText, base.FormatJSON, base.FormatGitHub, base.FormatSARIF)
+	flags.BoolVar(&opts.rules, "rules", false, "list the rules, each with its ID, its severity and an example violation")
 	flags.BoolVar(&opts.verbose, "v", false, "print the number of messages in each set, and the files that are skipped")
 }
 
@@ -100,14 +100,14 @@ func (opts *lintOptions) lint(source string, std base.Stdio) ([]schema.Finding, 
 	}
 	found = append(found, gogen.CheckNames(set)...)
 	if opts.verbose {
-		fmt.Fprintf(std.Err, "%s: %s, %s\n", source, phrase.Count(len(files), "message"), phrase.Count(len(found), "finding"))
+		fmt.Fprintf(std.Err, "%s: %s, %s\n", source, phrase.Count(len(files), "message"), phrase.Count(len(found), "diagnostic"))
 	}
 	return found, nil
 }
 
 func printRules(w io.Writer) error {
 	for _, rule := range model.Rules() {
-		_, err := fmt.Fprintf(w, "%s: %s\n\t%s\n\tbreach: %s\n", rule.ID, levelOf(rule), rule.Purpose, rule.Example())
+		_, err := fmt.Fprintf(w, "%s: %s\n\t%s\n\texample: %s\n", rule.ID, levelOf(rule), rule.Purpose, rule.Example())
 		if err != nil {
 			return err
 		}
@@ -115,7 +115,7 @@ func printRules(w io.Writer) error {
 	return nil
 }
 
-// levelOf returns the level of a rule's findings, and how -accept changes it.
+// levelOf returns the severity of a rule, and how -accept changes it.
 func levelOf(rule model.Rule) string {
 	switch {
 	case rule.Accepted == model.InReleases:
