@@ -1,155 +1,258 @@
 package kapi
 
-import "github.com/kgen-go/kgen/gen/kafka"
+import (
+	"reflect"
+	"strings"
+	"time"
 
-// A Target is the kind of broker that a request must be sent to.
-type Target uint8
-
-// The targets of requests.
-const (
-	// AnyBroker means that all brokers can answer the request.
-	AnyBroker Target = iota
-	// Controller is the active controller. In KRaft mode, brokers forward
-	// requests to it, so a client may also send them to any broker.
-	Controller
-	// GroupCoordinator is the coordinator of the group in the request.
-	// FindCoordinator returns it.
-	GroupCoordinator
-	// TransactionCoordinator is the coordinator of the transactional id in the
-	// request. Without such an id, any broker can answer an InitProducerId
-	// request.
-	TransactionCoordinator
-	// ShareCoordinator is the coordinator of a partition in a share group.
-	ShareCoordinator
-	// PartitionLeader is the leader of the partitions in the request. If they
-	// have several leaders, split the request.
-	PartitionLeader
-	// ParticularBroker means that each broker gives its own answer, for example
-	// about its log directories. Ask the one that you want to know about, or all
-	// of them with [AskAll].
-	ParticularBroker
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kwire"
 )
 
-var targetNames = [...]string{
-	"any broker", "controller", "group coordinator", "transaction coordinator", "share coordinator", "partition leader", "particular broker",
+// An api holds what clients and servers must know about a Kafka API beyond its
+// schemas.
+type api struct {
+	// Routing.
+	target    Target
+	items     *itemList // set if Ask routes and retries each item of a request separately
+	broadcast bool      // Ask sends the request to every broker
+	uniqueBy  string    // the field that identifies duplicates in broadcast results
+	paged     bool      // Ask follows NextCursor
+
+	// Retries; see mayRetry.
+	readOnly   bool // executing a request twice is harmless
+	stateDepth int  // if not 0, error codes inside this many lists report the cluster's state
+
+	// Timing.
+	lane         lane
+	wait         func(req reflect.Value) time.Duration // how long the broker may hold a request
+	throttleFrom int16                                 // before this version, the broker waits instead of the client (KIP-219)
+
+	// Versions.
+	needs     func(req reflect.Value, v versionNeed) versionNeed // narrows v to suit the request's values
+	lastTxnV1 int16                                              // if not 0, the highest version while transaction.version is below 2
+	legacy    *legacyForm
+
+	// unknown lists the fields that Kafka resets in an error response: numbers to
+	// -1, records to empty and anything else to null.
+	unknown []string
 }
 
-// String returns a short description, such as "partition leader".
-func (t Target) String() string {
-	if int(t) < len(targetNames) {
-		return targetNames[t]
+// otherAPI describes any API that is not in the table.
+var otherAPI api
+
+func apiByKey(key kafka.Key) *api {
+	if key < 0 || int(key) >= len(apis) || apis[key] == nil {
+		return &otherAPI
 	}
-	return "unknown target"
+	return apis[key]
 }
 
-// Route returns the kind of broker that Kafka's own clients and brokers send a
-// request to. For APIs that this package does not know, it returns [AnyBroker].
+// apiOf returns the API of a request or response.
+func apiOf(m kwire.Message) *api {
+	key := kafka.Key(m.Info().APIKey)
+	if !belongsTo(m, key) {
+		return &otherAPI
+	}
+	return apiByKey(key)
+}
+
+// belongsTo reports whether m is the request or response of a Kafka API. It checks
+// the name too, because a private protocol may reuse Kafka's keys.
+func belongsTo(m kwire.Message, key kafka.Key) bool {
+	info := m.Info()
+	if kafka.Key(info.APIKey) != key {
+		return false
+	}
+	kind, found := strings.CutPrefix(info.Name, key.String())
+	return found && (kind == "Request" || kind == "Response")
+}
+
+// apis describes every Kafka API. The tests in conformance/routes and
+// conformance/clients check it against Kafka's own clients and brokers.
 //
-// DescribeConfigs, AlterConfigs and IncrementalAlterConfigs are an exception:
-// Route returns AnyBroker, but requests for the configuration of a broker must
-// be sent to this broker.
-func Route(key kafka.Key) Target { return routes[key] }
+// The table names fields instead of message types, so it works for any generated
+// package and links no messages.
+var apis = [...]*api{
+	kafka.KeyProduce: {
+		target: PartitionLeader, throttleFrom: 6, needs: produceNeeds, lastTxnV1: 11,
+		unknown: []string{"BaseOffset"},
+	},
+	kafka.KeyFetch: {
+		target: PartitionLeader, readOnly: true, throttleFrom: 8, lane: fetchLane, wait: fetchWait,
+		unknown: []string{"HighWatermark", "Records"},
+	},
+	kafka.KeyListOffsets: {
+		target: PartitionLeader, readOnly: true, throttleFrom: 3, needs: listOffsetsNeeds,
+		legacy: &legacyListOffsets,
+		items:  byPartition("Name", "Partitions", "PartitionIndex"),
+	},
+	kafka.KeyOffsetForLeaderEpoch: {
+		target: PartitionLeader, readOnly: true,
+		items: byPartition("Topic", "Partitions", "Partition"),
+	},
+	kafka.KeyDeleteRecords: {
+		target: PartitionLeader, throttleFrom: 1,
+		items:   byPartition("Name", "Partitions", "PartitionIndex"),
+		unknown: []string{"LowWatermark"},
+	},
+	kafka.KeyDescribeProducers: {
+		target: PartitionLeader, readOnly: true,
+		items: byPartition("Name", "PartitionIndexes", "PartitionIndex"),
+	},
+	kafka.KeyShareFetch:       {target: PartitionLeader, lane: fetchLane, wait: fetchWait},
+	kafka.KeyShareAcknowledge: {target: PartitionLeader},
+	kafka.KeyFetchSnapshot:    {target: PartitionLeader, readOnly: true},
+	kafka.KeyWriteTxnMarkers:  {target: PartitionLeader},
 
-// routes contains all APIs. The tests in conformance/routes compare it with
-// Kafka's own clients and brokers.
-var routes = map[kafka.Key]Target{
-	kafka.KeyProduce:              PartitionLeader,
-	kafka.KeyFetch:                PartitionLeader,
-	kafka.KeyListOffsets:          PartitionLeader,
-	kafka.KeyOffsetForLeaderEpoch: PartitionLeader,
-	kafka.KeyDeleteRecords:        PartitionLeader,
-	kafka.KeyDescribeProducers:    PartitionLeader,
-	kafka.KeyShareFetch:           PartitionLeader,
-	kafka.KeyShareAcknowledge:     PartitionLeader,
-	kafka.KeyFetchSnapshot:        PartitionLeader,
-	kafka.KeyWriteTxnMarkers:      PartitionLeader,
+	kafka.KeyOffsetCommit: {target: GroupCoordinator, throttleFrom: 4},
+	kafka.KeyOffsetFetch: {
+		target: GroupCoordinator, readOnly: true, throttleFrom: 4, legacy: &legacyOffsetFetch,
+		items:   byName("Groups.GroupId", "Groups.GroupId"),
+		unknown: []string{"CommittedOffset"},
+	},
+	kafka.KeyOffsetDelete: {target: GroupCoordinator},
+	kafka.KeyJoinGroup: {
+		target: GroupCoordinator, throttleFrom: 3, lane: rebalanceLane, wait: joinGroupWait,
+		unknown: []string{"ProtocolName"},
+	},
+	kafka.KeySyncGroup:  {target: GroupCoordinator, throttleFrom: 2, lane: rebalanceLane},
+	kafka.KeyHeartbeat:  {target: GroupCoordinator, throttleFrom: 2},
+	kafka.KeyLeaveGroup: {target: GroupCoordinator, throttleFrom: 2, legacy: &legacyLeaveGroup},
+	kafka.KeyDescribeGroups: {
+		target: GroupCoordinator, readOnly: true, throttleFrom: 2,
+		items: byName("Groups", "Groups.GroupId"),
+	},
+	kafka.KeyDeleteGroups: {
+		target: GroupCoordinator, throttleFrom: 1,
+		items: byName("GroupsNames", "Results.GroupId"),
+	},
+	kafka.KeyTxnOffsetCommit:        {target: GroupCoordinator, throttleFrom: 1, lastTxnV1: 4},
+	kafka.KeyConsumerGroupHeartbeat: {target: GroupCoordinator},
+	kafka.KeyConsumerGroupDescribe: {
+		target: GroupCoordinator, readOnly: true,
+		items: byName("GroupIds", "Groups.GroupId"),
+	},
+	kafka.KeyShareGroupHeartbeat: {target: GroupCoordinator},
+	kafka.KeyShareGroupDescribe: {
+		target: GroupCoordinator, readOnly: true,
+		items: byName("GroupIds", "Groups.GroupId"),
+	},
+	kafka.KeyStreamsGroupHeartbeat: {target: GroupCoordinator},
+	kafka.KeyStreamsGroupDescribe: {
+		target: GroupCoordinator, readOnly: true,
+		items: byName("GroupIds", "Groups.GroupId"),
+	},
+	kafka.KeyDescribeShareGroupOffsets: {
+		target: GroupCoordinator, readOnly: true,
+		items: byName("Groups.GroupId", "Groups.GroupId"),
+	},
+	kafka.KeyAlterShareGroupOffsets:                {target: GroupCoordinator},
+	kafka.KeyDeleteShareGroupOffsets:               {target: GroupCoordinator},
+	kafka.KeyStreamsGroupTopologyDescriptionUpdate: {target: GroupCoordinator},
 
-	kafka.KeyOffsetCommit:                          GroupCoordinator,
-	kafka.KeyOffsetFetch:                           GroupCoordinator,
-	kafka.KeyOffsetDelete:                          GroupCoordinator,
-	kafka.KeyJoinGroup:                             GroupCoordinator,
-	kafka.KeySyncGroup:                             GroupCoordinator,
-	kafka.KeyHeartbeat:                             GroupCoordinator,
-	kafka.KeyLeaveGroup:                            GroupCoordinator,
-	kafka.KeyDescribeGroups:                        GroupCoordinator,
-	kafka.KeyDeleteGroups:                          GroupCoordinator,
-	kafka.KeyTxnOffsetCommit:                       GroupCoordinator,
-	kafka.KeyConsumerGroupHeartbeat:                GroupCoordinator,
-	kafka.KeyConsumerGroupDescribe:                 GroupCoordinator,
-	kafka.KeyShareGroupHeartbeat:                   GroupCoordinator,
-	kafka.KeyShareGroupDescribe:                    GroupCoordinator,
-	kafka.KeyStreamsGroupHeartbeat:                 GroupCoordinator,
-	kafka.KeyStreamsGroupDescribe:                  GroupCoordinator,
-	kafka.KeyDescribeShareGroupOffsets:             GroupCoordinator,
-	kafka.KeyAlterShareGroupOffsets:                GroupCoordinator,
-	kafka.KeyDeleteShareGroupOffsets:               GroupCoordinator,
-	kafka.KeyStreamsGroupTopologyDescriptionUpdate: GroupCoordinator,
+	kafka.KeyInitProducerId: {
+		target: TransactionCoordinator, throttleFrom: 1,
+		unknown: []string{"ProducerEpoch"},
+	},
+	kafka.KeyAddPartitionsToTxn: {
+		target: TransactionCoordinator, throttleFrom: 1, needs: addPartitionsToTxnNeeds,
+	},
+	kafka.KeyAddOffsetsToTxn: {target: TransactionCoordinator, throttleFrom: 1},
+	kafka.KeyEndTxn:          {target: TransactionCoordinator, throttleFrom: 1, lastTxnV1: 4},
+	kafka.KeyDescribeTransactions: {
+		target: TransactionCoordinator, readOnly: true,
+		items: byName("TransactionalIds", "TransactionStates.TransactionalId"),
+	},
 
-	kafka.KeyInitProducerId:       TransactionCoordinator,
-	kafka.KeyAddPartitionsToTxn:   TransactionCoordinator,
-	kafka.KeyAddOffsetsToTxn:      TransactionCoordinator,
-	kafka.KeyEndTxn:               TransactionCoordinator,
-	kafka.KeyDescribeTransactions: TransactionCoordinator,
+	kafka.KeyInitializeShareGroupState:  {target: ShareCoordinator},
+	kafka.KeyReadShareGroupState:        {target: ShareCoordinator, readOnly: true},
+	kafka.KeyReadShareGroupStateSummary: {target: ShareCoordinator, readOnly: true},
+	kafka.KeyWriteShareGroupState:       {target: ShareCoordinator},
+	kafka.KeyDeleteShareGroupState:      {target: ShareCoordinator},
 
-	kafka.KeyInitializeShareGroupState:  ShareCoordinator,
-	kafka.KeyReadShareGroupState:        ShareCoordinator,
-	kafka.KeyReadShareGroupStateSummary: ShareCoordinator,
-	kafka.KeyWriteShareGroupState:       ShareCoordinator,
-	kafka.KeyDeleteShareGroupState:      ShareCoordinator,
-
-	kafka.KeyCreateTopics:                Controller,
-	kafka.KeyDeleteTopics:                Controller,
-	kafka.KeyCreatePartitions:            Controller,
-	kafka.KeyElectLeaders:                Controller,
-	kafka.KeyAlterPartitionReassignments: Controller,
-	kafka.KeyListPartitionReassignments:  Controller,
-	kafka.KeyAlterUserScramCredentials:   Controller,
-	kafka.KeyUpdateFeatures:              Controller,
-	kafka.KeyAlterPartition:              Controller,
-	kafka.KeyAllocateProducerIds:         Controller,
-	kafka.KeyBrokerRegistration:          Controller,
-	kafka.KeyBrokerHeartbeat:             Controller,
-	kafka.KeyControllerRegistration:      Controller,
-	kafka.KeyAssignReplicasToDirs:        Controller,
-	kafka.KeyUpdateRaftVoter:             Controller,
-	kafka.KeyEnvelope:                    Controller,
+	kafka.KeyCreateTopics: {
+		target: Controller, throttleFrom: 3, needs: createTopicsNeeds,
+		items: byName("Topics.Name", "Topics.Name"),
+	},
+	kafka.KeyDeleteTopics: {
+		target: Controller, throttleFrom: 2, legacy: &legacyDeleteTopics,
+		items: byName("Topics.Name", "Responses.Name"),
+	},
+	kafka.KeyCreatePartitions: {
+		target: Controller, throttleFrom: 1,
+		items: byName("Topics.Name", "Results.Name"),
+	},
+	kafka.KeyElectLeaders:                {target: Controller},
+	kafka.KeyAlterPartitionReassignments: {target: Controller},
+	kafka.KeyListPartitionReassignments:  {target: Controller, readOnly: true},
+	kafka.KeyAlterUserScramCredentials:   {target: Controller},
+	kafka.KeyUpdateFeatures:              {target: Controller, needs: validateOnlyNeeds},
+	kafka.KeyAlterPartition:              {target: Controller},
+	kafka.KeyAllocateProducerIds:         {target: Controller},
+	kafka.KeyBrokerRegistration:          {target: Controller},
+	kafka.KeyBrokerHeartbeat:             {target: Controller},
+	kafka.KeyControllerRegistration:      {target: Controller},
+	kafka.KeyAssignReplicasToDirs:        {target: Controller},
+	kafka.KeyUpdateRaftVoter:             {target: Controller},
+	kafka.KeyEnvelope:                    {target: Controller},
 
 	// Each broker only knows its own groups, transactions, directories and clients.
-	kafka.KeyListGroups:          ParticularBroker,
-	kafka.KeyListTransactions:    ParticularBroker,
-	kafka.KeyDescribeLogDirs:     ParticularBroker,
-	kafka.KeyAlterReplicaLogDirs: ParticularBroker,
-	kafka.KeyPushTelemetry:       ParticularBroker,
-	kafka.KeySaslHandshake:       ParticularBroker,
-	kafka.KeySaslAuthenticate:    ParticularBroker,
-	kafka.KeyApiVersions:         ParticularBroker,
-	kafka.KeyVote:                ParticularBroker,
-	kafka.KeyBeginQuorumEpoch:    ParticularBroker,
-	kafka.KeyEndQuorumEpoch:      ParticularBroker,
+	kafka.KeyListGroups: {
+		target: ParticularBroker, readOnly: true, throttleFrom: 2, broadcast: true, uniqueBy: "GroupId",
+	},
+	kafka.KeyListTransactions: {
+		target: ParticularBroker, readOnly: true, broadcast: true, uniqueBy: "TransactionalId",
+	},
+	kafka.KeyDescribeLogDirs: {
+		target: ParticularBroker, readOnly: true, throttleFrom: 1, broadcast: true, stateDepth: 1,
+	},
+	kafka.KeyAlterReplicaLogDirs: {target: ParticularBroker, throttleFrom: 1},
+	kafka.KeyPushTelemetry:       {target: ParticularBroker},
+	kafka.KeySaslHandshake:       {target: ParticularBroker},
+	kafka.KeySaslAuthenticate:    {target: ParticularBroker},
+	kafka.KeyApiVersions:         {target: ParticularBroker, readOnly: true, throttleFrom: 2},
+	kafka.KeyVote:                {target: ParticularBroker},
+	kafka.KeyBeginQuorumEpoch:    {target: ParticularBroker},
+	kafka.KeyEndQuorumEpoch:      {target: ParticularBroker},
 
 	// Every broker answers these, or forwards them to the controller.
-	kafka.KeyMetadata:                     AnyBroker,
-	kafka.KeyFindCoordinator:              AnyBroker,
-	kafka.KeyDescribeAcls:                 AnyBroker,
-	kafka.KeyCreateAcls:                   AnyBroker,
-	kafka.KeyDeleteAcls:                   AnyBroker,
-	kafka.KeyDescribeConfigs:              AnyBroker,
-	kafka.KeyAlterConfigs:                 AnyBroker,
-	kafka.KeyIncrementalAlterConfigs:      AnyBroker,
-	kafka.KeyListConfigResources:          AnyBroker,
-	kafka.KeyDescribeCluster:              AnyBroker,
-	kafka.KeyDescribeTopicPartitions:      AnyBroker,
-	kafka.KeyDescribeClientQuotas:         AnyBroker,
-	kafka.KeyAlterClientQuotas:            AnyBroker,
-	kafka.KeyDescribeUserScramCredentials: AnyBroker,
-	kafka.KeyCreateDelegationToken:        AnyBroker,
-	kafka.KeyRenewDelegationToken:         AnyBroker,
-	kafka.KeyExpireDelegationToken:        AnyBroker,
-	kafka.KeyDescribeDelegationToken:      AnyBroker,
-	kafka.KeyGetTelemetrySubscriptions:    AnyBroker,
-	kafka.KeyDescribeQuorum:               AnyBroker,
-	kafka.KeyAddRaftVoter:                 AnyBroker,
-	kafka.KeyRemoveRaftVoter:              AnyBroker,
-	kafka.KeyUnregisterBroker:             AnyBroker,
-	kafka.KeyUnregisterController:         AnyBroker,
+	kafka.KeyMetadata: {
+		target: AnyBroker, readOnly: true, throttleFrom: 6, stateDepth: 2, needs: metadataNeeds,
+		legacy: &legacyMetadata,
+	},
+	kafka.KeyFindCoordinator: {
+		target: AnyBroker, readOnly: true, throttleFrom: 2, needs: findCoordinatorNeeds,
+		legacy:  &legacyFindCoordinator,
+		items:   byName("CoordinatorKeys", "Coordinators.Key"),
+		unknown: []string{"NodeId", "Port"},
+	},
+	kafka.KeyDescribeAcls: {target: AnyBroker, readOnly: true, throttleFrom: 1},
+	kafka.KeyCreateAcls:   {target: AnyBroker, throttleFrom: 1},
+	kafka.KeyDeleteAcls:   {target: AnyBroker, throttleFrom: 1},
+	kafka.KeyDescribeConfigs: {
+		target: AnyBroker, readOnly: true, throttleFrom: 2, legacy: &legacyDescribeConfigs,
+		items: byResource("Results"),
+	},
+	kafka.KeyAlterConfigs:                 {target: AnyBroker, throttleFrom: 1, items: byResource("Responses")},
+	kafka.KeyIncrementalAlterConfigs:      {target: AnyBroker, items: byResource("Responses")},
+	kafka.KeyListConfigResources:          {target: AnyBroker, readOnly: true},
+	kafka.KeyDescribeCluster:              {target: AnyBroker, readOnly: true},
+	kafka.KeyDescribeTopicPartitions:      {target: AnyBroker, readOnly: true, stateDepth: 2, paged: true},
+	kafka.KeyDescribeClientQuotas:         {target: AnyBroker, readOnly: true, unknown: []string{"Entries"}},
+	kafka.KeyAlterClientQuotas:            {target: AnyBroker},
+	kafka.KeyDescribeUserScramCredentials: {target: AnyBroker, readOnly: true},
+	kafka.KeyCreateDelegationToken: {
+		target: AnyBroker, throttleFrom: 1,
+		unknown: []string{"IssueTimestampMs", "ExpiryTimestampMs", "MaxTimestampMs"},
+	},
+	kafka.KeyRenewDelegationToken:      {target: AnyBroker, throttleFrom: 1},
+	kafka.KeyExpireDelegationToken:     {target: AnyBroker, throttleFrom: 1},
+	kafka.KeyDescribeDelegationToken:   {target: AnyBroker, readOnly: true, throttleFrom: 1},
+	kafka.KeyGetTelemetrySubscriptions: {target: AnyBroker},
+	kafka.KeyDescribeQuorum:            {target: AnyBroker, readOnly: true},
+	kafka.KeyAddRaftVoter:              {target: AnyBroker},
+	kafka.KeyRemoveRaftVoter:           {target: AnyBroker},
+	kafka.KeyUnregisterBroker:          {target: AnyBroker},
+	kafka.KeyUnregisterController:      {target: AnyBroker},
 }

@@ -9,18 +9,13 @@ import (
 // The table of routes must contain all APIs. A missing one would go to any
 // broker.
 func TestEveryAPIHasARoute(t *testing.T) {
-	n := 0
 	for _, key := range kafka.Keys() {
 		if _, found := kafka.RequestInfo(key); !found {
 			continue // kgen supports no version
 		}
-		n++
-		if _, found := routes[key]; !found {
+		if apiByKey(key) == &otherAPI {
 			t.Errorf("%s has no route", key)
 		}
-	}
-	if len(routes) != n {
-		t.Errorf("found %d routes, want %d", len(routes), n)
 	}
 }
 

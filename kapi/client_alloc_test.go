@@ -24,7 +24,9 @@ func TestRequestAllocations(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer l.Close()
-	go answerWithoutAllocating(l, hextest.Bytes(t, "00000010 00000000 0000 00000001 0012 0000 0000"))
+	for range 2 { // the pool and Any
+		go answerWithoutAllocating(l, hextest.Bytes(t, "00000010 00000000 0000 00000001 0012 0000 0000"))
+	}
 	c, err := kapi.Connect(t.Context(), l.Addr().String(), "test")
 	if err != nil {
 		t.Fatal(err)
@@ -69,7 +71,7 @@ func answerWithoutAllocating(l net.Listener, answer []byte) {
 		if _, err := io.ReadFull(conn, frame[:binary.BigEndian.Uint32(frame)]); err != nil {
 			return
 		}
-		copy(answer[4:8], frame[4:8]) // the correlation id
+		copy(answer[4:8], frame[4:8]) // the correlation ID
 		if answer[9] = 0; frame[3] != 0 {
 			answer[9] = byte(kerror.UnsupportedVersion)
 		}

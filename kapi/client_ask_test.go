@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -44,14 +45,14 @@ func TestAskRoutes(t *testing.T) {
 // ends.
 func TestAskRetries(t *testing.T) {
 	p, c := startPair(t)
-	for _, code := range []kerror.Code{kerror.NotController, kerror.RequestTimedOut} {
+	for _, code := range []kerror.Code{kerror.NotController, kerror.ThrottlingQuotaExceeded} {
 		p.refusals.Store(2)
 		p.code = code
 		if _, err := kapi.Ask(t.Context(), c, create); err != nil || p.refusals.Load() != 0 {
 			t.Errorf("after two responses with %s: got error %v with %d refusals left, want neither", code, err, p.refusals.Load())
 		}
 	}
-	for _, code := range []kerror.Code{kerror.PolicyViolation, kerror.UnknownTopicOrPartition} {
+	for _, code := range []kerror.Code{kerror.PolicyViolation, kerror.UnknownTopicOrPartition, kerror.RequestTimedOut} {
 		p.refusals.Store(2)
 		p.code = code
 		resp, err := kapi.Ask(t.Context(), c, create)
@@ -83,6 +84,7 @@ func TestAskRetries(t *testing.T) {
 // one must use a new connection.
 func TestReconnects(t *testing.T) {
 	p, c := startPair(t)
+	c.Patience = -1
 	for name, ask := range map[string]func() error{
 		"Ask": func() error {
 			_, err := kapi.Ask(t.Context(), c, create)
@@ -138,9 +140,8 @@ func TestTimeoutOfSilentBroker(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer l.Close()
-	c.Timeout = 10 * time.Millisecond
-	start := time.Now()
-	if _, err := kapi.Ask(t.Context(), c, create); err == nil || time.Since(start) > 10*time.Second {
-		t.Errorf("got error %[2]v after %[1]v, want a timeout after 10ms", time.Since(start), err)
+	c.Timeout, c.Patience = 10*time.Millisecond, -1
+	if _, err := kapi.Ask(t.Context(), c, create); !errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, os.ErrDeadlineExceeded) {
+		t.Errorf("got error %v, want a timeout", err)
 	}
 }

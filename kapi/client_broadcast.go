@@ -7,95 +7,105 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/kerror"
-	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// asksAll contains the requests that each broker answers only for itself.
-var asksAll = map[kafka.Key]bool{kafka.KeyListGroups: true, kafka.KeyListTransactions: true, kafka.KeyDescribeLogDirs: true}
-
-// AskAll sends a request to every broker at the same time and returns the
-// responses by node id. Use it for DescribeLogDirs, because [Ask] joins the
-// responses and these do not contain the broker that has the directories.
+// AskAll sends a request to every broker concurrently and returns the responses by node
+// ID. Use it when it matters which broker a result came from, as for DescribeLogDirs.
 //
-// For each broker, AskAll retries and returns errors like Ask. If some brokers
-// fail, it returns the responses of the others, and an error that contains the
-// node id and the error of each broker that has failed.
+// AskAll retries like [Ask], except that it does not wait for an unreachable broker. If
+// some brokers fail, it returns the other responses and an error that names each failure.
 func AskAll[R kwire.Message](ctx context.Context, c *Cluster, req Request[R]) (map[int32]R, error) {
-	answers, err := c.askAll(ctx, req, req.NewResponse())
-	all := make(map[int32]R, len(answers))
-	for _, a := range answers {
-		all[a.node] = a.resp.(R)
+	responses, err := c.session().broadcast(ctx, req, req.NewResponse())
+	byNode := make(map[int32]R, len(responses))
+	for _, r := range responses {
+		byNode[r.from.number] = r.resp.(R)
 	}
-	return all, err
+	return byNode, err
 }
 
-// An answer is the response of one broker.
-type answer struct {
-	node int32 // or -1 if unknown
+type brokerResponse struct {
+	from routeKey
 	addr string
 	resp kwire.Message
 }
 
-// askAll is like AskAll for any type of message.
-func (c *Cluster) askAll(ctx context.Context, req, resp kwire.Message) ([]answer, error) {
-	brokers, err := c.lookUpBrokers(ctx) // always, because there may be a new one
-	var answers []answer
-	for _, b := range brokers {
-		answers = append(answers, answer{node: b.NodeId, addr: address(b.Host, b.Port)})
-	}
-	if errors.Is(err, kwire.ErrUnsupportedVersion) {
-		answers = []answer{{node: -1}} // a test server without Metadata is the only broker
-	} else if err != nil {
+// broadcast implements AskAll. Only the type of resp matters.
+func (s *session) broadcast(ctx context.Context, req, resp kwire.Message) ([]brokerResponse, error) {
+	var all []brokerResponse
+	err := s.retry(ctx, func() (again bool, err error) {
+		all, err = s.recipients(ctx)
+		return isTemporary(err), err
+	})
+	if err != nil {
 		return nil, err
 	}
-	err = together(len(answers), func(i int) error {
-		a := &answers[i]
-		err := c.retry(ctx, notRetried, func() error {
-			var conn *Conn
-			var err error
-			if a.node < 0 {
-				conn, err = c.takeAny(ctx)
-			} else {
-				conn, err = c.takeBroker(ctx, a.node)
-			}
-			if err == nil {
-				a.resp, err = conn.call(ctx, req, newLike(resp))
-			}
-			return err
-		})
-		if err != nil {
-			return fmt.Errorf("broker %d: %w", a.node, err)
+	errs := make([]error, len(all))
+	runConcurrently(len(all), func(i int) {
+		all[i].resp, errs[i] = s.askWhole(ctx, all[i].from, req, newLike(resp))
+		if errs[i] != nil {
+			errs[i] = fmt.Errorf("broker %d: %w", all[i].from.number, errs[i])
 		}
-		return nil
 	})
-	return slices.DeleteFunc(answers, func(a answer) bool { return a.resp == nil }), err
+	return slices.DeleteFunc(all, func(r brokerResponse) bool { return r.resp == nil }), errors.Join(errs...)
 }
 
-// joinAnswers joins the lists in the responses of several brokers. The other
-// fields are those of the first response with an error code, or of the first one.
-func joinAnswers(answers []answer) kwire.Message {
-	if len(answers) == 0 {
+// recipients lists the brokers. It bypasses the cache, which may lack a new one.
+func (s *session) recipients(ctx context.Context) ([]brokerResponse, error) {
+	metadata, err := s.metadata(ctx, []string{})
+	switch {
+	case errors.Is(err, kwire.ErrUnsupportedVersion):
+		// A test server without Metadata is the only broker.
+		return []brokerResponse{{from: routeKey{target: AnyBroker, number: -1}}}, nil
+	case err != nil:
+		return nil, err
+	case len(metadata.Brokers) == 0:
+		return nil, errNoBrokers
+	}
+	all := make([]brokerResponse, len(metadata.Brokers))
+	for i, b := range metadata.Brokers {
+		all[i] = brokerResponse{from: routeKey{target: ParticularBroker, number: b.NodeId}, addr: hostPort(b.Host, b.Port)}
+	}
+	return all, nil
+}
+
+// mergeBroadcast concatenates the lists in the responses. The other fields come from the
+// first response with an error code, or else from the first response.
+func mergeBroadcast(responses []brokerResponse, uniqueBy string) kwire.Message {
+	if len(responses) == 0 {
 		return nil
 	}
-	first := max(0, slices.IndexFunc(answers, func(a answer) bool {
-		code, _ := kreflect.ErrorCode(a.resp)
-		return code != kerror.None
-	}))
-	joined := reflect.ValueOf(answers[first].resp).Elem()
-	seen := map[string]bool{answers[first].addr: true} // a test server can have several node ids
-	for _, a := range answers {
-		if seen[a.addr] {
+	failed := slices.IndexFunc(responses, func(r brokerResponse) bool { return isSet(field(r.resp, "ErrorCode")) })
+	base := responses[max(0, failed)]
+	merged := body(base.resp)
+	for i := range merged.NumField() {
+		list := merged.Field(i)
+		if list.Kind() != reflect.Slice {
 			continue
 		}
-		seen[a.addr] = true
-		for f := range joined.NumField() {
-			if list := joined.Field(f); list.Kind() == reflect.Slice {
-				list.Set(reflect.AppendSlice(list, reflect.ValueOf(a.resp).Elem().Field(f)))
+		seen := map[string]bool{base.addr: true} // a test server can have several node IDs
+		for _, r := range responses {
+			if !seen[r.addr] {
+				seen[r.addr] = true
+				list.Set(reflect.AppendSlice(list, body(r.resp).Field(i)))
 			}
 		}
+		if uniqueBy != "" {
+			removeDuplicates(list, uniqueBy)
+		}
 	}
-	return answers[first].resp
+	return base.resp
+}
+
+// removeDuplicates keeps the first element with each ID. Two brokers list the same group
+// or transaction while its coordinator moves.
+func removeDuplicates(list reflect.Value, idField string) {
+	seen := map[string]bool{}
+	for i := range list.Len() {
+		if id := fieldOrSelf(list.Index(i), idField).String(); !seen[id] {
+			list.Index(len(seen)).Set(list.Index(i))
+			seen[id] = true
+		}
+	}
+	list.SetLen(len(seen))
 }

@@ -43,7 +43,7 @@ func TestAskAllByNode(t *testing.T) {
 	c.nodes[1].Close()
 	got, err = kapi.AskAll(t.Context(), c.Cluster, kafka.NewDescribeLogDirsRequest())
 	if check(got, 1, 3); err == nil || !strings.Contains(err.Error(), "broker 2: ") {
-		t.Errorf("broker 2 is down: got error %v, want one that contains its node id", err)
+		t.Errorf("broker 2 is down: got error %v, want one that contains its node ID", err)
 	}
 }
 
@@ -86,7 +86,7 @@ func TestAskAllWithoutMetadata(t *testing.T) {
 	}
 }
 
-// If several node ids share an address, Ask must not return its groups twice.
+// If several node IDs share an address, Ask must not return its groups twice.
 func TestAskAllSharedAddress(t *testing.T) {
 	var first, second kapi.Server
 	kapi.Handle(&first, func(_ *kafka.RequestHeader, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {

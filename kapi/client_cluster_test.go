@@ -109,8 +109,8 @@ func TestAnyUsesAnotherBroker(t *testing.T) {
 		t.Fatal(err)
 	}
 	p.first.Close()
-	if _, err := c.Metadata(t.Context()); err == nil {
-		t.Fatal("got a response from a closed broker")
+	if _, err := c.Metadata(t.Context()); err != nil {
+		t.Fatalf("Metadata did not fail over: %v", err)
 	}
 	for range 2 {
 		conn, err := c.Any(t.Context())

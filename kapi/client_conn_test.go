@@ -125,7 +125,7 @@ func TestDialTLS(t *testing.T) {
 }
 
 // The error for an empty response must be about its size, not about its
-// correlation id.
+// correlation ID.
 func TestEmptyResponse(t *testing.T) {
 	ours, theirs := net.Pipe()
 	defer ours.Close()
@@ -143,7 +143,7 @@ func TestEmptyResponse(t *testing.T) {
 func TestInvalidResponse(t *testing.T) {
 	for response, want := range map[string]string{
 		"00000006 00000003 0000":              "need 4 bytes, have 2", // half the number of brokers
-		"0000000c 00000009 00000000 00000000": "correlation id 9, want 3",
+		"0000000c 00000009 00000000 00000000": "correlation ID 9, want 3",
 		"0000000c 00000003 00000000 00000000": "",
 	} {
 		ours, theirs := net.Pipe()

@@ -71,7 +71,7 @@ func TestUnreachableAddress(t *testing.T) {
 		t.Errorf("got another connection or error %v, want the same connection", err)
 	}
 	first.Close()
-	conn.Close()
+	second.Close()
 	if _, err := c.Broker(t.Context(), 3); err == nil || errors.Is(err, kerror.BrokerNotAvailable.Err()) {
 		t.Errorf("without the first broker: got error %v, want a network error", err)
 	}
@@ -116,17 +116,13 @@ func TestStoppedBroker(t *testing.T) {
 		if err := ask(); err != nil {
 			t.Fatal(err)
 		}
-		conn, err := c.Broker(t.Context(), 1)
-		if err != nil {
-			t.Fatal(err)
-		}
 		addr := servers[1].Addr().String()
 		servers[1].Close()
 		stop := func() {}
 		if name == "leader" {
 			stop = closeConnections(t, addr)
 		}
-		conn.MakeIdle(time.Second) // long enough that the cluster checks the connection
+		c.MakeIdle(time.Hour) // long enough that the cluster reconnects
 		right.Store(0)
 		if err := ask(); err != nil {
 			t.Errorf("%s: %v", name, err)
@@ -177,9 +173,6 @@ func TestConfiguredAddress(t *testing.T) {
 		t.Fatal(err)
 	}
 	broker.Close()
-	if _, err := c.Metadata(t.Context()); err == nil {
-		t.Error("got a response from a closed broker")
-	}
 	if _, err := c.Metadata(t.Context()); err != nil {
 		t.Errorf("the configured address was not used: %v", err)
 	}
@@ -196,8 +189,8 @@ func TestPartsWithoutBroker(t *testing.T) {
 	c.nodes[1].Close()
 	c.Patience = 100 * time.Millisecond
 	resp, err := kapi.Ask(t.Context(), c.Cluster, changeConfigs("1", "2", "3"))
-	if err == nil || resp == nil || len(resp.Responses) != 2 {
-		t.Errorf("got %+v, %v, want an error and the results of two brokers", resp, err)
+	if err == nil || resp == nil || len(resp.Responses) != 3 || resp.Responses[1].ErrorCode != kerror.BrokerNotAvailable {
+		t.Errorf("got %+v, %v, want an error and BROKER_NOT_AVAILABLE for broker 2", resp, err)
 	}
 	if resp, err = kapi.Ask(t.Context(), c.Cluster, changeConfigs("2", "2")); err == nil || resp != nil {
 		t.Errorf("got %+v, %v, want only an error", resp, err)

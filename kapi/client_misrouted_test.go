@@ -108,7 +108,7 @@ func TestMisroutedMetadata(t *testing.T) {
 	}
 }
 
-// Several brokers can share an address, for example that of a proxy. Their node ids
+// Several brokers can share an address, for example that of a proxy. Their node IDs
 // must not be checked.
 func TestSharedAddress(t *testing.T) {
 	var s kapi.Server

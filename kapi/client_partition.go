@@ -8,6 +8,7 @@ import (
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
 )
 
 // maxFetch is the number of bytes that [Cluster.Fetch] asks for. A response can
@@ -22,25 +23,21 @@ const maxFetch = 8 << 20
 //
 // The result is empty at the end of the partition, and only there. If the broker
 // needs more time to read the records, for example from remote storage or
-// because of a quota, Fetch asks again until [Cluster.Patience] is used up.
-//
-// Fetch sends the request to the leader of the partition. After a retriable
-// error code, such as after a change of the leader, it tries again in the same
-// way. It returns other codes as errors.
+// because of a quota, Fetch retries for up to [Cluster.Patience]. It also retries after
+// every retriable error code, and returns other codes as errors.
 func (c *Cluster) Fetch(ctx context.Context, topic string, partition int32, offset int64) ([]byte, error) {
 	p := *kafka.NewFetchRequestPartition()
 	p.Partition, p.FetchOffset, p.PartitionMaxBytes = partition, offset, maxFetch
 	req := kafka.NewFetchRequest()
 	req.MaxBytes, req.MaxWaitMs = maxFetch, 100
 	var data []byte
-	err := c.retry(ctx, nil, func() error {
-		leader, t, err := c.leader(ctx, topic, partition)
-		if err != nil {
-			return err
-		}
-		req.Topics = []kafka.FetchRequestTopic{{Topic: topic, TopicId: t.TopicId, Partitions: []kafka.FetchRequestPartition{p}}}
-		resp := kafka.NewFetchResponse()
-		if _, err = leader.call(ctx, req, resp); err != nil {
+	s := c.session()
+	err := s.retryAtLeader(ctx, topic, partition, func(leader route) error {
+		req.Topics = []kafka.FetchRequestTopic{{
+			Topic: topic, TopicId: leader.topicID, Partitions: []kafka.FetchRequestPartition{p},
+		}}
+		resp := req.NewResponse()
+		if err := s.call(ctx, leader, req, resp); err != nil {
 			return err
 		}
 		if len(resp.Responses) == 0 && resp.ThrottleTimeMs > 0 {
@@ -51,7 +48,8 @@ func (c *Cluster) Fetch(ctx context.Context, topic string, partition int32, offs
 		}
 		found := resp.Responses[0].Partitions[0]
 		if len(found.Records) == 0 && found.HighWatermark > offset {
-			return fmt.Errorf("%s-%d: the broker has records up to offset %d but returns none from %d: %w", topic, partition, found.HighWatermark, offset, errNotReady)
+			return fmt.Errorf("%s-%d: the broker has records up to offset %d but returned none at %d: %w",
+				topic, partition, found.HighWatermark, offset, errNotReady)
 		}
 		data = found.Records
 		return nil
@@ -68,25 +66,24 @@ var errNotReady = errors.New("the broker needs more time")
 // until all in-sync replicas have the records and returns the offset of the first
 // one.
 //
-// Produce retries and returns errors like [Cluster.Fetch]. If a failed attempt
-// was stored nevertheless, a retry stores the records a second time.
+// Delivery is at least once: Produce retries after every retriable error code, even if
+// the broker may have stored the batch. It returns an error if the connection is lost
+// after the batch was sent.
 func (c *Cluster) Produce(ctx context.Context, topic string, partition int32, batch []byte) (offset int64, err error) {
 	if hasSecondBatch(batch) {
-		return 0, fmt.Errorf("%s-%d: a Produce request can only contain one record batch for a partition: %w", topic, partition, kerror.InvalidRecord.Err())
+		return 0, fmt.Errorf("%s-%d: a Produce request can only contain one record batch for a partition: %w",
+			topic, partition, kerror.InvalidRecord.Err())
 	}
 	req := kafka.NewProduceRequest()
 	req.Acks, req.TimeoutMs = -1, 30_000
 	resp := kafka.NewProduceResponse()
-	err = c.retry(ctx, nil, func() error {
-		leader, t, err := c.leader(ctx, topic, partition)
-		if err != nil {
-			return err
-		}
+	s := c.session()
+	err = s.retryAtLeader(ctx, topic, partition, func(leader route) error {
 		req.TopicData = []kafka.ProduceRequestTopicProduceData{{
-			Name: topic, TopicId: t.TopicId, PartitionData: []kafka.ProduceRequestPartitionProduceData{{Index: partition, Records: batch}},
+			Name: topic, TopicId: leader.topicID,
+			PartitionData: []kafka.ProduceRequestPartitionProduceData{{Index: partition, Records: batch}},
 		}}
-		_, err = leader.call(ctx, req, resp)
-		return err
+		return s.call(ctx, leader, req, resp)
 	})
 	if err != nil {
 		return 0, err
@@ -103,44 +100,19 @@ func hasSecondBatch(data []byte) bool {
 	return len(data) > sizeEnd && uint64(binary.BigEndian.Uint32(data[8:]))+sizeEnd < uint64(len(data))
 }
 
-// leader returns a connection to the leader of a partition that no other
-// goroutine uses, and the metadata of the topic. The metadata is cached until a broker
-// cannot be reached or returns a retriable error code.
-func (c *Cluster) leader(ctx context.Context, topic string, partition int32) (*Conn, *kafka.MetadataResponseTopic, error) {
-	fail := func(code kerror.Code) (*Conn, *kafka.MetadataResponseTopic, error) {
-		return nil, nil, fmt.Errorf("%s-%d: %w", topic, partition, code.Err())
+// retryAtLeader calls attempt with the route to a partition's leader. Unlike Ask, it
+// retries after every retriable code, so it also waits for a new topic to appear.
+func (s *session) retryAtLeader(ctx context.Context, topic string, partition int32, attempt func(route) error) error {
+	return s.retry(ctx, func() (bool, error) {
+		err := attempt(s.resolveOne(ctx, routeKey{PartitionLeader, topic, partition}))
+		return isTemporary(err) || codeOf(err).Retriable() || errors.Is(err, errNotReady), err
+	})
+}
+
+// call is like send but also returns the first error code in the response.
+func (s *session) call(ctx context.Context, r route, req, resp kwire.Message) error {
+	if err := s.send(ctx, r, req, resp); err != nil {
+		return err
 	}
-	c.mu.Lock()
-	t := c.topics[topic]
-	c.mu.Unlock()
-	if t == nil {
-		all, err := c.Metadata(ctx, topic)
-		if err != nil {
-			return nil, nil, err
-		}
-		if t = all.FindTopic(topic); t == nil {
-			return fail(kerror.UnknownTopicOrPartition)
-		}
-		if t.ErrorCode != kerror.None {
-			return fail(t.ErrorCode)
-		}
-		c.mu.Lock()
-		c.topics[topic] = t
-		c.mu.Unlock()
-	}
-	for _, p := range t.Partitions {
-		switch {
-		case p.PartitionIndex != partition:
-		case p.LeaderId < 0:
-			return fail(kerror.LeaderNotAvailable)
-		default:
-			addr, err := c.addressOf(ctx, p.LeaderId)
-			if err != nil {
-				return nil, nil, err
-			}
-			conn, err := c.takeResponsible(ctx, addr)
-			return conn, t, err
-		}
-	}
-	return fail(kerror.UnknownTopicOrPartition)
+	return s.check(resp, r.addr)
 }

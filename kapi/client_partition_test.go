@@ -35,6 +35,7 @@ func TestPartition(t *testing.T) {
 		t.Errorf("looked up the leader %d times, want 2: at the start and after the refused request", p.lookUps)
 	}
 	p.second.Close()
+	c.Patience = -1
 	if _, err := c.Fetch(t.Context(), "t", 0, 0); err == nil {
 		t.Error("got a response from a closed broker")
 	}
@@ -44,7 +45,6 @@ func TestPartition(t *testing.T) {
 	if _, err := c.Fetch(t.Context(), "t", 0, 0); err != nil {
 		t.Errorf("Fetch after the leader has moved: %v", err)
 	}
-	c.Patience = -1
 	for _, bad := range []struct {
 		topic     string
 		partition int32

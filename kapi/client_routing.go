@@ -1,183 +1,229 @@
 package kapi
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
-	"reflect"
 	"strconv"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kenum"
 	"github.com/kgen-go/kgen/kerror"
-	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// anyPlace means any broker, instead of an address.
-const anyPlace = ""
-
-// takePlace returns a connection to a broker that no other goroutine uses.
-func (c *Cluster) takePlace(ctx context.Context, addr string) (*Conn, error) {
-	if addr == anyPlace {
-		return c.takeAny(ctx)
-	}
-	return c.takeResponsible(ctx, addr)
-}
-
-// subject returns what determines the broker for a request: the id of a group or
-// transaction, or the node id of the broker whose configuration it is about. It
-// is empty if there is none.
-func subject(req kwire.Message) string {
-	var entity kreflect.Entity
-	switch Route(kafka.Key(req.Info().APIKey)) {
+// requestRoute returns the routing key of a request that is sent whole.
+func (a *api) requestRoute(req kwire.Message) routeKey {
+	var id string
+	switch a.target {
 	case GroupCoordinator:
-		entity = kreflect.GroupID
+		id = stringValue(field(req, "GroupId")).Value
 	case TransactionCoordinator:
-		entity = kreflect.TransactionalID
+		id = transactionalID(req)
+	}
+	return a.routeByID(id)
+}
+
+func transactionalID(req kwire.Message) string {
+	if list := field(req, "Transactions"); isSet(list) {
+		return list.Index(0).FieldByName("TransactionalId").String()
+	}
+	return cmp.Or(stringValue(field(req, "TransactionalId")).Value, stringValue(field(req, "V3AndBelowTransactionalId")).Value)
+}
+
+// routeByID returns the routing key for a group or transactional ID, which may be empty.
+func (a *api) routeByID(id string) routeKey {
+	switch {
+	case a.target == Controller:
+		return routeKey{target: Controller}
+	case id != "" && (a.target == GroupCoordinator || a.target == TransactionCoordinator):
+		return routeKey{target: a.target, name: id}
+	}
+	return routeKey{target: AnyBroker}
+}
+
+// itemRoute returns the routing key of one item of a request.
+func (a *api) itemRoute(item entryKey) (routeKey, error) {
+	if a.target == PartitionLeader {
+		return routeKey{PartitionLeader, item.name, item.number}, nil
+	}
+	resource := kenum.ConfigResourceType(item.number)
+	isBroker := resource == kenum.ConfigResourceTypeBroker || resource == kenum.ConfigResourceTypeBrokerLogger
+	if !isBroker || item.name == "" { // an empty name means the defaults for all brokers
+		return a.routeByID(item.name), nil
+	}
+	node, err := strconv.ParseInt(item.name, 10, 32)
+	if err != nil {
+		return routeKey{}, fmt.Errorf("invalid broker %q: want a node ID", item.name)
+	}
+	return routeKey{target: ParticularBroker, number: int32(node)}, nil
+}
+
+func (s *session) resolveOne(ctx context.Context, key routeKey) route {
+	if r, found := s.cluster.routes.get(key); found {
+		return r
+	}
+	return s.lookUp(ctx, []routeKey{key})[0]
+}
+
+// lookUp fetches and caches the route for each key. The keys have the same target, and
+// each can fail on its own.
+func (s *session) lookUp(ctx context.Context, keys []routeKey) []route {
+	names := make([]string, len(keys))
+	for i, key := range keys {
+		names[i] = key.name
+	}
+	var found map[routeKey]route
+	var err error
+	switch target := keys[0].target; target {
+	case GroupCoordinator, TransactionCoordinator:
+		found, err = s.findCoordinators(ctx, target, unique(names))
+	case PartitionLeader:
+		found, err = s.findLeaders(ctx, unique(names))
 	default:
-		if resources := field(req, "Resources"); elements(resources) > 0 {
-			return subjectOf(resources.Index(0))
+		found, err = s.findLeaders(ctx, []string{})
+	}
+	s.cluster.routes.add(found)
+	routes := make([]route, len(keys))
+	for i, key := range keys {
+		r, listed := found[key]
+		switch {
+		case err != nil:
+			r.err = err
+		case !listed:
+			r.err = missingRoute(key, found)
 		}
-		return ""
+		if errors.Is(r.err, errNoResponse) && isTimeout(r.err) && s.interrupted(ctx) == nil {
+			r.err = mark(r.err, errUnreachable) // the next lookup goes to another broker
+		}
+		routes[i] = r
 	}
-	for p := range kreflect.Visit(req, highest(req), entity) {
-		return p.Text()
-	}
-	return ""
+	return routes
 }
 
-// subjectOf is like subject for an item of a request.
-func subjectOf(item reflect.Value) string {
-	if item.Kind() == reflect.String {
-		return item.String()
+// wholeTopic is the partition number under which findLeaders reports a topic's error.
+const wholeTopic = -1
+
+// missingRoute explains why the metadata has no route for key.
+func missingRoute(key routeKey, found map[routeKey]route) error {
+	switch key.target {
+	case Controller:
+		return fmt.Errorf("the cluster has no active controller: %w", kerror.NotController.Err())
+	case ParticularBroker:
+		return fmt.Errorf("no broker with node ID %d: %w", key.number, kerror.BrokerNotAvailable.Err())
 	}
-	if id := item.FieldByName("GroupId"); id.IsValid() {
-		return id.String()
-	}
-	if kind := item.FieldByName("ResourceType"); kind.IsValid() {
-		switch kenum.ConfigResourceType(kind.Int()) {
-		case kenum.ConfigResourceTypeBroker, kenum.ConfigResourceTypeBrokerLogger:
-			return item.FieldByName("ResourceName").String()
-		}
-	}
-	return ""
+	topicErr := found[routeKey{PartitionLeader, key.name, wholeTopic}].err
+	return fmt.Errorf("%s-%d: %w", key.name, key.number, cmp.Or(topicErr, kerror.UnknownTopicOrPartition.Err()))
 }
 
-// findPlaces sets places to the addresses of the brokers for the given subjects of
-// a request. They must be empty before.
-func (c *Cluster) findPlaces(ctx context.Context, req kwire.Message, subjects, places []string) error {
-	key := kafka.Key(req.Info().APIKey)
-	switch target := Route(key); {
-	case target == Controller:
-		addr, err := c.controllerAddress(ctx)
-		for i := range places {
-			places[i] = addr
-		}
-		return err
-	case target == GroupCoordinator:
-		return c.coordinatorAddresses(ctx, kenum.CoordinatorTypeGroup, subjects, places)
-	case target == TransactionCoordinator:
-		return c.coordinatorAddresses(ctx, kenum.CoordinatorTypeTransaction, subjects, places)
-	case isConfigs(key):
-		for i, name := range subjects {
-			if name == "" {
-				continue // a topic, or the defaults for all brokers
-			}
-			node, err := strconv.ParseInt(name, 10, 32)
-			if err != nil {
-				return fmt.Errorf("%s: invalid broker %q: want a node id", req.Info().Name, name)
-			}
-			if places[i], err = c.addressOf(ctx, int32(node)); err != nil {
-				return err
-			}
-		}
+// findLeaders returns the routes to the brokers, the controller and the leaders of the
+// given topics.
+func (s *session) findLeaders(ctx context.Context, topics []string) (map[routeKey]route, error) {
+	resp, err := s.metadata(ctx, topics)
+	if err != nil {
+		return nil, err
 	}
-	return nil
-}
-
-func isConfigs(key kafka.Key) bool {
-	return key == kafka.KeyDescribeConfigs || key == kafka.KeyAlterConfigs || key == kafka.KeyIncrementalAlterConfigs
-}
-
-// controllerAddress returns the address of the controller.
-func (c *Cluster) controllerAddress(ctx context.Context) (string, error) {
-	known := func() int32 {
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		return c.controller
+	if len(resp.Brokers) == 0 {
+		return nil, errNoBrokers // the broker is still starting
 	}
-	if known() < 0 {
-		if _, err := c.lookUpBrokers(ctx); err != nil {
-			return "", err
-		}
-	}
-	node := known()
-	if node < 0 {
-		return "", fmt.Errorf("the cluster has no controller at the moment: %w", kerror.NotController.Err())
-	}
-	return c.addressOf(ctx, node)
-}
-
-// coordinatorAddresses sets places to the addresses of the coordinators of the
-// given ids. Those of empty ids stay unchanged.
-func (c *Cluster) coordinatorAddresses(ctx context.Context, kind kenum.CoordinatorType, ids, places []string) error {
-	var missing []string
-	var asked map[string]bool
-	c.mu.Lock()
-	for i, id := range ids {
-		if id == "" {
+	routes := brokerRoutes(resp)
+	for _, t := range resp.Topics {
+		if t.ErrorCode != kerror.None {
+			routes[routeKey{PartitionLeader, t.Name.Value, wholeTopic}] = route{err: t.ErrorCode.Err()}
 			continue
 		}
-		places[i] = c.coordinators[kind.String()+" "+id]
-		if places[i] == "" && !asked[id] {
-			if asked == nil {
-				asked = map[string]bool{}
+		for _, p := range t.Partitions {
+			leader := routeKey{target: ParticularBroker, number: p.LeaderId}
+			r, listed := routes[leader]
+			switch {
+			case p.LeaderId < 0:
+				r.err = fmt.Errorf("%s-%d: %w", t.Name.Value, p.PartitionIndex, kerror.LeaderNotAvailable.Err())
+			case !listed:
+				r.err = mark(missingRoute(leader, routes), errUnreachable)
 			}
-			asked[id], missing = true, append(missing, id)
+			r.topicID = t.TopicId
+			routes[routeKey{PartitionLeader, t.Name.Value, p.PartitionIndex}] = r
 		}
 	}
-	c.mu.Unlock()
-	if len(missing) == 0 {
-		return nil
-	}
-	found, err := c.findCoordinators(ctx, kind, missing)
-	if err != nil {
-		return err
-	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for id, addr := range found {
-		c.coordinators[kind.String()+" "+id] = addr
-	}
-	for i, id := range ids {
-		if asked[id] {
-			places[i] = found[id]
-		}
-	}
-	return nil
+	return routes, nil
 }
 
-// findCoordinators asks a broker for the addresses of coordinators.
-func (c *Cluster) findCoordinators(ctx context.Context, kind kenum.CoordinatorType, ids []string) (map[string]string, error) {
-	conn, err := c.takeAny(ctx)
+// brokerRoutes returns the routes to the brokers and the controller.
+func brokerRoutes(resp *kafka.MetadataResponse) map[routeKey]route {
+	routes := map[routeKey]route{}
+	for _, b := range resp.Brokers {
+		r := route{addr: hostPort(b.Host, b.Port)}
+		routes[routeKey{target: ParticularBroker, number: b.NodeId}] = r
+		if b.NodeId == resp.ControllerId {
+			routes[routeKey{target: Controller}] = r
+		}
+	}
+	return routes
+}
+
+// metadata sends a Metadata request and caches the brokers. Nil means all topics.
+func (s *session) metadata(ctx context.Context, topics []string) (*kafka.MetadataResponse, error) {
+	req := kafka.NewMetadataRequest()
+	if topics == nil {
+		req.Topics = nil
+	}
+	for _, name := range topics {
+		req.Topics = append(req.Topics, kafka.MetadataRequestTopic{Name: kwire.StringOf(name)})
+	}
+	resp, err := s.sendMetadata(ctx, req)
+	if errors.Is(err, errMisrouted) {
+		return s.sendMetadata(ctx, req)
+	}
+	return resp, err
+}
+
+func (s *session) sendMetadata(ctx context.Context, req *kafka.MetadataRequest) (*kafka.MetadataResponse, error) {
+	resp := req.NewResponse()
+	var source string
+	err := s.withConn(ctx, anyAddr, apiOf(req), func(conn *Conn) error {
+		version, err := conn.Version(req)
+		if err != nil {
+			return err
+		}
+		req.AllowAutoTopicCreation = version < 4 // older versions cannot disable it
+		source = conn.addr
+		return conn.roundTrip(ctx, req, resp)
+	})
 	if err != nil {
 		return nil, err
 	}
-	req := &kafka.FindCoordinatorRequest{KeyType: int8(kind), CoordinatorKeys: ids}
-	results, err := conn.sendItems(ctx, req, kafka.NewFindCoordinatorResponse(), lists[kafka.KeyFindCoordinator])
+	switch resp.ErrorCode {
+	case kerror.None:
+		s.cluster.routes.learn(resp, source)
+	case kerror.RebootstrapRequired:
+		s.rebootstrap()
+	}
+	return resp, resp.ErrorCode.Err()
+}
+
+// findCoordinators returns a route for each group or transactional ID.
+func (s *session) findCoordinators(ctx context.Context, target Target, ids []string) (map[routeKey]route, error) {
+	req := &kafka.FindCoordinatorRequest{CoordinatorKeys: ids}
+	if target == TransactionCoordinator {
+		req.KeyType = int8(kenum.CoordinatorTypeTransaction)
+	}
+	call, err := newSplitCall(s, req, req.NewResponse())
 	if err != nil {
 		return nil, err
 	}
-	found := map[string]string{}
-	for i, r := range results {
+	call.sendPart(ctx, anyAddr, call.items)
+	routes := map[routeKey]route{}
+	for _, it := range call.items {
+		r := route{err: it.err}
+		if it.err == nil {
+			c := it.result.value.Addr().Interface().(*kafka.FindCoordinatorResponseCoordinator)
+			r = route{addr: hostPort(c.Host, c.Port), err: codeError(c.ErrorCode, c.ErrorMessage.Value)}
+		}
 		if r.err != nil {
-			return nil, r.err
+			r.err = fmt.Errorf("no coordinator for %s: %w", it.key.name, r.err)
 		}
-		if !r.value.IsValid() {
-			return nil, fmt.Errorf("FindCoordinatorResponse has no coordinator for %s", ids[i])
-		}
-		coordinator := r.value.Interface().(kafka.FindCoordinatorResponseCoordinator)
-		found[ids[i]] = address(coordinator.Host, coordinator.Port)
+		routes[routeKey{target: target, name: it.key.name}] = r
 	}
-	return found, nil
+	return routes, nil
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// Ask must find a controller with node id 0. It must return an error if the cluster has no
+// Ask must find a controller with node ID 0. It must return an error if the cluster has no
 // controller or no coordinator.
 func TestPlacesOfRequests(t *testing.T) {
 	var s kapi.Server
@@ -150,7 +150,7 @@ func TestConfigsOfBroker(t *testing.T) {
 	c := start(t, &first)
 	c.Patience = -1
 	for _, kind := range []kenum.ConfigResourceType{kenum.ConfigResourceTypeBroker, kenum.ConfigResourceTypeBrokerLogger} {
-		for name, want := range map[string]string{"10": "", "11": "no broker with node id 11", "ten": `invalid broker "ten"`} {
+		for name, want := range map[string]string{"10": "", "11": "no broker with node ID 11", "ten": `invalid broker "ten"`} {
 			_, describeErr := kapi.Ask(t.Context(), c, &kafka.DescribeConfigsRequest{Resources: []kafka.DescribeConfigsRequestResource{{ResourceType: int8(kind), ResourceName: name}}})
 			_, alterErr := kapi.Ask(t.Context(), c, &kafka.AlterConfigsRequest{Resources: []kafka.AlterConfigsRequestResource{{ResourceType: int8(kind), ResourceName: name}}})
 			_, changeErr := kapi.Ask(t.Context(), c, &kafka.IncrementalAlterConfigsRequest{Resources: []kafka.IncrementalAlterConfigsRequestAlterConfigsResource{{ResourceType: int8(kind), ResourceName: name}}})

@@ -1,37 +1,46 @@
 package kapi
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"crypto/sha512"
 	"errors"
 	"fmt"
+	"maps"
+	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
 )
 
-// SASL describes how to log in to brokers.
+// SASL configures authentication.
 type SASL struct {
-	// Mechanism is PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER, or any
-	// other one if Exchange is set. PLAIN and OAUTHBEARER send the password or
-	// token as they are, so use them only with TLS.
+	// Mechanism is PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER, or any name if
+	// Exchange is set. PLAIN and OAUTHBEARER send the secret in the clear, so use them
+	// only with TLS.
 	Mechanism string
-	// User and Password are for PLAIN and SCRAM.
+	// User and Password are the credentials for PLAIN and SCRAM.
 	User, Password string
-	// Token returns the token for OAUTHBEARER. It is called for each login.
+	// Token returns the token for OAUTHBEARER. It is called for each authentication.
 	Token func(ctx context.Context) (string, error)
-	// Exchange replaces the built-in mechanisms. It logs in to the broker at addr:
-	// send sends a message of the mechanism to the broker and returns the answer.
-	// If Exchange returns an error, the connection is closed.
+	// Exchange replaces the built-in mechanisms. It authenticates to the broker at addr by
+	// calling send, which sends one message and returns the reply. If Exchange returns an
+	// error, the connection is closed.
 	Exchange func(ctx context.Context, addr string, send func([]byte) ([]byte, error)) error
+	// Extensions are sent with SCRAM and OAUTHBEARER. Keys consist of ASCII letters.
+	//
+	// To use a delegation token, choose SCRAM, set User to the token ID and Password to
+	// the base64-encoded HMAC, and set "tokenauth" to "true".
+	Extensions map[string]string
 }
 
-// String returns the mechanism and the user. It leaves out the password, so that
-// a [Config] can be printed.
+// String returns the mechanism and the user, but not the password.
 func (s SASL) String() string {
 	if s.User == "" {
 		return s.Mechanism
@@ -39,106 +48,150 @@ func (s SASL) String() string {
 	return s.Mechanism + " as " + strconv.Quote(s.User)
 }
 
-// exchange returns the function that logs in with the mechanism.
-func (s SASL) exchange() (func(ctx context.Context, addr string, send func([]byte) ([]byte, error)) error, error) {
+// Format formats the result of String, so that printing a [Config] with %#v or any
+// other verb does not reveal the password.
+func (s SASL) Format(f fmt.State, verb rune) { fmt.Fprintf(f, fmt.FormatString(f, verb), s.String()) }
+
+type (
+	sendFunc     = func(message []byte) (reply []byte, err error)
+	exchangeFunc = func(ctx context.Context, addr string, send sendFunc) error
+)
+
+// exchange returns the implementation of the mechanism.
+func (s SASL) exchange() (exchangeFunc, error) {
 	switch {
 	case s.Exchange != nil:
 		return s.Exchange, nil
 	case s.Mechanism == "PLAIN":
 		return s.plain, nil
 	case s.Mechanism == "SCRAM-SHA-256":
-		return scram{s.User, s.Password, sha256.New}.exchange, nil
+		return scram{s, sha256.New}.exchange, nil
 	case s.Mechanism == "SCRAM-SHA-512":
-		return scram{s.User, s.Password, sha512.New}.exchange, nil
+		return scram{s, sha512.New}.exchange, nil
 	case s.Mechanism == "OAUTHBEARER" && s.Token != nil:
 		return s.bearer, nil
 	case s.Mechanism == "OAUTHBEARER":
 		return nil, errors.New("SASL OAUTHBEARER needs a Token function")
 	}
-	return nil, fmt.Errorf("unknown SASL mechanism %q: set Exchange, or use PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER", s.Mechanism)
+	return nil, fmt.Errorf("unknown SASL mechanism %q: set Exchange, or use PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER",
+		s.Mechanism)
 }
 
-// plain logs in with the mechanism of RFC 4616.
-func (s SASL) plain(_ context.Context, _ string, send func([]byte) ([]byte, error)) error {
+// encodeExtensions returns the extensions in key order, each preceded by separator. It
+// rejects those that would change the structure of the message.
+func (s SASL) encodeExtensions(separator string, reserved ...string) (string, error) {
+	notLetter := func(r rune) bool { return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') }
+	var b strings.Builder
+	for _, key := range slices.Sorted(maps.Keys(s.Extensions)) {
+		value := s.Extensions[key]
+		if key == "" || strings.ContainsFunc(key, notLetter) || slices.Contains(reserved, key) {
+			return "", fmt.Errorf("invalid extension name %q", key)
+		}
+		if value == "" || strings.ContainsAny(value, separator+"\x00") {
+			return "", fmt.Errorf("invalid extension %q: the value is empty or contains %q or NUL", key, separator)
+		}
+		b.WriteString(separator + key + "=" + value)
+	}
+	return b.String(), nil
+}
+
+// plain implements RFC 4616.
+func (s SASL) plain(_ context.Context, _ string, send sendFunc) error {
+	if len(s.Extensions) > 0 {
+		return errors.New("extensions need SCRAM or OAUTHBEARER")
+	}
 	_, err := send([]byte("\x00" + s.User + "\x00" + s.Password))
 	return err
 }
 
-// bearer logs in with the mechanism of RFC 7628.
-func (s SASL) bearer(ctx context.Context, _ string, send func([]byte) ([]byte, error)) error {
+// bearer implements RFC 7628.
+func (s SASL) bearer(ctx context.Context, _ string, send sendFunc) error {
+	extensions, err := s.encodeExtensions("\x01", "auth")
+	if err != nil {
+		return err
+	}
 	token, err := s.Token(ctx)
 	if err != nil {
 		return err
 	}
-	answer, err := send([]byte("n,,\x01auth=Bearer " + token + "\x01\x01"))
-	if err != nil || len(answer) == 0 {
+	reply, err := send([]byte("n,,\x01auth=Bearer " + token + extensions + "\x01\x01"))
+	if err != nil || len(reply) == 0 {
 		return err
 	}
-	// The broker has rejected the token and sent the reason as JSON. It returns an
-	// error code only after a second message.
-	if _, err = send([]byte{1}); err == nil {
-		err = errors.New("the broker rejected the token")
-	}
-	return fmt.Errorf("%w: %s", err, answer)
+	// The reply is the reason for a rejection, as JSON. The error code only follows
+	// once the client has acknowledged it.
+	_, err = send([]byte{1})
+	return fmt.Errorf("%w: %s", cmp.Or(err, errors.New("the broker rejected the token")), reply)
 }
 
-// logIn logs in if SASL is configured. After the first time, it renews the
-// session (KIP-368).
-func (c *Conn) logIn(ctx context.Context) error {
-	if c.sasl == nil {
-		return nil
-	}
-	if err := c.authenticate(ctx); err != nil {
-		return fmt.Errorf("SASL %s: %w", c.sasl, err)
+// authenticate starts or renews (KIP-368) the SASL session of c.
+func (s SASL) authenticate(ctx context.Context, c *Conn) error {
+	if err := s.startSession(ctx, c); err != nil {
+		return fmt.Errorf("SASL %s: %w", s, err)
 	}
 	return nil
 }
 
-func (c *Conn) authenticate(ctx context.Context) error {
-	exchange, err := c.sasl.exchange()
+func (s SASL) startSession(ctx context.Context, c *Conn) error {
+	exchange, err := s.exchange()
 	if err != nil {
 		return err
 	}
-	var chosen kafka.SaslHandshakeResponse
-	if err := c.roundTripNow(&kafka.SaslHandshakeRequest{Mechanism: c.sasl.Mechanism}, &chosen); err != nil {
+	if err := c.selectMechanism(s.Mechanism); err != nil {
 		return err
 	}
-	switch chosen.ErrorCode {
-	case kerror.None:
-	case kerror.UnsupportedSaslMechanism:
-		return fmt.Errorf("the broker only supports %s: %w", strings.Join(chosen.Mechanisms, ", "), chosen.ErrorCode.Err())
-	case kerror.IllegalSaslState:
-		return fmt.Errorf("the port does not use SASL: %w", chosen.ErrorCode.Err())
-	default:
-		return chosen.ErrorCode.Err()
-	}
 	start := time.Now()
-	var lifetime time.Duration
+	var lifetimeMs int64
 	err = exchange(ctx, c.addr, func(message []byte) ([]byte, error) {
-		var answer kafka.SaslAuthenticateResponse
-		if err := c.roundTripNow(&kafka.SaslAuthenticateRequest{AuthBytes: message}, &answer); err != nil {
+		var resp kafka.SaslAuthenticateResponse
+		if err := c.sendSASL(&kafka.SaslAuthenticateRequest{AuthBytes: message}, &resp); err != nil {
 			return nil, err
 		}
-		if answer.ErrorCode != kerror.None {
-			err := answer.ErrorCode.Err()
-			if text := answer.ErrorMessage.Value; text != "" {
-				err = fmt.Errorf("%w: %s", err, text)
-			}
+		if err := codeError(resp.ErrorCode, resp.ErrorMessage.Value); err != nil {
 			return nil, err
 		}
-		lifetime = time.Duration(answer.SessionLifetimeMs) * time.Millisecond
-		return answer.AuthBytes, nil
+		lifetimeMs = resp.SessionLifetimeMs
+		return resp.AuthBytes, nil
 	})
 	if err != nil {
 		return err
 	}
-	c.renewAt = time.Time{}
-	if lifetime > 0 {
-		// Renew the session before it ends, but not within a second after the last
-		// login, which brokers reject.
-		c.renewAt = start.Add(max(lifetime*85/100, minSession))
-	}
+	c.renewAt = renewalTime(start, lifetimeMs)
 	return nil
 }
 
-const minSession = 1100 * time.Millisecond
+func (c *Conn) selectMechanism(mechanism string) error {
+	var resp kafka.SaslHandshakeResponse
+	if err := c.sendSASL(&kafka.SaslHandshakeRequest{Mechanism: mechanism}, &resp); err != nil {
+		return err
+	}
+	switch resp.ErrorCode {
+	case kerror.UnsupportedSaslMechanism:
+		return fmt.Errorf("the broker only supports %s: %w", strings.Join(resp.Mechanisms, ", "), resp.ErrorCode.Err())
+	case kerror.IllegalSaslState:
+		return fmt.Errorf("the port does not use SASL: %w", resp.ErrorCode.Err())
+	}
+	return resp.ErrorCode.Err()
+}
+
+// sendSASL sends a request from a temporary buffer, so that c retains no credentials.
+func (c *Conn) sendSASL(req, resp kwire.Message) error {
+	out, err := c.encode(nil, req)
+	if err != nil {
+		return err
+	}
+	return c.sendNow(out, resp)
+}
+
+// renewalTime returns when to renew a session, or the zero time if it does not expire.
+func renewalTime(start time.Time, lifetimeMs int64) time.Time {
+	const (
+		minInterval   = 1100 * time.Millisecond // brokers reject renewals within a second
+		maxLifetimeMs = math.MaxInt64 / int64(time.Millisecond)
+	)
+	if lifetimeMs <= 0 || lifetimeMs > maxLifetimeMs {
+		return time.Time{}
+	}
+	lifetime := time.Duration(lifetimeMs) * time.Millisecond
+	return start.Add(max(lifetime/100*85, minInterval))
+}

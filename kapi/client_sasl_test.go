@@ -135,7 +135,7 @@ func TestScram(t *testing.T) {
 }
 
 func FuzzScram(f *testing.F) {
-	f.Add("r=nonce1,s=W22ZaJ0SNY7soEsUEjb6gQ==,i=1", "v=x")
+	f.Add("r=nonce1,s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096", "v=x")
 	f.Add("", "e=other-error")
 	f.Fuzz(func(t *testing.T, first, second string) {
 		if strings.Contains(first, "i=") && len(first) > 60 {
@@ -217,7 +217,7 @@ func TestMissingLogin(t *testing.T) {
 				if err != nil || frame[1] != byte(kafka.KeyApiVersions) {
 					return
 				}
-				theirs.Write(hextest.Bytes(t, "00000010 00000001 0000 00000001 0003 0000 0005"))
+				theirs.Write(hextest.Bytes(t, "00000016 00000001 0000 00000002 0003 0000 0005 0011 0000 0001"))
 			}
 		}()
 		return ours, nil
@@ -230,7 +230,7 @@ func TestMissingLogin(t *testing.T) {
 	}
 }
 
-// A broker can demand 1 to 1,048,576 iterations. Each failed message must end the login.
+// A broker can demand 4,096 to 1,048,576 iterations. Each failed message must end the login.
 func TestScramErrors(t *testing.T) {
 	failed := errors.New("connection lost")
 	for _, test := range []struct {
@@ -238,13 +238,14 @@ func TestScramErrors(t *testing.T) {
 		failAt     int // number of the message that cannot be sent
 		want       string
 	}{
-		{"1", 0, "does not know the password"}, // the iterations are valid
+		{"4096", 0, "does not know the password"}, // the iterations are valid
+		{"4095", 0, `invalid number of iterations "4095"`},
 		{"0", 0, `invalid number of iterations "0"`},
 		{"-1", 0, `invalid number of iterations "-1"`},
 		{"", 0, `invalid number of iterations ""`},
 		{"1048577", 0, `invalid number of iterations "1048577"`},
-		{"1", 1, "connection lost"},
-		{"1", 2, "connection lost"},
+		{"4096", 1, "connection lost"},
+		{"4096", 2, "connection lost"},
 	} {
 		sent := 0
 		err := kapi.ScramSHA256("u", "p", "nonce", func([]byte) ([]byte, error) {
@@ -334,7 +335,11 @@ func TestRejectedRenewal(t *testing.T) {
 		t.Fatal(err)
 	}
 	first.MakeIdle(3 * time.Minute)
+	c.MakeIdle(3 * time.Minute)
 	refuse = true
+	if _, err := kapi.Do(first, kafka.NewMetadataRequest()); !errors.Is(err, kerror.SaslAuthenticationFailed.Err()) {
+		t.Errorf("Do: got error %v, want SASL_AUTHENTICATION_FAILED", err)
+	}
 	if _, err := c.Metadata(t.Context()); !errors.Is(err, kerror.SaslAuthenticationFailed.Err()) {
 		t.Errorf("got error %v, want SASL_AUTHENTICATION_FAILED", err)
 	}

@@ -14,58 +14,57 @@ import (
 	"strings"
 )
 
-// scram logs in with SCRAM (RFC 5802), without sending the password.
+// scram implements RFC 5802.
 type scram struct {
-	user, password string
-	hash           func() hash.Hash
+	config SASL
+	hash   func() hash.Hash
 }
 
-// maxIterations limits the work that a broker can demand. Kafka's own maximum is
-// 16384.
-const maxIterations = 1 << 20
+// Too few iterations would let an impostor guess the password from the client's proof,
+// and too many would tie up the client. Kafka allows 4,096 to 16,384.
+const minIterations, maxIterations = 4096, 1 << 20
 
-func (s scram) exchange(_ context.Context, _ string, send func([]byte) ([]byte, error)) error {
+func (s scram) exchange(_ context.Context, _ string, send sendFunc) error {
 	return s.exchangeWith(rand.Text(), send)
 }
 
-// exchangeWith logs in with the given nonce, a random text.
-func (s scram) exchangeWith(nonce string, send func([]byte) ([]byte, error)) error {
-	first := "n=" + strings.NewReplacer("=", "=3D", ",", "=2C").Replace(s.user) + ",r=" + nonce
-	answer, err := send([]byte("n,," + first))
+func (s scram) exchangeWith(nonce string, send sendFunc) error {
+	extensions, err := s.config.encodeExtensions(",", "a", "c", "e", "i", "m", "n", "p", "r", "s", "v")
 	if err != nil {
 		return err
 	}
-	challenge := scramFields(answer)
-	salt, err := base64.StdEncoding.DecodeString(challenge["s"])
-	if err != nil {
-		return fmt.Errorf("invalid salt: %w", err)
-	}
-	iterations, err := strconv.Atoi(challenge["i"])
-	if err != nil || iterations < 1 || iterations > maxIterations {
-		return fmt.Errorf("invalid number of iterations %q", challenge["i"])
-	}
-	if !strings.HasPrefix(challenge["r"], nonce) {
-		return errors.New("the broker's nonce does not start with the client's")
-	}
-	salted, err := pbkdf2.Key(s.hash, s.password, salt, iterations, s.hash().Size())
+	first := "n=" + strings.NewReplacer("=", "=3D", ",", "=2C").Replace(s.config.User) + ",r=" + nonce + extensions
+	reply, err := send([]byte("n,," + first))
 	if err != nil {
 		return err
 	}
-	last := "c=biws,r=" + challenge["r"] // biws is "n,," in base64
-	signed := first + "," + string(answer) + "," + last
+	c, err := parseChallenge(string(reply), nonce)
+	if err != nil {
+		return err
+	}
+	salted, err := pbkdf2.Key(s.hash, s.config.Password, c.salt, c.iterations, s.hash().Size())
+	if err != nil {
+		return err
+	}
+	last := "c=biws,r=" + c.nonce // biws is "n,," in base64
+	signed := first + "," + string(reply) + "," + last
 	clientKey := s.sign(salted, "Client Key")
 	digest := s.hash()
 	digest.Write(clientKey)
 	proof := s.sign(digest.Sum(nil), signed)
 	subtle.XORBytes(proof, proof, clientKey)
-	answer, err = send([]byte(last + ",p=" + base64.StdEncoding.EncodeToString(proof)))
+	reply, err = send([]byte(last + ",p=" + base64.StdEncoding.EncodeToString(proof)))
 	if err != nil {
 		return err
 	}
 	// Only a broker that knows the password can compute this signature.
 	want := base64.StdEncoding.EncodeToString(s.sign(s.sign(salted, "Server Key"), signed))
-	if final := scramFields(answer); final["v"] != want {
-		return fmt.Errorf("the broker does not know the password: invalid signature %s", final["e"])
+	verdict, _, _ := strings.Cut(string(reply), ",")
+	if reason, failed := strings.CutPrefix(verdict, "e="); failed {
+		return fmt.Errorf("the broker rejected the proof: %q", reason)
+	}
+	if !hmac.Equal([]byte(verdict), []byte("v="+want)) {
+		return errors.New("the broker does not know the password: invalid signature")
 	}
 	return nil
 }
@@ -76,12 +75,37 @@ func (s scram) sign(key []byte, text string) []byte {
 	return h.Sum(nil)
 }
 
-// scramFields returns the fields of a message such as "r=abc,i=4096".
-func scramFields(message []byte) map[string]string {
-	fields := map[string]string{}
-	for part := range strings.SplitSeq(string(message), ",") {
-		name, value, _ := strings.Cut(part, "=")
-		fields[name] = value
+// A challenge is the server's first message.
+type challenge struct {
+	nonce      string
+	salt       []byte
+	iterations int
+}
+
+// parseChallenge parses "r=NONCE,s=SALT,i=COUNT" and ignores optional extensions after it.
+func parseChallenge(text, clientNonce string) (challenge, error) {
+	if strings.HasPrefix(text, "m=") {
+		return challenge{}, errors.New("the broker requires an unsupported SCRAM extension")
 	}
-	return fields
+	var values [3]string
+	for i, prefix := range []string{"r=", "s=", "i="} {
+		rest, found := strings.CutPrefix(text, prefix)
+		if !found {
+			return challenge{}, fmt.Errorf("malformed challenge: attribute %d does not start with %q", i+1, prefix)
+		}
+		values[i], text, _ = strings.Cut(rest, ",")
+	}
+	nonce := values[0]
+	if !strings.HasPrefix(nonce, clientNonce) || nonce == clientNonce {
+		return challenge{}, errors.New("the broker's nonce does not extend the client's")
+	}
+	salt, err := base64.StdEncoding.DecodeString(values[1])
+	if err != nil || len(salt) == 0 {
+		return challenge{}, fmt.Errorf("invalid salt %.40q", values[1])
+	}
+	iterations, err := strconv.ParseUint(values[2], 10, 32)
+	if err != nil || iterations < minIterations || iterations > maxIterations {
+		return challenge{}, fmt.Errorf("invalid number of iterations %.40q: want %d to %d", values[2], minIterations, maxIterations)
+	}
+	return challenge{nonce, salt, int(iterations)}, nil
 }

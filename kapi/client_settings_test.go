@@ -53,7 +53,7 @@ func TestAskRefuses(t *testing.T) {
 // A broken response to the first request must be an error.
 func TestInvalidFirstResponse(t *testing.T) {
 	for _, answer := range []string{
-		"0000000a 00000002 0000 00000000", // another correlation id
+		"0000000a 00000002 0000 00000000", // another correlation ID
 		"0000000a 00000001 0000 7fffffff", // more APIs than bytes
 		"00000006 00000001 0000",
 	} {

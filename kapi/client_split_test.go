@@ -16,7 +16,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// A trio is a cluster of three brokers with node ids 1 to 3. Group "g2" has its
+// A trio is a cluster of three brokers with node IDs 1 to 3. Group "g2" has its
 // coordinator on node 2, and so on.
 type trio struct {
 	nodes [3]kapi.Server
@@ -210,7 +210,7 @@ func TestBrokerConfigs(t *testing.T) {
 			t.Errorf("%+v: got %+v, %v", resources, resp, err)
 		}
 	}
-	if _, err := ask(t.Context(), c.Cluster, &kafka.DescribeConfigsRequest{Resources: []kafka.DescribeConfigsRequestResource{broker("x")}}); err == nil || !strings.Contains(err.Error(), "node id") {
+	if _, err := ask(t.Context(), c.Cluster, &kafka.DescribeConfigsRequest{Resources: []kafka.DescribeConfigsRequestResource{broker("x")}}); err == nil || !strings.Contains(err.Error(), "node ID") {
 		t.Errorf("broker x: got error %v", err)
 	}
 }

@@ -36,7 +36,7 @@ func TestThrottledVersions(t *testing.T) {
 			t.Errorf("%s v%d: the client does not wait", key, first)
 		}
 		// In some APIs, older versions do not have the field at all.
-		if _, listed := throttleFrom[key]; listed && throttleTime(resp, int16(first)-1) != 0 {
+		if apiByKey(key).throttleFrom > 0 && throttleTime(resp, int16(first)-1) != 0 {
 			t.Errorf("%s v%d: the client waits, although the broker has waited before", key, first-1)
 		}
 	}

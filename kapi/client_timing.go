@@ -1,98 +1,63 @@
 package kapi
 
 import (
+	"reflect"
+	"sync"
 	"time"
 
-	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// throttleFrom maps APIs to the first version in which the client must wait if
-// the response has a ThrottleTimeMs (KIP-219). In older versions, the broker
-// has already waited. APIs that are missing here were added later, so clients
-// must wait in all versions.
-var throttleFrom = map[kafka.Key]int16{
-	kafka.KeyProduce:                 6,
-	kafka.KeyFetch:                   8,
-	kafka.KeyListOffsets:             3,
-	kafka.KeyMetadata:                6,
-	kafka.KeyOffsetCommit:            4,
-	kafka.KeyOffsetFetch:             4,
-	kafka.KeyFindCoordinator:         2,
-	kafka.KeyJoinGroup:               3,
-	kafka.KeyHeartbeat:               2,
-	kafka.KeyLeaveGroup:              2,
-	kafka.KeySyncGroup:               2,
-	kafka.KeyDescribeGroups:          2,
-	kafka.KeyListGroups:              2,
-	kafka.KeyApiVersions:             2,
-	kafka.KeyCreateTopics:            3,
-	kafka.KeyDeleteTopics:            2,
-	kafka.KeyDeleteRecords:           1,
-	kafka.KeyInitProducerId:          1,
-	kafka.KeyAddPartitionsToTxn:      1,
-	kafka.KeyAddOffsetsToTxn:         1,
-	kafka.KeyEndTxn:                  1,
-	kafka.KeyTxnOffsetCommit:         1,
-	kafka.KeyDescribeAcls:            1,
-	kafka.KeyCreateAcls:              1,
-	kafka.KeyDeleteAcls:              1,
-	kafka.KeyDescribeConfigs:         2,
-	kafka.KeyAlterConfigs:            1,
-	kafka.KeyAlterReplicaLogDirs:     1,
-	kafka.KeyDescribeLogDirs:         1,
-	kafka.KeyCreatePartitions:        1,
-	kafka.KeyCreateDelegationToken:   1,
-	kafka.KeyRenewDelegationToken:    1,
-	kafka.KeyExpireDelegationToken:   1,
-	kafka.KeyDescribeDelegationToken: 1,
-	kafka.KeyDeleteGroups:            1,
+// maxThrottle caps the delay that one response can impose. The field allows 24 days.
+const maxThrottle = 5 * time.Minute
+
+// A throttle tracks how long a broker has told the client to pause. It is safe for
+// concurrent use.
+type throttle struct {
+	mu    sync.Mutex
+	until time.Time
 }
 
-// throttleTime returns the time that a client must wait after a response before
-// it sends the next request to the same broker.
-func throttleTime(resp kwire.Message, version int16) time.Duration {
-	wait := time.Duration(intField(resp, "ThrottleTimeMs")) * time.Millisecond
-	if wait <= 0 || version < throttleFrom[kafka.Key(resp.Info().APIKey)] {
+// extend makes the pause last for at least d from now.
+func (t *throttle) extend(d time.Duration) {
+	if d <= 0 {
+		return
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if until := time.Now().Add(d); until.After(t.until) {
+		t.until = until
+	}
+}
+
+func (t *throttle) remaining() time.Duration {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.until.IsZero() {
 		return 0
 	}
-	return wait
+	return time.Until(t.until)
 }
 
-// waitingTime returns how long the broker may wait on purpose before it answers
-// a request.
-func waitingTime(req kwire.Message) time.Duration {
-	switch kafka.Key(req.Info().APIKey) {
-	case kafka.KeyFetch, kafka.KeyShareFetch:
-		return time.Duration(max(0, intField(req, "MaxWaitMs"))) * time.Millisecond
-	case kafka.KeyJoinGroup:
-		// The response comes when all members have joined, or after the rebalance
-		// timeout. Version 0 uses the session timeout instead.
-		rebalance := max(0, intField(req, "RebalanceTimeoutMs"), intField(req, "SessionTimeoutMs"))
-		return time.Duration(rebalance)*time.Millisecond + 5*time.Second
+// throttleTime returns how long a client must pause after a response.
+func throttleTime(resp kwire.Message, version int16) time.Duration {
+	wait := milliseconds(field(resp, "ThrottleTimeMs"))
+	if wait == 0 || version < apiOf(resp).throttleFrom {
+		return 0
 	}
-	return 0
+	return min(wait, maxThrottle)
 }
 
-// lastOldTransactions maps APIs to the highest version for clusters whose
-// feature transaction.version is below 2.
-var lastOldTransactions = map[kafka.Key]int16{
-	kafka.KeyProduce:         11,
-	kafka.KeyEndTxn:          4,
-	kafka.KeyTxnOffsetCommit: 4,
+func fetchWait(req reflect.Value) time.Duration { return milliseconds(req.FieldByName("MaxWaitMs")) }
+
+// joinGroupWait allows for a whole rebalance, which the session timeout bounds in
+// version 0.
+func joinGroupWait(req reflect.Value) time.Duration {
+	const slack = 5 * time.Second
+	rebalance, session := req.FieldByName("RebalanceTimeoutMs"), req.FieldByName("SessionTimeoutMs")
+	return max(milliseconds(rebalance), milliseconds(session)) + slack
 }
 
-// hasOldTransactions reports whether the feature transaction.version is below 2
-// in the cluster. Servers that do not know the features of their cluster have an
-// epoch of -1.
-func hasOldTransactions(resp *kafka.ApiVersionsResponse) bool {
-	if resp.FinalizedFeaturesEpoch < 0 {
-		return false
-	}
-	for _, f := range resp.FinalizedFeatures {
-		if f.Name == "transaction.version" {
-			return f.MaxVersionLevel < 2
-		}
-	}
-	return true
+func milliseconds(v reflect.Value) time.Duration {
+	return time.Duration(max(0, intValue(v))) * time.Millisecond
 }

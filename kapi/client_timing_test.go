@@ -152,12 +152,8 @@ func TestClosedWhileIdle(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	conn, err := c.Any(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
 	(<-accepted).Close()
-	conn.MakeIdle(time.Second)
+	c.MakeIdle(time.Second)
 	if _, err := kapi.Ask(t.Context(), c, kafka.NewMetadataRequest()); err != nil {
 		t.Errorf("after the broker has closed the connection: %v", err)
 	}

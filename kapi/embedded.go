@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"iter"
 	"reflect"
+	"strings"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/kafkadata/embedded"
@@ -29,11 +30,12 @@ func AppendVersioned(dst []byte, m kwire.Message, version int16) ([]byte, error)
 // supports. It then uses the highest one and ignores the bytes that follow. It
 // returns an error if the data is invalid.
 //
-// Bytes fields of m share memory with data.
+// Bytes fields of m alias data.
 func DecodeVersioned(data []byte, m kwire.Message) (version int16, err error) {
 	info := m.Info()
 	if len(data) < 2 {
-		return 0, &kwire.Error{Message: info.Name, Path: "Version", Err: kwire.ErrShortBuffer, Detail: fmt.Sprintf("need 2 bytes, have %d", len(data))}
+		return 0, &kwire.Error{Message: info.Name, Path: "Version", Err: kwire.ErrShortBuffer,
+			Detail: fmt.Sprintf("need 2 bytes, have %d", len(data))}
 	}
 	version = min(int16(binary.BigEndian.Uint16(data)), info.Highest)
 	return version, m.DecodeWith(data[2:], version, kwire.Lenient)
@@ -96,60 +98,59 @@ func Log(m kwire.Message) kreflect.LogText {
 // group. Embedded treats them as responses for a consumer group.
 func Embedded(m kwire.Message) iter.Seq[Data] {
 	return func(yield func(Data) bool) {
-		place, found := embeddedIn[m.Info().Name]
-		if !found || reflect.ValueOf(m).IsNil() {
-			return
-		}
-		for _, group := range listed(reflect.ValueOf(m).Elem(), place.groups) {
-			if kind := group.FieldByName("ProtocolType"); kind.IsValid() && newString(kind).Or(consumerType) != consumerType {
-				continue
-			}
-			for _, member := range listed(group, place.members) {
-				for _, f := range place.fields {
-					b := member.FieldByName(f.name).Addr().Interface().(*[]byte)
-					if !yield(Data{b, f.newMessage}) {
-						return
-					}
-				}
-			}
+		if fields := memberFieldsOf(m.Info().Name); len(fields) > 0 && body(m).IsValid() {
+			visitMembers(body(m), fields[0].Path, fields, yield)
 		}
 	}
 }
 
-// listed returns the elements of a field of v, or only v if name is empty.
-func listed(v reflect.Value, name string) []reflect.Value {
-	if name == "" {
-		return []reflect.Value{v}
+// visitMembers yields the given fields of each struct at the end of path. It returns
+// false to stop the iteration.
+func visitMembers(v reflect.Value, path string, fields []memberField, yield func(Data) bool) bool {
+	if stringValue(v.FieldByName("ProtocolType")).Or(consumerType) != consumerType {
+		return true
 	}
+	if path == "" {
+		for _, f := range fields {
+			if !yield(Data{fieldPointer[[]byte](v, f.Name), f.newMessage}) {
+				return false
+			}
+		}
+		return true
+	}
+	name, rest, _ := strings.Cut(path, ".")
 	list := v.FieldByName(name)
-	all := make([]reflect.Value, list.Len())
-	for i := range all {
-		all[i] = list.Index(i)
+	for i := range length(list) {
+		if !visitMembers(list.Index(i), rest, fields, yield) {
+			return false
+		}
 	}
-	return all
+	return true
 }
 
-// embeddedPlace is the place of embedded messages in a request or response.
-// The names of lists are empty if the data is not in a list.
-type embeddedPlace struct {
-	groups, members string
-	fields          []embeddedField
-}
-
-type embeddedField struct {
-	name       string
+// A memberField holds the subscription or assignment of a group member.
+type memberField struct {
+	embedded.Field
 	newMessage func() kwire.Message
+}
+
+// memberFieldsOf returns the member fields of a request or response. They are all in the
+// same struct.
+func memberFieldsOf(message string) (fields []memberField) {
+	if !strings.HasSuffix(message, "Request") && !strings.HasSuffix(message, "Response") {
+		return nil
+	}
+	for _, f := range embedded.Fields {
+		switch {
+		case f.Message != message:
+		case f.Holds == "ConsumerProtocolSubscription":
+			fields = append(fields, memberField{f, newSubscription})
+		case f.Holds == "ConsumerProtocolAssignment":
+			fields = append(fields, memberField{f, newAssignment})
+		}
+	}
+	return fields
 }
 
 func newSubscription() kwire.Message { return kafka.NewConsumerProtocolSubscription() }
 func newAssignment() kwire.Message   { return kafka.NewConsumerProtocolAssignment() }
-
-var embeddedIn = map[string]embeddedPlace{
-	"JoinGroupRequest":  {"", "Protocols", []embeddedField{{"Metadata", newSubscription}}},
-	"JoinGroupResponse": {"", "Members", []embeddedField{{"Metadata", newSubscription}}},
-	"SyncGroupRequest":  {"", "Assignments", []embeddedField{{"Assignment", newAssignment}}},
-	"SyncGroupResponse": {"", "", []embeddedField{{"Assignment", newAssignment}}},
-	"DescribeGroupsResponse": {"Groups", "Members", []embeddedField{
-		{"MemberMetadata", newSubscription}, {"MemberAssignment", newAssignment},
-	}},
-}

@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/kafkadata/embedded"
 	"github.com/kgen-go/kgen/internal/testing/hextest"

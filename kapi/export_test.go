@@ -9,11 +9,12 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-func init() { minPause = time.Millisecond }
+func init() { minBackoff, maxBackoff = time.Millisecond, 8*time.Millisecond }
 
 // HandleAny is like Handle for requests and responses with the types of req and resp.
 func HandleAny(s *Server, req, resp kwire.Message, f func(h *kafka.RequestHeader, req, resp kwire.Message) error) {
-	s.handle(req, resp, f)
+	serve := func(_ context.Context, h *kafka.RequestHeader, req, resp kwire.Message) error { return f(h, req, resp) }
+	s.register(handler{req: req, resp: resp, serve: serve})
 }
 
 // RemoveVersions makes s support n versions less of an API, but at least those up to
@@ -28,7 +29,7 @@ func (s *Server) RemoveVersions(key kafka.Key, n, oldest int16) bool {
 
 // AskAny is like Ask for messages of any type.
 func (c *Cluster) AskAny(ctx context.Context, req, resp kwire.Message) (kwire.Message, error) {
-	return c.ask(ctx, req, resp)
+	return c.session().ask(ctx, req, resp)
 }
 
 // MakeIdle makes the connection look as if it was idle for longer.
@@ -46,14 +47,33 @@ func (s *Server) OpenConnections() int {
 	return len(s.conns)
 }
 
-// ScramSHA256 logs in with a given nonce.
+// ScramSHA256 authenticates with a given nonce.
 func ScramSHA256(user, password, nonce string, send func([]byte) ([]byte, error)) error {
-	return scram{user, password, sha256.New}.exchangeWith(nonce, send)
+	return scram{SASL{User: user, Password: password}, sha256.New}.exchangeWith(nonce, send)
 }
 
 // Use makes addr the broker that Any tries first.
 func (c *Cluster) Use(addr string) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.addrs = append([]string{addr}, c.addrs...)
+	c.routes.mu.Lock()
+	defer c.routes.mu.Unlock()
+	c.routes.addrs = append([]string{addr}, c.routes.addrs...)
 }
+
+// MakeIdle ages the idle connections in the pool.
+func (c *Cluster) MakeIdle(ago time.Duration) {
+	c.session().closeIdle(func(conn *Conn) bool {
+		conn.MakeIdle(ago)
+		return false
+	})
+}
+
+// SweepSoon fires the timer that closes expired connections.
+func (c *Cluster) SweepSoon() {
+	s := c.session()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.sweeper.Reset(0)
+}
+
+// Throttled returns how long the next request would wait.
+func (c *Conn) Throttled() time.Duration { return c.peer.throttle.remaining() }

@@ -54,7 +54,7 @@ func TestFailedResults(t *testing.T) {
 	}
 }
 
-// The leader of a partition can have the node id 0. Metadata and responses that do not
+// The leader of a partition can have the node ID 0. Metadata and responses that do not
 // contain the partition are errors.
 func TestPartitionFailures(t *testing.T) {
 	var s kapi.Server
@@ -101,7 +101,7 @@ func TestPartitionFailures(t *testing.T) {
 			[]kafka.ProduceResponseTopicProduceResponse{{PartitionResponses: oneResult}, {}}, "Response does not contain partition t-0",
 		},
 		{"another topic", topic("u", 0), nil, nil, "UNKNOWN_TOPIC_OR_PARTITION"},
-		{"unknown leader", topic("t", 5), nil, nil, "no broker with node id 5"},
+		{"unknown leader", topic("t", 5), nil, nil, "no broker with node ID 5"},
 	} {
 		metadata, fetched, produced = test.metadata, test.fetched, test.produced
 		c := start(t, &s)

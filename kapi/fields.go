@@ -2,39 +2,116 @@ package kapi
 
 import (
 	"reflect"
+	"strings"
 
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// Programs can generate their own package of messages, with only the APIs and
-// versions that they use. The types then differ from those in package kafka, and
-// some fields are missing. This file therefore accesses fields by name.
+// This package accesses fields by name, so that it works with any generated package.
+// A package with fewer versions lacks some fields; the functions that read a value
+// treat a missing field as zero.
 
-// field returns the field of m with the given Go name. The result is invalid if
-// m is nil or does not have the field.
-func field(m kwire.Message, name string) reflect.Value {
+// body returns the struct that m points to, or an invalid value if there is none.
+func body(m kwire.Message) reflect.Value {
 	v := reflect.ValueOf(m)
-	if v.Kind() != reflect.Pointer || v.IsNil() || v.Elem().Kind() != reflect.Struct {
+	if v.Kind() != reflect.Pointer || v.Elem().Kind() != reflect.Struct {
 		return reflect.Value{}
 	}
-	return v.Elem().FieldByName(name)
+	return v.Elem()
 }
 
-// intField is like [field] for integers. It returns 0 if there is no such field.
-func intField(m kwire.Message, name string) int64 {
-	if v := field(m, name); v.IsValid() && v.CanInt() {
-		return v.Int()
+// field returns the named field of m, or an invalid value if there is none.
+func field(m kwire.Message, name string) reflect.Value { return fieldOrSelf(body(m), name) }
+
+// fieldOrSelf returns the named field if v is a struct, and v otherwise.
+func fieldOrSelf(v reflect.Value, name string) reflect.Value {
+	if v.Kind() != reflect.Struct {
+		return v
 	}
-	return 0
+	return v.FieldByName(name)
 }
 
-// elements returns the number of elements in a field, or 0 if it is missing or
-// not an array.
-func elements(v reflect.Value) int {
+func intValue(v reflect.Value) int64 {
+	if !v.CanInt() {
+		return 0
+	}
+	return v.Int()
+}
+
+// stringValue returns the value of a string field, nullable or not.
+func stringValue(v reflect.Value) kwire.NullString {
+	switch {
+	case v.Kind() == reflect.String:
+		return kwire.StringOf(v.String())
+	case v.IsValid() && v.Type() == nullStringType:
+		return *v.Addr().Interface().(*kwire.NullString)
+	}
+	return kwire.NullString{}
+}
+
+func uuidValue(v reflect.Value) kwire.UUID {
+	if !v.IsValid() {
+		return kwire.UUID{}
+	}
+	return *v.Addr().Interface().(*kwire.UUID)
+}
+
+func length(v reflect.Value) int {
 	if v.Kind() != reflect.Slice {
 		return 0
 	}
 	return v.Len()
+}
+
+// isSet reports whether a field exists and is neither zero nor empty.
+func isSet(v reflect.Value) bool {
+	if v.Kind() == reflect.Slice {
+		return v.Len() > 0
+	}
+	return v.IsValid() && !v.IsZero()
+}
+
+// setInt sets an integer field if it exists.
+func setInt(v reflect.Value, n int64) {
+	if v.IsValid() {
+		v.SetInt(n)
+	}
+}
+
+// forEach calls f for each element at the end of a path of lists, such as
+// "Topics.Partitions". An empty path means v itself.
+func forEach(v reflect.Value, path string, f func(elem reflect.Value)) {
+	if path == "" {
+		f(v)
+		return
+	}
+	name, rest, _ := strings.Cut(path, ".")
+	list := v.FieldByName(name)
+	for i := range length(list) {
+		forEach(list.Index(i), rest, f)
+	}
+}
+
+// push appends elem to list and returns the new element.
+func push(list, elem reflect.Value) reflect.Value {
+	n := list.Len()
+	list.Grow(1)
+	list.SetLen(n + 1)
+	list.Index(n).Set(elem)
+	return list.Index(n)
+}
+
+// newLike returns a new message of the same type as m.
+func newLike(m kwire.Message) kwire.Message {
+	created := reflect.New(reflect.TypeOf(m).Elem()).Interface().(kwire.Message)
+	created.SetDefaults()
+	return created
+}
+
+func shallowCopy(m kwire.Message) kwire.Message {
+	p := reflect.New(reflect.TypeOf(m).Elem())
+	p.Elem().Set(body(m))
+	return p.Interface().(kwire.Message)
 }
 
 // newElement returns a new element for the given slice, with all fields set to
@@ -100,3 +177,14 @@ func assign(dst, src reflect.Value) {
 }
 
 var nullStringType = reflect.TypeFor[kwire.NullString]()
+
+// fieldPointer returns a pointer to the field with the given name, or nil if
+// the struct does not have one of type T.
+func fieldPointer[T any](of reflect.Value, name string) *T {
+	f := of.FieldByName(name)
+	if !f.IsValid() {
+		return nil
+	}
+	p, _ := f.Addr().Interface().(*T)
+	return p
+}

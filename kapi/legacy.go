@@ -1,148 +1,282 @@
 package kapi
 
 import (
+	"fmt"
 	"reflect"
+	"slices"
 
-	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kenum"
+	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// newFormFrom maps APIs to the first version with the new fields. OldForm and
-// NewForm convert between the old and the new fields.
-var newFormFrom = map[kafka.Key]int16{
-	kafka.KeyFindCoordinator: 4, // CoordinatorKeys replaces Key
-	kafka.KeyOffsetFetch:     8, // Groups replaces GroupId and Topics
-	kafka.KeyDeleteTopics:    6, // Topics replaces TopicNames
-	kafka.KeyLeaveGroup:      3, // Members replaces MemberId
-}
-
-// listFields maps messages to the list that new versions have. Old versions
-// have the fields of a single element in the message itself.
-var listFields = map[string]string{
-	"FindCoordinatorRequest":  "CoordinatorKeys",
-	"FindCoordinatorResponse": "Coordinators",
-	"OffsetFetchRequest":      "Groups",
-	"OffsetFetchResponse":     "Groups",
-	"DeleteTopicsRequest":     "Topics",
-	"LeaveGroupRequest":       "Members",
-	"LeaveGroupResponse":      "Members",
-}
-
-// isOldForm reports whether m must be converted for the given version. That is not
-// the case if its package has only old or only new versions.
-func isOldForm(m kwire.Message, version int16) bool {
-	info := m.Info()
-	return info.Lowest <= version && version < newFormFrom[kafka.Key(info.APIKey)] && field(m, listFields[info.Name]).IsValid()
-}
-
-// formVersion returns the version for filling in the response. It is the
-// version of the request, or the first one with the new fields if the request
-// is older, because handlers always use the new fields if their package has them.
-func formVersion(req kwire.Message, version int16) int16 {
-	info := req.Info()
-	return min(max(version, newFormFrom[kafka.Key(info.APIKey)]), info.Highest)
-}
-
-// OldForm prepares a message that uses the fields of new versions for encoding
-// in the given version. This changes old versions of FindCoordinator,
-// OffsetFetch, DeleteTopics and LeaveGroup: for example, the only element of
-// CoordinatorKeys becomes the Key of a FindCoordinatorRequest. OldForm returns
-// a copy that shares memory with m, or m itself if it needs no change.
+// OldForm converts a message that uses the fields of current versions to the legacy
+// fields of the given version:
 //
-// If the old fields cannot hold all values, such as a second group, OldForm
-// returns m, and Encode then returns an error.
+//   - FindCoordinator 0-3, OffsetFetch 0-7 and LeaveGroup 0-2 have a single key, group
+//     or member instead of a list.
+//   - DeleteTopics 0-5 has TopicNames instead of Topics.
+//   - Metadata 0 requests all topics with an empty list instead of null.
+//   - ListOffsets 0 has MaxNumOffsets and OldStyleOffsets instead of Offset.
+//   - DescribeConfigs 0 has IsDefault instead of ConfigSource.
+//
+// OldForm does not modify m. It returns a copy that may alias m, or m itself if there
+// is nothing to convert. It does not convert records: Produce 0-2 and Fetch 0-3 carry
+// message sets instead of record batches.
+//
+// If the legacy fields cannot hold all values, such as a second group, OldForm returns
+// m. Encode then fails, or drops the values in a package generated with -omit-absent.
+// [Do] and [Server] report an error in both cases.
 func OldForm(m kwire.Message, version int16) kwire.Message {
-	if !isOldForm(m, version) {
-		return m
-	}
-	name := m.Info().Name
-	list := field(m, listFields[name])
-	p := reflect.New(reflect.TypeOf(m).Elem())
-	old := p.Elem()
-	old.Set(reflect.ValueOf(m).Elem())
-	old.FieldByName(listFields[name]).SetZero()
-	if name == "DeleteTopicsRequest" {
-		names := old.FieldByName("TopicNames")
-		names.SetCap(names.Len()) // do not write into the memory of m
-		for i := range list.Len() {
-			topic := newString(list.Index(i).FieldByName("Name"))
-			if !topic.Valid {
-				return m
-			}
-			names.Set(reflect.Append(names, reflect.ValueOf(topic.Value)))
-		}
-		return p.Interface().(kwire.Message)
-	}
-	if list.Len() != 1 {
-		return m
-	}
-	switch item := list.Index(0); name {
-	case "FindCoordinatorRequest":
-		old.FieldByName("Key").Set(item)
-	case "LeaveGroupRequest":
-		if id := item.FieldByName("GroupInstanceId"); id.IsValid() && newString(id).Valid {
-			return m
-		}
-		copyFields(old, item)
-	case "LeaveGroupResponse":
-		if code := old.FieldByName("ErrorCode"); code.IsZero() {
-			assign(code, item.FieldByName("ErrorCode"))
-		}
-	default:
-		copyFields(old, item)
-	}
-	return p.Interface().(kwire.Message)
+	old, _ := toLegacy(m, version)
+	return old
 }
 
-// newString returns a string field, whether or not it can be null.
-func newString(v reflect.Value) kwire.NullString {
-	s := reflect.New(nullStringType).Elem()
-	assign(s, v)
-	return s.Interface().(kwire.NullString)
-}
-
-// NewForm is the opposite of [OldForm]. It changes m, a request or response
-// that was decoded in the given version, so that it uses the fields of new
-// versions. Values that old responses do not contain stay empty, such as the
-// group id in an OffsetFetchResponse.
+// NewForm is the inverse of [OldForm]. It converts m, a request or response that was
+// decoded in the given version, in place. Values that legacy responses lack stay
+// empty, such as the group ID in an OffsetFetchResponse. OldStyleOffsets and IsDefault
+// keep their values.
 func NewForm(m kwire.Message, version int16) {
-	name := m.Info().Name
-	if !isOldForm(m, version) || name == "LeaveGroupResponse" {
-		return
-	}
-	list := field(m, listFields[name])
-	body := reflect.ValueOf(m).Elem()
-	switch name {
-	case "DeleteTopicsRequest":
-		names := body.FieldByName("TopicNames")
-		list.Set(reflect.MakeSlice(list.Type(), names.Len(), names.Len()))
-		for i := range names.Len() {
-			assign(list.Index(i).FieldByName("Name"), names.Index(i))
-		}
-		names.SetZero()
-	case "FindCoordinatorRequest":
-		key := body.FieldByName("Key")
-		list.Set(listOf(list, key))
-		key.SetZero()
-	default:
-		item := newElement(list)
-		copyFields(item, body)
-		list.Set(listOf(list, item))
-		clearOldFields(body, item, name)
+	if c := conversionFor(m, version); c.fromLegacy != nil {
+		c.fromLegacy(body(m), field(m, c.list))
 	}
 }
 
-// clearOldFields clears the fields of body that were copied to item.
-func clearOldFields(body, item reflect.Value, message string) {
-	for i := range item.NumField() {
-		name := item.Type().Field(i).Name
-		old := body.FieldByName(name)
-		if !old.IsValid() || name == "UnknownTags" {
-			continue
-		}
-		old.SetZero()
-		if message == "OffsetFetchRequest" && name == "Topics" {
-			old.Set(reflect.MakeSlice(old.Type(), 0, 0)) // nil means all topics
+// toLegacy is like OldForm but also reports values that do not fit.
+func toLegacy(m kwire.Message, version int16) (kwire.Message, error) {
+	c := conversionFor(m, version)
+	if c.toLegacy == nil {
+		return m, nil
+	}
+	replacesList := apiOf(m).listFrom() > 0
+	list := field(m, c.list)
+	var old kwire.Message
+	switch {
+	case !replacesList:
+		old = kreflect.Clone(m)
+	case list.Len() == 0:
+		return m, nil // the caller uses the legacy fields
+	default:
+		old = shallowCopy(m)
+		field(old, c.list).SetZero()
+	}
+	if !c.toLegacy(body(old), list) {
+		return m, &kwire.Error{
+			Message: m.Info().Name, Version: version, Path: c.list, Offset: -1, Err: kwire.ErrFieldNotInVersion,
+			Detail: fmt.Sprintf("these elements need version %d", apiOf(m).legacy.before),
 		}
 	}
+	return old, nil
+}
+
+// A legacyForm describes the versions of an API that use different fields.
+type legacyForm struct {
+	before            int16  // the first version with the current fields
+	replaced          string // the request field that a list has replaced, if any
+	singleItem        bool   // a legacy request holds only one element of that list
+	request, response conversion
+}
+
+// A conversion translates one message. Both functions modify m and may be nil.
+type conversion struct {
+	list       string // the affected list in the current form
+	toLegacy   func(m, list reflect.Value) (fits bool)
+	fromLegacy func(m, list reflect.Value)
+}
+
+var (
+	legacyFindCoordinator = legacyForm{
+		before: 4, replaced: "Key", singleItem: true,
+		request:  conversion{"CoordinatorKeys", unwrapKey, wrapKey},
+		response: conversion{"Coordinators", unwrapElement, wrapElement},
+	}
+	legacyOffsetFetch = legacyForm{
+		before: 8, replaced: "GroupId", singleItem: true,
+		request:  conversion{"Groups", unwrapElement, wrapGroup},
+		response: conversion{"Groups", unwrapElement, wrapElement},
+	}
+	legacyLeaveGroup = legacyForm{
+		before: 3, replaced: "MemberId", singleItem: true,
+		request:  conversion{"Members", unwrapMember, wrapElement},
+		response: conversion{"Members", unwrapErrorCode, nil},
+	}
+	legacyDeleteTopics = legacyForm{
+		before: 6, replaced: "TopicNames",
+		request: conversion{"Topics", toTopicNames, fromTopicNames},
+	}
+	legacyListOffsets = legacyForm{
+		before:   1,
+		request:  conversion{"Topics", toMaxNumOffsets, nil},
+		response: conversion{"Topics", toOldStyleOffsets, fromOldStyleOffsets},
+	}
+	legacyMetadata        = legacyForm{before: 1, request: conversion{"Topics", toEmptyTopics, fromEmptyTopics}}
+	legacyDescribeConfigs = legacyForm{before: 1, response: conversion{"Results", toIsDefault, fromIsDefault}}
+)
+
+// conversionFor returns the conversion that m needs in a version. It is the zero
+// value if the package of m has only legacy versions or only current ones.
+func conversionFor(m kwire.Message, version int16) conversion {
+	form := apiOf(m).legacy
+	if form == nil || version >= form.before {
+		return conversion{}
+	}
+	info, c := m.Info(), form.response
+	if info.Kind == kwire.KindRequest {
+		c = form.request
+	}
+	if version < info.Lowest || info.Highest < form.before || !field(m, c.list).IsValid() {
+		return conversion{}
+	}
+	return c
+}
+
+// listFrom returns the version in which a list replaced the legacy fields, or 0.
+func (a *api) listFrom() int16 {
+	if a.legacy == nil || a.legacy.replaced == "" {
+		return 0
+	}
+	return a.legacy.before
+}
+
+// unwrapElement copies the fields of the list's only element to m.
+func unwrapElement(m, list reflect.Value) bool {
+	copyFields(m, list.Index(0))
+	return list.Len() == 1
+}
+
+// wrapElement moves fields of m to the only element of a new list.
+func wrapElement(m, list reflect.Value) {
+	elem := newElement(list)
+	copyFields(elem, m)
+	list.Set(listOf(list, elem))
+	for i := range elem.NumField() {
+		name := elem.Type().Field(i).Name
+		if old := m.FieldByName(name); old.IsValid() && name != "UnknownTags" {
+			old.SetZero()
+		}
+	}
+}
+
+func wrapGroup(m, groups reflect.Value) {
+	wrapElement(m, groups)
+	toEmptyTopics(m, groups) // null is not the default, so current versions would reject it
+}
+
+func unwrapKey(m, keys reflect.Value) bool {
+	m.FieldByName("Key").Set(keys.Index(0))
+	return keys.Len() == 1
+}
+
+func wrapKey(m, keys reflect.Value) {
+	key := m.FieldByName("Key")
+	keys.Set(listOf(keys, key))
+	key.SetZero()
+}
+
+func unwrapMember(m, members reflect.Value) bool {
+	static := stringValue(members.Index(0).FieldByName("GroupInstanceId")).Valid
+	return !static && unwrapElement(m, members)
+}
+
+func unwrapErrorCode(m, members reflect.Value) bool {
+	if code := m.FieldByName("ErrorCode"); code.IsZero() {
+		code.Set(members.Index(0).FieldByName("ErrorCode"))
+	}
+	return members.Len() == 1
+}
+
+func toTopicNames(m, topics reflect.Value) bool {
+	names := fieldPointer[[]string](m, "TopicNames")
+	*names = slices.Clip(*names) // the array belongs to the caller
+	for i := range topics.Len() {
+		name := stringValue(topics.Index(i).FieldByName("Name"))
+		if !name.Valid {
+			return false
+		}
+		*names = append(*names, name.Value)
+	}
+	return true
+}
+
+func fromTopicNames(m, topics reflect.Value) {
+	names := m.FieldByName("TopicNames")
+	topics.Set(reflect.MakeSlice(topics.Type(), names.Len(), names.Len()))
+	for i := range names.Len() {
+		assign(topics.Index(i).FieldByName("Name"), names.Index(i))
+	}
+	names.SetZero()
+}
+
+func toEmptyTopics(m, _ reflect.Value) bool {
+	if topics := m.FieldByName("Topics"); topics.IsNil() {
+		topics.Set(reflect.MakeSlice(topics.Type(), 0, 0))
+	}
+	return true
+}
+
+func fromEmptyTopics(_, topics reflect.Value) {
+	if topics.Len() == 0 {
+		topics.SetZero()
+	}
+}
+
+// toMaxNumOffsets requests one offset where a struct literal would request none.
+func toMaxNumOffsets(m, _ reflect.Value) bool {
+	forEach(m, "Topics.Partitions", func(p reflect.Value) {
+		if n := p.FieldByName("MaxNumOffsets"); !isSet(n) {
+			setInt(n, 1)
+		}
+	})
+	return true
+}
+
+func toOldStyleOffsets(m, _ reflect.Value) bool {
+	forEach(m, "Topics.Partitions", func(p reflect.Value) {
+		offset := intValue(p.FieldByName("Offset"))
+		found := offset >= 0 && !isSet(p.FieldByName("ErrorCode"))
+		if old := fieldPointer[[]int64](p, "OldStyleOffsets"); found && old != nil && len(*old) == 0 {
+			*old = []int64{offset}
+		}
+		for _, name := range []string{"Offset", "Timestamp", "LeaderEpoch"} {
+			setInt(p.FieldByName(name), -1)
+		}
+	})
+	return true
+}
+
+func fromOldStyleOffsets(m, _ reflect.Value) {
+	forEach(m, "Topics.Partitions", func(p reflect.Value) {
+		if old := p.FieldByName("OldStyleOffsets"); isSet(old) {
+			setInt(p.FieldByName("Offset"), old.Index(0).Int())
+		}
+	})
+}
+
+func toIsDefault(m, _ reflect.Value) bool {
+	forEach(m, "Results.Configs", func(config reflect.Value) {
+		source := kenum.ConfigSource(intValue(config.FieldByName("ConfigSource")))
+		if old := config.FieldByName("IsDefault"); old.IsValid() && source == kenum.ConfigSourceDefaultConfig {
+			old.SetBool(true)
+		}
+	})
+	return true
+}
+
+// fromIsDefault infers the source of each value. Brokers that have only version 0
+// predate dynamic broker configuration.
+func fromIsDefault(m, _ reflect.Value) {
+	forEach(m, "Results", func(result reflect.Value) {
+		resource := kenum.ConfigResourceType(intValue(result.FieldByName("ResourceType")))
+		forEach(result, "Configs", func(config reflect.Value) {
+			source := config.FieldByName("ConfigSource")
+			switch {
+			case isSet(config.FieldByName("IsDefault")):
+				setInt(source, int64(kenum.ConfigSourceDefaultConfig))
+			case resource == kenum.ConfigResourceTypeTopic:
+				setInt(source, int64(kenum.ConfigSourceDynamicTopicConfig))
+			case resource == kenum.ConfigResourceTypeBroker:
+				setInt(source, int64(kenum.ConfigSourceStaticBrokerConfig))
+			}
+		})
+	})
 }

@@ -30,7 +30,7 @@ type Address struct {
 func Addresses(resp kwire.Message, version int16) iter.Seq[Address] {
 	return func(yield func(Address) bool) {
 		if v := reflect.ValueOf(resp); !v.IsNil() {
-			for _, p := range addressPlaces(resp) {
+			for _, p := range addressStructs(resp) {
 				if !p.visit(v.Elem(), p.path, version, yield) {
 					return
 				}
@@ -39,15 +39,15 @@ func Addresses(resp kwire.Message, version int16) iter.Seq[Address] {
 	}
 }
 
-// An addressPlace is a struct with the address of a broker.
-type addressPlace struct {
+// An addressStruct is a struct with the address of a broker.
+type addressStruct struct {
 	path []*kreflect.Field // from the message to the struct
 	id   *kreflect.Field   // of the broker
 }
 
 // visit calls yield for each address at the end of a path from v. It returns false to
 // stop the iteration.
-func (p addressPlace) visit(v reflect.Value, path []*kreflect.Field, version int16, yield func(Address) bool) bool {
+func (p addressStruct) visit(v reflect.Value, path []*kreflect.Field, version int16, yield func(Address) bool) bool {
 	if len(path) == 0 {
 		host, port := fieldPointer[string](v, "Host"), fieldPointer[int32](v, "Port")
 		return !p.id.Versions.Contains(version) || *host == "" || *port <= 0 || yield(Address{host, port})
@@ -73,20 +73,20 @@ func (p addressPlace) visit(v reflect.Value, path []*kreflect.Field, version int
 	return p.visit(v, path[1:], version, yield)
 }
 
-var knownAddressPlaces sync.Map // reflect.Type -> []addressPlace
+var addressStructCache sync.Map // reflect.Type -> []addressStruct
 
-// addressPlaces returns the places with addresses in a message. It panics if the message
-// has no schema facts; see [kreflect.Of].
-func addressPlaces(m kwire.Message) []addressPlace {
+// addressStructs returns the structs with addresses in a message. It panics if the message
+// has no schema metadata; see [kreflect.Of].
+func addressStructs(m kwire.Message) []addressStruct {
 	t := reflect.TypeOf(m)
-	if known, found := knownAddressPlaces.Load(t); found {
-		return known.([]addressPlace)
+	if known, found := addressStructCache.Load(t); found {
+		return known.([]addressStruct)
 	}
-	facts, err := kreflect.Of(m)
+	schema, err := kreflect.Of(m)
 	if err != nil {
 		panic("kapi: " + err.Error())
 	}
-	var places []addressPlace
+	var structs []addressStruct
 	var find func(s *kreflect.Struct, path []*kreflect.Field)
 	find = func(s *kreflect.Struct, path []*kreflect.Field) {
 		host, port := s.Field("Host"), s.Field("Port")
@@ -95,22 +95,11 @@ func addressPlaces(m kwire.Message) []addressPlace {
 			if f.Struct != nil {
 				find(f.Struct, append(path[:len(path):len(path)], f))
 			} else if hasAddress && f.Entity == kreflect.BrokerID && !f.Array {
-				places = append(places, addressPlace{path, f})
+				structs = append(structs, addressStruct{path, f})
 			}
 		}
 	}
-	find(facts.Body, nil)
-	known, _ := knownAddressPlaces.LoadOrStore(t, places)
-	return known.([]addressPlace)
-}
-
-// fieldPointer returns a pointer to the field with the given name, or nil if
-// the struct does not have one of type T.
-func fieldPointer[T any](of reflect.Value, name string) *T {
-	f := of.FieldByName(name)
-	if !f.IsValid() {
-		return nil
-	}
-	p, _ := f.Addr().Interface().(*T)
-	return p
+	find(schema.Body, nil)
+	known, _ := addressStructCache.LoadOrStore(t, structs)
+	return known.([]addressStruct)
 }

@@ -31,8 +31,10 @@ func selectBrokers() *kframe.Selection[Broker] {
 	add((*kafka.DescribeQuorumResponse)(nil), "Nodes.Listeners")
 	add((*kafka.UpdateRaftVoterResponse)(nil), "CurrentLeader")
 	for _, m := range []kwire.Message{
-		(*kafka.ProduceResponse)(nil), (*kafka.FetchResponse)(nil), (*kafka.ShareFetchResponse)(nil), (*kafka.ShareAcknowledgeResponse)(nil),
-		(*kafka.VoteResponse)(nil), (*kafka.BeginQuorumEpochResponse)(nil), (*kafka.EndQuorumEpochResponse)(nil), (*kafka.FetchSnapshotResponse)(nil),
+		(*kafka.ProduceResponse)(nil), (*kafka.FetchResponse)(nil),
+		(*kafka.ShareFetchResponse)(nil), (*kafka.ShareAcknowledgeResponse)(nil),
+		(*kafka.VoteResponse)(nil), (*kafka.BeginQuorumEpochResponse)(nil),
+		(*kafka.EndQuorumEpochResponse)(nil), (*kafka.FetchSnapshotResponse)(nil),
 	} {
 		add(m, "NodeEndpoints")
 	}

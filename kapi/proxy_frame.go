@@ -35,7 +35,7 @@ func ResponseFrame(content []byte, key kafka.Key, version int16) (kframe.Frame, 
 }
 
 // isVersionRejected reports whether a broker does not support the version of an
-// ApiVersionsRequest. In all versions, the response starts with the correlation id and
+// ApiVersionsRequest. In all versions, the response starts with the correlation ID and
 // the error code. There are never tagged fields between them.
 func isVersionRejected(frame []byte) bool {
 	return len(frame) >= 6 && kerror.Code(binary.BigEndian.Uint16(frame[4:])) == kerror.UnsupportedVersion

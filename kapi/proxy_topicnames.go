@@ -17,17 +17,34 @@ func TopicNames() *kframe.Selection[string] { return topicNames.get(selectTopicN
 var topicNames lazy[*kframe.Selection[string]]
 
 func selectTopicNames() *kframe.Selection[string] {
-	names := kframe.Join(kframe.Must(kframe.Entity[string](kreflect.TopicName)), kframe.Must(kframe.Entity[string](kreflect.TopicResource)))
-	names = names.Where(func(name *string) bool { return *name != "*" })
-	subscription, assignment := (*kafka.ConsumerProtocolSubscription)(nil), (*kafka.ConsumerProtocolAssignment)(nil)
-	return kframe.Join(names,
-		inMembers(names, (*kafka.JoinGroupRequest)(nil), "Protocols", subscription, func(m *metadata) *memberData { return (*memberData)(m) }),
-		inMembers(names, (*kafka.JoinGroupResponse)(nil), "Members", subscription, func(m *metadata) *memberData { return (*memberData)(m) }),
-		inMembers(names, (*kafka.SyncGroupRequest)(nil), "Assignments", assignment, func(m *assigned) *memberData { return (*memberData)(m) }),
-		inMembers(names, (*kafka.SyncGroupResponse)(nil), "", assignment, func(m *assigned) *memberData { return (*memberData)(m) }),
-		inMembers(names, (*kafka.DescribeGroupsResponse)(nil), "Groups.Members", subscription, func(m *memberMetadata) *memberData { return (*memberData)(m) }),
-		inMembers(names, (*kafka.DescribeGroupsResponse)(nil), "Groups.Members", assignment, func(m *memberAssignment) *memberData { return (*memberData)(m) }),
+	names := kframe.Join(
+		kframe.Must(kframe.Entity[string](kreflect.TopicName)),
+		kframe.Must(kframe.Entity[string](kreflect.TopicResource)),
 	)
+	names = names.Where(func(name *string) bool { return *name != "*" })
+	all := []*kframe.Selection[string]{names}
+	for _, key := range kafka.Keys() {
+		for _, f := range append(memberFieldsOf(key.String()+"Request"), memberFieldsOf(key.String()+"Response")...) {
+			all = append(all, inMemberField(names, f))
+		}
+	}
+	return kframe.Join(all...)
+}
+
+// inMemberField selects names in the message that f holds. Package kframe binds fields by
+// struct tag, so each field name needs its own type.
+func inMemberField(names *kframe.Selection[string], f memberField) *kframe.Selection[string] {
+	switch f.Name {
+	case "Metadata":
+		return inMembers(names, f, func(m *metadata) *memberData { return (*memberData)(m) })
+	case "Assignment":
+		return inMembers(names, f, func(m *assigned) *memberData { return (*memberData)(m) })
+	case "MemberMetadata":
+		return inMembers(names, f, func(m *memberMetadata) *memberData { return (*memberData)(m) })
+	case "MemberAssignment":
+		return inMembers(names, f, func(m *memberAssignment) *memberData { return (*memberData)(m) })
+	}
+	panic("kapi: no type for embedded field " + f.Name)
 }
 
 // memberData contains a message if the group is a consumer group. Old versions do not
@@ -59,8 +76,9 @@ type memberAssignment struct {
 }
 
 // inMembers selects names in the data of group members.
-func inMembers[T any](names *kframe.Selection[string], m kwire.Message, path string, data kwire.Message, convert func(*T) *memberData) *kframe.Selection[string] {
-	fields := kframe.Must(kframe.Fields[T](m, path))
+func inMembers[T any](names *kframe.Selection[string], f memberField, convert func(*T) *memberData) *kframe.Selection[string] {
+	data := f.newMessage()
+	fields := kframe.Must(kframe.Fields[T](kafka.NewMessage(f.Message), f.Path))
 	return kframe.Inside(names, fields, func(o *T) (*[]byte, kframe.Frame) {
 		member := convert(o)
 		if member.ProtocolType.Or(consumerType) != consumerType || len(member.Data) < 2 {

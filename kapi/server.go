@@ -1,378 +1,216 @@
 package kapi
 
 import (
-	"cmp"
+	"context"
 	"errors"
-	"fmt"
+	"maps"
 	"net"
-	"regexp"
 	"slices"
 	"sync"
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/kerror"
-	"github.com/kgen-go/kgen/kreflect"
-	"github.com/kgen-go/kgen/kwire"
 )
 
-// A Server answers requests with the handlers that [Handle] registers. Register
-// them before you start it. The zero value only answers ApiVersions requests.
+// A Server responds to requests with the handlers that [Handle] and [HandleContext]
+// register. Register them and set the fields before serving. The zero value responds
+// only to ApiVersions.
 type Server struct {
-	// Lock is locked while a handler runs. Set it if the handlers share data,
-	// because each connection has its own goroutine.
+	// Lock, if not nil, is held while a handler runs and its response is encoded. Set it
+	// if handlers share data, because each connection has its own goroutine.
 	Lock sync.Locker
-	// Log is called when a request cannot be answered or a connection cannot be
-	// accepted. It may be nil. It may be called from several goroutines at
-	// once.
+	// Log is called, possibly concurrently, when a request cannot be served, a handler
+	// panics or a connection cannot be accepted. If it is nil, panics go to the standard
+	// logger and other errors are discarded.
 	Log func(error)
 	// MaxFrame limits the size of a request in bytes. Zero means 64 MiB.
 	MaxFrame int
-	// Lenient accepts invalid requests that Kafka accepts, such as those with
-	// additional bytes at the end; see [kwire.Lenient]. Otherwise, the server
-	// closes the connection, so that tests find mistakes in clients.
+	// Lenient accepts the malformed requests that Kafka accepts, such as those with
+	// trailing bytes; see [kwire.Lenient]. By default the server closes the connection,
+	// so that tests catch bugs in clients.
 	Lenient bool
+	// IdleTimeout limits how long a client may take to send its next request in full, or
+	// to read a response. Time spent in handlers does not count. Zero means no limit.
+	IdleTimeout time.Duration
+	// ConnContext, if not nil, is called once for each connection, on the connection's
+	// goroutine. It returns a context derived from ctx, which is passed to the handlers of
+	// [HandleContext]. Use it to attach the peer's address or per-connection state.
+	ConnContext func(ctx context.Context, conn net.Conn) context.Context
 
 	handlers map[kafka.Key]handler
-	listener net.Listener // created by Start
-	addr     net.Addr     // of the listener
-	mu       sync.Mutex   // protects addr, conns and closed
-	conns    map[net.Conn]bool
-	closed   bool
+
+	mu        sync.Mutex // guards the fields below
+	addr      net.Addr
+	started   bool // addr comes from Start, which takes precedence over Serve
+	listeners map[*net.Listener]bool
+	conns     map[*serverConn]bool
+	closed    bool
 }
 
-// acceptPause is the pause before Serve accepts connections again after a
-// temporary error.
-const acceptPause = 100 * time.Millisecond
+// acceptBackoff is the delay after a temporary error from Accept.
+const acceptBackoff = 100 * time.Millisecond
 
-// A handler answers the requests of one API.
-type handler struct {
-	req, resp kwire.Message // only their types matter
-	versions  Range
-	f         func(h *kafka.RequestHeader, req, resp kwire.Message) error
-}
-
-// Handle registers f as the handler for the requests of type Req. It replaces
-// an earlier handler for the same API. Req can be a type of package kafka or of
-// your own generated package. The server then supports the versions in that
-// package. Handle panics if Req is not a generated type, or if its package was
-// generated only for clients.
-//
-// f gets a prepared response: it has an element for each item in the request, such
-// as a topic, and f only needs to set the results. The header contains the version
-// of the request. Both req and resp use the fields of new versions, even if the
-// client is old; see [NewForm]. Values that an old client cannot receive are left
-// out of the response. f may keep req.
-//
-// If f returns a [*kerror.Error], the client gets the response that Kafka sends if
-// everything has failed with this code. Any other error closes the connection.
-//
-// For messages of your own package, [kreflect.Outline] and [kreflect.Fail] create
-// these responses.
-//
-// Handlers for different connections run at the same time, unless you set
-// [Server.Lock].
-func Handle[Req Request[Resp], Resp kwire.Message](s *Server, f func(h *kafka.RequestHeader, req Req, resp Resp) error) {
-	var req Req
-	var resp Resp
-	s.handle(req, resp, func(h *kafka.RequestHeader, req, resp kwire.Message) error { return f(h, req.(Req), resp.(Resp)) })
-}
-
-// handle is like Handle for requests and responses with the types of req and resp.
-func (s *Server) handle(req, resp kwire.Message, f func(h *kafka.RequestHeader, req, resp kwire.Message) error) {
-	if _, err := kreflect.Of(req); err != nil {
-		panic(fmt.Sprintf("kapi: cannot handle %T: %v", req, err))
-	}
-	info, answer := req.Info(), resp.Info()
-	if err := newLike(req).Decode(nil, info.Lowest); errors.Is(err, kwire.ErrOtherSide) {
-		panic(fmt.Sprintf("kapi: cannot handle %T: its package was generated with -side client", req))
-	}
-	if s.handlers == nil {
-		s.handlers = map[kafka.Key]handler{}
-	}
-	versions := Range{max(info.Lowest, answer.Lowest), min(info.HighestStable(), answer.HighestStable())}
-	s.handlers[kafka.Key(info.APIKey)] = handler{req, resp, versions, f}
-}
-
-// call calls a handler and returns the response.
-func (s *Server) call(handler handler, h *kafka.RequestHeader, req kwire.Message) (kwire.Message, error) {
-	resp := newLike(handler.resp)
-	fillResults(resp, req, h.RequestApiVersion, kerror.None)
-	if s.Lock != nil {
-		s.Lock.Lock()
-		defer s.Lock.Unlock()
-	}
-	err := handler.f(h, req, resp)
-	var failed *kerror.Error
-	if errors.As(err, &failed) {
-		fail(resp, req, h.RequestApiVersion, failed.Code)
-		return resp, nil
-	}
-	return resp, err
-}
-
-// Coordinate makes s the coordinator of all groups and transactions: it answers
-// FindCoordinator with its own address and the given node id.
-func (s *Server) Coordinate(node int32) {
-	Handle(s, func(_ *kafka.RequestHeader, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
-		for i := range resp.Coordinators {
-			c := &resp.Coordinators[i]
-			c.NodeId, c.Host, c.Port = node, s.Addr().IP.String(), int32(s.Addr().Port)
-		}
-		return nil
-	})
-}
-
-// Start listens on an address and serves in the background until
-// [Server.Close]. Use "127.0.0.1:0" for a free port of the local machine. The
-// error is that of [net.Listen].
+// Start listens on a TCP address and serves in the background until [Server.Close] or
+// [Server.Shutdown]. It can restart a closed server. Use "127.0.0.1:0" for a free local
+// port. The error is that of [net.Listen].
 func (s *Server) Start(addr string) error {
 	l, err := net.Listen("tcp", addr)
 	if err != nil {
 		return err
 	}
 	s.mu.Lock()
-	s.listener, s.addr, s.closed = l, l.Addr(), false
+	s.addr, s.started, s.closed = l.Addr(), true, false
 	s.mu.Unlock()
-	go s.Serve(l)
+	s.addListener(&l)
+	go func() { s.logError(s.accept(&l)) }()
 	return nil
 }
 
-// Addr returns the address on which the server listens. It panics if the server
-// was not started with [Server.Start] or [Server.Serve].
-func (s *Server) Addr() *net.TCPAddr {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.addr.(*net.TCPAddr)
+// Serve accepts connections and serves each on its own goroutine. It returns nil once l
+// or the server is closed. It retries temporary errors, such as too many open files, and
+// returns any other error from l. For TLS, pass a listener from [crypto/tls.Listen].
+func (s *Server) Serve(l net.Listener) error {
+	s.addListener(&l)
+	return s.accept(&l)
 }
 
-// Close stops a server that [Server.Start] has started, and closes all
-// connections. It does not wait for running handlers.
-func (s *Server) Close() error {
+// addListener registers l, or closes it if the server is closed.
+func (s *Server) addListener(l *net.Listener) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	var err error
-	if s.listener != nil {
-		err = s.listener.Close()
+	if !s.started {
+		s.addr = (*l).Addr()
 	}
-	s.closed = true
-	for conn := range s.conns {
+	if s.closed {
+		(*l).Close()
+		return
+	}
+	if s.listeners == nil {
+		s.listeners, s.conns = map[*net.Listener]bool{}, map[*serverConn]bool{}
+	}
+	s.listeners[l] = true
+}
+
+func (s *Server) accept(l *net.Listener) error {
+	defer func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		delete(s.listeners, l)
+	}()
+	for {
+		conn, err := (*l).Accept()
+		var temporary interface{ Temporary() bool }
+		switch {
+		case err == nil:
+			s.startConn(l, conn)
+		case errors.Is(err, net.ErrClosed) || !s.listensOn(l):
+			return nil
+		case errors.As(err, &temporary) && temporary.Temporary():
+			s.logError(err)
+			time.Sleep(acceptBackoff)
+		default:
+			return err
+		}
+	}
+}
+
+func (s *Server) listensOn(l *net.Listener) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.listeners[l]
+}
+
+// startConn serves a connection from l in the background, unless the server has closed l.
+func (s *Server) startConn(l *net.Listener, conn net.Conn) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if !s.listeners[l] {
 		conn.Close()
+		return
+	}
+	c := newServerConn(s, conn)
+	s.conns[c] = true
+	go func() {
+		defer s.removeConn(c)
+		c.serve()
+	}()
+}
+
+func (s *Server) removeConn(c *serverConn) {
+	c.conn.Close()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	delete(s.conns, c)
+	close(c.removed)
+}
+
+// ServeConn serves the requests of one connection in order, until the client disconnects
+// or a request cannot be served. The caller owns conn: ServeConn does not close it, and
+// [Server.Close] and [Server.Shutdown] do not affect it.
+func (s *Server) ServeConn(conn net.Conn) { newServerConn(s, conn).serve() }
+
+// Addr returns the TCP address on which the server listens. It may be called right after
+// "go s.Serve(l)". It panics if the server does not start within five seconds.
+func (s *Server) Addr() *net.TCPAddr {
+	for range 5000 {
+		s.mu.Lock()
+		addr := s.addr
+		s.mu.Unlock()
+		if addr != nil {
+			return addr.(*net.TCPAddr)
+		}
+		time.Sleep(time.Millisecond)
+	}
+	panic("kapi: Server.Addr called without Start or Serve")
+}
+
+// Close closes all listeners and connections and cancels the contexts of running
+// handlers. It does not wait for them to return.
+func (s *Server) Close() error {
+	conns, err := s.stopListening()
+	for _, c := range conns {
+		c.drain()
+		c.conn.Close()
+		c.cancel()
 	}
 	return err
 }
 
-// Serve accepts connections and answers their requests until l is closed. Then
-// it returns nil. After a temporary error, such as too many open files, it
-// continues after a short pause. It returns any other error of l. For TLS, use a
-// listener of [crypto/tls.Listen].
-func (s *Server) Serve(l net.Listener) error {
-	s.mu.Lock()
-	if s.listener == nil {
-		s.addr = l.Addr()
+// Shutdown stops the server gracefully. It closes all listeners and idle connections, and
+// waits for each other connection to finish its current request. If ctx is canceled first,
+// Shutdown returns its error; call [Server.Close] to end the remaining requests.
+func (s *Server) Shutdown(ctx context.Context) error {
+	conns, err := s.stopListening()
+	for _, c := range conns {
+		c.drain()
 	}
-	s.mu.Unlock()
-	for {
-		conn, err := l.Accept()
-		if errors.Is(err, net.ErrClosed) {
-			return nil
+	for _, c := range conns {
+		select {
+		case <-c.removed:
+		case <-ctx.Done():
+			return ctx.Err()
 		}
-		var temporary interface{ Temporary() bool }
-		if errors.As(err, &temporary) && temporary.Temporary() {
-			s.logError(err)
-			time.Sleep(acceptPause)
-			continue
-		}
-		if err != nil {
-			return err
-		}
-		go func() {
-			defer conn.Close()
-			if s.track(conn) {
-				defer s.untrack(conn)
-				s.ServeConn(conn)
-			}
-		}()
 	}
+	return err
 }
 
-// track registers a connection, so that Close can close it. It returns false if
-// the server is already closed.
-func (s *Server) track(conn net.Conn) bool {
+// stopListening closes the listeners and returns the open connections.
+func (s *Server) stopListening() ([]*serverConn, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.closed {
-		return false
-	}
-	if s.conns == nil {
-		s.conns = map[net.Conn]bool{}
-	}
-	s.conns[conn] = true
-	return true
-}
-
-func (s *Server) untrack(conn net.Conn) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	delete(s.conns, conn)
-}
-
-// ServeConn answers the requests of one connection in order. It returns when
-// the client disconnects or a request cannot be answered. It does not close
-// conn.
-func (s *Server) ServeConn(conn net.Conn) {
-	maxFrame := cmp.Or(s.MaxFrame, defaultMaxFrame)
-	for {
-		frame, err := kwire.ReadFrame(conn, nil, maxFrame)
-		if err != nil && !errors.Is(err, kwire.ErrBadLength) {
-			return // the client has disconnected
-		}
-		var out []byte
-		if err == nil {
-			out, err = s.Answer(frame)
-		}
-		if err == nil && len(out) > 0 {
-			_, err = conn.Write(out)
-		}
-		if err != nil {
-			s.logError(err)
-			return
+	s.closed = true
+	var errs []error
+	for l := range s.listeners {
+		if err := (*l).Close(); !errors.Is(err, net.ErrClosed) {
+			errs = append(errs, err)
 		}
 	}
+	clear(s.listeners)
+	return slices.Collect(maps.Keys(s.conns)), errors.Join(errs...)
 }
 
 func (s *Server) logError(err error) {
-	if s.Log != nil {
+	if err != nil && s.Log != nil {
 		s.Log(err)
 	}
-}
-
-// Answer returns the response to a single request. The argument is the content
-// of the request's frame, without the size in the first four bytes. The result
-// is a complete frame, with the size.
-//
-// A request without a handler gets a response with the code
-// UNSUPPORTED_VERSION. For a Produce request with Acks 0 the result is empty.
-//
-// Answer returns an error if the request cannot be decoded, if the handler
-// returns an error without a Kafka code, or if a Produce request with Acks 0
-// fails.
-func (s *Server) Answer(frame []byte) ([]byte, error) {
-	h, req, err := s.decode(frame)
-	if h == nil {
-		return nil, err
-	}
-	key, version := kafka.Key(h.RequestApiKey), h.RequestApiVersion
-	if key == kafka.KeyApiVersions && errors.Is(err, kwire.ErrUnsupportedVersion) {
-		// KIP-511: a newer client can read a response in version 0.
-		resp := s.apiVersions()
-		resp.ErrorCode = kerror.UnsupportedVersion
-		return kafka.AppendResponse(nil, h.CorrelationId, resp, 0)
-	}
-	if err != nil {
-		return nil, err
-	}
-	NewForm(req, version)
-	resp, err := s.respond(h, req)
-	if err != nil {
-		return nil, fmt.Errorf("%s v%d: %w", key, version, err)
-	}
-	if code, _ := kreflect.ErrorCode(resp); key == kafka.KeyApiVersions && code == kerror.UnsupportedVersion {
-		version = 0 // see above
-	}
-	if acks := field(req, "Acks"); key == kafka.KeyProduce && acks.IsValid() && acks.IsZero() {
-		return nil, Err(resp) // an error closes the connection, which is the only way to inform the client
-	}
-	resp = OldForm(resp, version)
-	out, err := kafka.AppendResponse(nil, h.CorrelationId, resp, version)
-	if (errors.Is(err, kwire.ErrFieldNotInVersion) || errors.Is(err, kwire.ErrNullNotAllowed)) && !isOldForm(resp, version) {
-		kreflect.Trim(resp, version) // handlers set the fields of new versions for all clients
-		out, err = kafka.AppendResponse(nil, h.CorrelationId, resp, version)
-	}
-	return out, err
-}
-
-// decode decodes a request into the type that its handler expects. If only the
-// body is invalid, it returns the header together with the error.
-func (s *Server) decode(frame []byte) (*kafka.RequestHeader, kwire.Message, error) {
-	key, version, err := kwire.PeekRequest(frame)
-	if err != nil {
-		return nil, nil, err
-	}
-	var flags kwire.DecodeFlags
-	if s.Lenient {
-		flags = kwire.Lenient
-	}
-	handler, found := s.handlers[kafka.Key(key)]
-	if !found {
-		return kafka.DecodeRequestWith(frame, flags)
-	}
-	req := newLike(handler.req)
-	h := new(kafka.RequestHeader)
-	n, err := h.DecodePrefix(frame, req.Info().HeaderVersion(version), flags)
-	if err != nil {
-		return nil, nil, err
-	}
-	return h, req, req.DecodeWith(frame[n:], version, flags)
-}
-
-// respond calls the handler for a request. Without a handler, it returns a
-// response with the code UNSUPPORTED_VERSION.
-func (s *Server) respond(h *kafka.RequestHeader, req kwire.Message) (kwire.Message, error) {
-	key := kafka.Key(h.RequestApiKey)
-	if handler, found := s.handlers[key]; found {
-		return s.call(handler, h, req)
-	}
-	if key == kafka.KeyApiVersions {
-		resp := s.apiVersions()
-		if h.RequestApiVersion >= 3 && !namesClient(req.(*kafka.ApiVersionsRequest)) {
-			resp = kafka.NewApiVersionsResponse()
-			resp.ErrorCode = kerror.InvalidRequest
-		}
-		return resp, nil
-	}
-	resp, err := kafka.NewResponse(key)
-	if err == nil {
-		fail(resp, req, h.RequestApiVersion, kerror.UnsupportedVersion)
-	}
-	return resp, err
-}
-
-// namesClient reports whether a request contains a valid name and version of the
-// client. Brokers reject other requests since version 3 (KIP-511). Since version
-// 5, they also reject a cluster id without a node id, and the other way round.
-func namesClient(req *kafka.ApiVersionsRequest) bool {
-	validName := softwareName.get(compileSoftwareName)
-	return validName.MatchString(req.ClientSoftwareName) && validName.MatchString(req.ClientSoftwareVersion) &&
-		req.ClusterId.Valid == (req.NodeId != -1)
-}
-
-var softwareName lazy[*regexp.Regexp]
-
-func compileSoftwareName() *regexp.Regexp {
-	return regexp.MustCompile(`^[a-zA-Z0-9]([a-zA-Z0-9\-.]*[a-zA-Z0-9])?$`)
-}
-
-// apiVersions returns the versions of all APIs that have a handler.
-func (s *Server) apiVersions() *kafka.ApiVersionsResponse {
-	resp := kafka.NewApiVersionsResponse()
-	offer := func(key kafka.Key, r Range) {
-		if key == kafka.KeyProduce {
-			// Like Kafka, offer versions that are then rejected: librdkafka before
-			// 2.11.1 does not compress records otherwise.
-			r.Lowest = 0
-		}
-		if r.Lowest <= r.Highest {
-			resp.ApiKeys = append(resp.ApiKeys, kafka.ApiVersionsResponseApiVersion{ApiKey: int16(key), MinVersion: r.Lowest, MaxVersion: r.Highest})
-		}
-	}
-	if _, found := s.handlers[kafka.KeyApiVersions]; !found {
-		info := (*kafka.ApiVersionsRequest)(nil).Info()
-		offer(kafka.KeyApiVersions, Range{info.Lowest, info.HighestStable()})
-	}
-	for key, handler := range s.handlers {
-		offer(key, handler.versions)
-	}
-	slices.SortFunc(resp.ApiKeys, func(a, b kafka.ApiVersionsResponseApiVersion) int { return cmp.Compare(a.ApiKey, b.ApiKey) })
-	return resp
 }

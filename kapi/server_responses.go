@@ -4,6 +4,7 @@ import (
 	_ "embed" // for the table
 	"math"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -17,7 +18,7 @@ import (
 // resultsText is a table of the results in Kafka's responses. It explains its format.
 // conformance/clients compares the responses with Kafka's.
 //
-//go:generate go test -run ^TestResultsTable$ -update .
+//go:generate go run ./internal/mkresults
 //go:embed results.txt
 var resultsText string
 
@@ -27,11 +28,42 @@ var resultsText string
 func fillResults(resp, req kwire.Message, version int16, code kerror.Code) {
 	plan := resultPlanFor(resp, req)
 	if plan == nil {
-		kreflect.Fail(resp, req, formVersion(req, version), code)
+		// Handlers use the current fields if their package has them.
+		kreflect.Fail(resp, req, min(max(version, apiOf(req).listFrom()), req.Info().Highest), code)
 		return
 	}
 	resp.SetDefaults()
 	plan.fill(reflect.ValueOf(resp).Elem(), reflect.ValueOf(req).Elem(), version, code)
+}
+
+// errorResponse returns the response that Kafka sends when all of req fails with code.
+// It has the type of like.
+func errorResponse(like, req kwire.Message, version int16, code kerror.Code) kwire.Message {
+	resp := newLike(like)
+	fillResults(resp, req, version, code)
+	if names := apiOf(resp).unknown; names != nil {
+		setUnknown(body(resp), names)
+	}
+	return resp
+}
+
+// setUnknown sets the fields with the given names in v and in all nested structs.
+func setUnknown(v reflect.Value, names []string) {
+	for i := range v.NumField() {
+		f := v.Field(i)
+		switch listed := slices.Contains(names, v.Type().Field(i).Name); {
+		case listed && f.CanInt():
+			f.SetInt(-1)
+		case listed && f.Type() == reflect.TypeFor[[]byte]():
+			f.SetBytes([]byte{})
+		case listed:
+			f.SetZero()
+		case f.Kind() == reflect.Slice && f.Type().Elem().Kind() == reflect.Struct:
+			for j := range f.Len() {
+				setUnknown(f.Index(j), names)
+			}
+		}
+	}
 }
 
 // A resultPlan describes how to fill in a result, or the response itself.
@@ -50,10 +82,10 @@ type copiedField struct {
 
 // A resultList has a result for each item of the request.
 type resultList struct {
-	index  int
-	items  [][]int // the lists of items; each is a path of fields
-	failed int16   // the highest version in which failed responses have the list
-	plan   *resultPlan
+	index             int
+	items             [][]int // the lists of items; each is a path of fields
+	maxVersionOnError int16   // the highest version in which failed responses have the list
+	plan              *resultPlan
 }
 
 // fill sets the fields of v. item is the part of the request that v is about.
@@ -71,7 +103,7 @@ func (p *resultPlan) fill(v, item reflect.Value, version int16, code kerror.Code
 		}
 	}
 	for _, l := range p.lists {
-		if code != kerror.None && version > l.failed {
+		if code != kerror.None && version > l.maxVersionOnError {
 			continue
 		}
 		var items []reflect.Value
@@ -104,7 +136,7 @@ func appendItems(items []reflect.Value, v reflect.Value, path []int) []reflect.V
 var resultPlans sync.Map // reflect.Type of the request -> *resultPlan
 
 // resultPlanFor returns the plan for a response, or nil if the table does not have its
-// API, or not the only form that the package has.
+// API or if the package has only the API's legacy versions.
 func resultPlanFor(resp, req kwire.Message) *resultPlan {
 	t := reflect.TypeOf(req)
 	if known, found := resultPlans.Load(t); found {
@@ -112,7 +144,7 @@ func resultPlanFor(resp, req kwire.Message) *resultPlan {
 	}
 	var plan *resultPlan
 	info := req.Info()
-	if key := kafka.Key(info.APIKey); info.Name == key.String()+"Request" && info.Highest >= newFormFrom[key] {
+	if key := kafka.Key(info.APIKey); belongsTo(req, key) && info.Highest >= apiOf(req).listFrom() {
 		plan = newResultPlan(reflect.TypeOf(resp).Elem(), t.Elem(), "", tableOf(key))
 	}
 	resultPlans.Store(t, plan)
@@ -145,9 +177,9 @@ func newResultPlan(result, item reflect.Type, path string, lines [][]string) *re
 			continue
 		}
 		name, last, limited := strings.Cut(name, "?")
-		list := resultList{index: fieldIndex(result, name), failed: math.MaxInt16}
+		list := resultList{index: fieldIndex(result, name), maxVersionOnError: math.MaxInt16}
 		if limited {
-			list.failed = lastVersion(last)
+			list.maxVersionOnError = lastVersion(last)
 		}
 		var listed reflect.Type
 		for names := range strings.SplitSeq(line[1], "+") {

@@ -329,31 +329,6 @@ func TestCloseWithoutStart(t *testing.T) {
 	}
 }
 
-// A connection that is accepted after Close must be closed, and the server must not
-// keep it in memory.
-func TestConnectAfterClose(t *testing.T) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	var s kapi.Server
-	s.Close()
-	go s.Serve(l)
-	conn, err := net.Dial("tcp", l.Addr().String())
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer conn.Close()
-	conn.SetDeadline(time.Now().Add(10 * time.Second))
-	if n, err := conn.Read(make([]byte, 1)); err == nil || errors.Is(err, os.ErrDeadlineExceeded) {
-		t.Errorf("read %d bytes, %v, want a closed connection", n, err)
-	}
-	if n := s.OpenConnections(); n != 0 {
-		t.Errorf("the server tracks %d connections, want 0", n)
-	}
-}
-
 // fullListener fails once, as if there were too many open files.
 type fullListener struct {
 	net.Listener

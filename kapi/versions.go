@@ -42,7 +42,7 @@ func (v Versions) Common(other Versions) Versions {
 	for key, a := range v {
 		b, found := other[key]
 		r := a.common(b)
-		if found && r.Lowest <= r.Highest {
+		if found && !r.empty() {
 			common[key] = r
 		}
 	}
@@ -53,46 +53,64 @@ func (v Versions) Common(other Versions) Versions {
 // the highest one that is stable in the package of the request and within
 // limits. An API that is not in limits is not limited.
 //
-// Some requests need a certain version. An AddPartitionsToTxnRequest without
-// Transactions has version 3 at most, because newer versions are only for
-// brokers. The special timestamps of a ListOffsetsRequest need the version that
-// added them; older brokers would return a wrong offset.
+// The content of the request can narrow the choice:
 //
-// If there is no such version, the error is a [kwire.ErrUnsupportedVersion] and
-// contains the reason.
+//   - A topic with a name but no ID needs a version that has names, and one with only an
+//     ID needs a version that has IDs.
+//   - A legacy field, such as TopicNames in DeleteTopics, needs a version that has it,
+//     unless its replacement is set too.
+//   - Special values need the version that introduced them, such as the negative
+//     timestamps of ListOffsets.
+//   - AddPartitionsToTxn without Transactions needs version 3 or lower, because later
+//     versions are only for brokers.
+//   - In a package that has Produce 0-2, message sets need one of those versions and
+//     record batches a later one.
+//
+// If no version fits, the error wraps [kwire.ErrUnsupportedVersion] and gives the reason.
 func (v Versions) Pick(req kwire.Message, limits Versions) (int16, error) {
-	return v.pick(req, limits, 0)
+	return v.pick(req, limits, neededVersions(req))
 }
 
-// pick is like Pick, but if highest is not 0, it returns no version above it.
-func (v Versions) pick(req kwire.Message, limits Versions, highest int16) (int16, error) {
+func (v Versions) pick(req kwire.Message, limits Versions, need versionNeed) (int16, error) {
 	info := req.Info()
 	key := kafka.Key(info.APIKey)
 	theirs, found := v[key]
+	if !found && v.isController() {
+		return 0, fmt.Errorf("%s: the server is a KRaft controller, which does not support this API; connect to a broker: %w",
+			info.Name, kwire.ErrUnsupportedVersion)
+	}
 	if !found {
 		return 0, fmt.Errorf("%s: the broker does not support this API: %w", info.Name, kwire.ErrUnsupportedVersion)
 	}
-	possible, reason := possibleVersions(req)
-	if highest > 0 && highest < possible.Highest {
-		possible.Highest = highest
-		reason = fmt.Sprintf("the cluster has transaction.version 0 or 1, which needs version %d or lower", highest)
-	}
-	r := theirs.common(possible)
-	limit, limited := limits[key]
-	if limited && r.Lowest <= r.Highest {
-		if r = r.common(limit); r.Lowest > r.Highest {
-			reason = "the limits are " + limit.String()
-		}
-	}
-	if r.Lowest > r.Highest {
-		if reason == "" {
-			reason = "the request has versions " + possible.String()
-		}
+	fail := func(reason string) (int16, error) {
 		return 0, fmt.Errorf("%s: the broker supports versions %d-%d, but none of them can be used: %s: %w",
 			info.Name, theirs.Lowest, theirs.Highest, reason, kwire.ErrUnsupportedVersion)
 	}
-	return r.Highest, nil
+	r := theirs.common(need.Range)
+	if r.empty() {
+		return fail(need.reason())
+	}
+	limit, limited := limits[key]
+	if limited {
+		r = r.common(limit)
+	}
+	switch {
+	case !r.empty():
+		return r.Highest, nil
+	case need.raisedBy != "" || need.loweredBy != "":
+		return fail("the limits are " + limit.String() + ", and " + need.reason())
+	}
+	return fail("the limits are " + limit.String())
 }
+
+// isController reports whether v looks like the versions of a KRaft controller listener.
+func (v Versions) isController() bool {
+	_, registersBrokers := v[kafka.KeyBrokerRegistration]
+	_, servesMetadata := v[kafka.KeyMetadata]
+	return registersBrokers && !servesMetadata
+}
+
+func (r Range) empty() bool { return r.Lowest > r.Highest }
 
 // common returns the versions in both ranges. If there are none, Lowest is
 // above Highest.
@@ -111,7 +129,7 @@ func (r Range) String() string {
 // DecodeApiVersions decodes the response to an ApiVersionsRequest that was sent
 // in the given version.
 //
-// A broker that does not support this version answers in version 0, with the
+// A broker that does not support this version responds in version 0, with the
 // error code UNSUPPORTED_VERSION (KIP-511). DecodeApiVersions decodes this
 // response, too, and does not return an error for it. used is the version of
 // the response.

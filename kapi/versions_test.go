@@ -63,10 +63,10 @@ func TestPickRefusesNewValues(t *testing.T) {
 		{listOffsets(-4), 8, "timestamp -4 needs version 8"},
 		{listOffsets(-5), 9, "timestamp -5 needs version 9"},
 		{listOffsets(-6), 11, "timestamp -6 needs version 11"},
-		{&kafka.CreateTopicsRequest{Topics: []kafka.CreateTopicsRequestCreatableTopic{{NumPartitions: -1, ReplicationFactor: 1}}}, 4, "need version 4"},
+		{&kafka.CreateTopicsRequest{Topics: []kafka.CreateTopicsRequestCreatableTopic{{NumPartitions: -1, ReplicationFactor: 1}}}, 4, "needs version 4"},
 		{&kafka.CreateTopicsRequest{Topics: []kafka.CreateTopicsRequestCreatableTopic{{NumPartitions: 1, ReplicationFactor: 1}}}, 2, ""},
-		{&kafka.FindCoordinatorRequest{KeyType: 1}, 1, "coordinators of type TRANSACTION need version 1"},
-		{&kafka.FindCoordinatorRequest{KeyType: 2}, 6, "need version 6"},
+		{&kafka.FindCoordinatorRequest{KeyType: 1}, 1, "coordinator type TRANSACTION needs version 1"},
+		{&kafka.FindCoordinatorRequest{KeyType: 2}, 6, "needs version 6"},
 	} {
 		key := kafka.Key(c.req.Info().APIKey)
 		if got, err := (kapi.Versions{key: {0, c.lowest}}).Pick(sent(c.req), nil); got != c.lowest || err != nil {
@@ -79,7 +79,7 @@ func TestPickRefusesNewValues(t *testing.T) {
 	}
 	// Common lists versions 4 and 5 of AddPartitionsToTxn, but clients cannot use them.
 	_, err := kapi.Versions{kafka.KeyAddPartitionsToTxn: {4, 5}}.Pick(sent(kafka.NewAddPartitionsToTxnRequest()), nil)
-	if err == nil || !strings.Contains(err.Error(), "versions above 3 are only for brokers") {
+	if err == nil || !strings.Contains(err.Error(), "without Transactions needs version 3 or lower") {
 		t.Errorf("AddPartitionsToTxn 4-5: got error %v, want the reason", err)
 	}
 }
@@ -88,7 +88,7 @@ func TestPickRefusesNewValues(t *testing.T) {
 // supports, and the response to a version that it does not support (KIP-511).
 func TestDecodeApiVersions(t *testing.T) {
 	known := hextest.Bytes(t,
-		"00000007", "0000", // correlation id, no error
+		"00000007", "0000", // correlation ID, no error
 		"02", "0012 0000 0003 00", // one key: 18, versions 0-3, no tags
 		"00000000", "00", // throttle time, no tags
 	)

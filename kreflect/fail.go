@@ -12,7 +12,7 @@ import (
 // Fail fills in resp as the response to a request that has failed with the
 // given error code. It sets the code of the response as a whole, if there is
 // one. For each item of the request, it adds an element with the code and the
-// name or id of the item. The response to a ProduceRequest, for example, gets
+// name or ID of the item. The response to a ProduceRequest, for example, gets
 // an element for each partition of each topic. All other fields have their
 // defaults.
 //
@@ -22,7 +22,7 @@ import (
 // a response gets only the code for the whole, or no elements.
 //
 // The version is that of the request and the response. Strings and bytes in
-// resp share memory with req.
+// resp alias req.
 func Fail(resp, req kwire.Message, version int16, code kerror.Code) {
 	resp.SetDefaults()
 	f := filler{version, int64(code)}
@@ -31,7 +31,7 @@ func Fail(resp, req kwire.Message, version int16, code kerror.Code) {
 
 // Outline fills in resp like [Fail], but without an error code. A server can
 // start with it and then fill in the results: resp already has an element for
-// each item of the request, with its name or id.
+// each item of the request, with its name or ID.
 func Outline(resp, req kwire.Message, version int16) { Fail(resp, req, version, kerror.None) }
 
 // filler fills in a response from a request.
@@ -196,16 +196,18 @@ func sameMeaning(a, b *Field) bool {
 		return false
 	case a.Kind == StructKind:
 		return a.GoName == b.GoName && a.Array
-	case a.GoName == b.GoName || a.Entity != "" && a.Entity != BrokerID && a.Entity == b.Entity:
+	case a.GoName == b.GoName || (a.Entity != "" && a.Entity != BrokerID && a.Entity == b.Entity):
 		return true
 	}
 	return a.isPartition() && b.isPartition()
 }
 
-// succeeds reports whether the result in f is the value that the request asks
-// for, such as the number of partitions of a new topic. Larger numbers are offsets
-// and times, which the server must look up.
-func (w filler) succeeds(f *Field) bool { return w.code == 0 && f.Kind != Int64 }
+// echoOnSuccess reports whether f repeats the requested value, such as the partition
+// count of a new topic. Most int64 fields are offsets and times that the server must look
+// up, but FetchSnapshot returns the requested Position.
+func (w filler) echoOnSuccess(f *Field) bool {
+	return w.code == 0 && (f.Kind != Int64 || f.GoName == "Position")
+}
 
 // identifies reports whether the value of f identifies an element. Other
 // numbers are results, such as an offset, even if the request has a field with
@@ -217,7 +219,8 @@ func (f *Field) identifies() bool {
 	case Bool, Float64, Bytes, Records:
 		return false
 	}
-	return f.MapKey || f.isPartition() || f.Entity != BrokerID && (strings.HasSuffix(f.GoName, "Id") || strings.HasSuffix(f.GoName, "Type"))
+	namedLikeKey := strings.HasSuffix(f.GoName, "Id") || strings.HasSuffix(f.GoName, "Type")
+	return f.MapKey || f.isPartition() || (namedLikeKey && f.Entity != BrokerID)
 }
 
 // partitionNames are the names of fields for partition numbers, which have no
@@ -262,7 +265,7 @@ func (s *Struct) onlyOutcomes() bool {
 // same meaning, if there is one.
 func (w filler) copyField(f *Field, v reflect.Value, from source) {
 	for _, q := range from.s.Fields {
-		if q.Versions.Contains(w.version) && sameMeaning(f, q) && (f.identifies() || q.MapKey || w.succeeds(f)) {
+		if q.Versions.Contains(w.version) && sameMeaning(f, q) && (f.identifies() || q.MapKey || w.echoOnSuccess(f)) {
 			w.setFrom(f, v, from.v.Field(q.index))
 			return
 		}

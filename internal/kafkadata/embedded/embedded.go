@@ -7,9 +7,10 @@ package embedded
 
 // Field is a bytes field that contains a message.
 type Field struct {
-	// Message and Name are the names of the message and the field in the schema.
-	// The field can be at any depth.
-	Message, Name string
+	// Message and Name are the names of the message and the field in the schema. Path
+	// leads to the struct that has the field, as in "Groups.Members", and is empty for a
+	// top-level field.
+	Message, Path, Name string
 	// Holds is the name of the contained message. If VersionFirst is set, its
 	// version precedes it in two bytes. Otherwise, the first field of the
 	// message is its version.
@@ -23,17 +24,17 @@ type Field struct {
 // particular, the fields for the consumer protocol contain other data if the
 // protocol type of the group is not ConsumerGroups.
 var Fields = []Field{
-	{"JoinGroupRequest", "Metadata", "ConsumerProtocolSubscription", true},
-	{"JoinGroupResponse", "Metadata", "ConsumerProtocolSubscription", true},
-	{"DescribeGroupsResponse", "MemberMetadata", "ConsumerProtocolSubscription", true},
-	{"GroupMetadataValue", "subscription", "ConsumerProtocolSubscription", true},
-	{"ConsumerGroupMemberMetadataValue", "Metadata", "ConsumerProtocolSubscription", true},
-	{"SyncGroupRequest", "Assignment", "ConsumerProtocolAssignment", true},
-	{"SyncGroupResponse", "Assignment", "ConsumerProtocolAssignment", true},
-	{"DescribeGroupsResponse", "MemberAssignment", "ConsumerProtocolAssignment", true},
-	{"GroupMetadataValue", "assignment", "ConsumerProtocolAssignment", true},
-	{"ConsumerProtocolSubscription", "UserData", "SubscriptionInfoData", false},
-	{"EnvelopeRequest", "RequestPrincipal", "DefaultPrincipalData", true},
+	{"JoinGroupRequest", "Protocols", "Metadata", "ConsumerProtocolSubscription", true},
+	{"JoinGroupResponse", "Members", "Metadata", "ConsumerProtocolSubscription", true},
+	{"DescribeGroupsResponse", "Groups.Members", "MemberMetadata", "ConsumerProtocolSubscription", true},
+	{"GroupMetadataValue", "members", "subscription", "ConsumerProtocolSubscription", true},
+	{"ConsumerGroupMemberMetadataValue", "ClassicMemberMetadata.SupportedProtocols", "Metadata", "ConsumerProtocolSubscription", true},
+	{"SyncGroupRequest", "Assignments", "Assignment", "ConsumerProtocolAssignment", true},
+	{"SyncGroupResponse", "", "Assignment", "ConsumerProtocolAssignment", true},
+	{"DescribeGroupsResponse", "Groups.Members", "MemberAssignment", "ConsumerProtocolAssignment", true},
+	{"GroupMetadataValue", "members", "assignment", "ConsumerProtocolAssignment", true},
+	{"ConsumerProtocolSubscription", "", "UserData", "SubscriptionInfoData", false},
+	{"EnvelopeRequest", "", "RequestPrincipal", "DefaultPrincipalData", true},
 }
 
 // ConsumerGroups is the protocol type of groups of consumers.

@@ -1,0 +1,177 @@
+package kapi
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// Dial connects to one broker and negotiates versions. The context covers both steps.
+// For TLS or SASL, use [Config.Open], which also describes the errors.
+func Dial(ctx context.Context, addr, clientID string) (*Conn, error) {
+	return connector{dial: dialTCP, clientID: clientID, peer: new(peer)}.open(ctx, addr)
+}
+
+// NewConn negotiates versions on an existing connection. It returns the same errors as
+// [Dial], and does not close nc if it fails.
+func NewConn(nc net.Conn, clientID string) (*Conn, error) {
+	k := connector{clientID: clientID, peer: new(peer)}
+	c := k.newConn(nc, "")
+	if err := c.negotiate(identity{}, k.firstVersion()); err != nil {
+		return nil, err
+	}
+	return c, nil
+}
+
+// A connector opens connections. It holds TLS and SASL as functions, so that fmt cannot
+// print their secrets and programs that only call [Dial] link neither.
+type connector struct {
+	dial         dialFunc
+	authenticate authFunc // may be nil
+	clientID     string
+	limits       Versions
+	peer         *peer
+	want         identity
+}
+
+type (
+	dialFunc = func(ctx context.Context, addr string) (net.Conn, error)
+	authFunc = func(ctx context.Context, c *Conn) error
+)
+
+// An identity names the broker that a client expects at an address. Since Kafka 4.4,
+// any other broker responds with REBOOTSTRAP_REQUIRED. The zero value matches all.
+type identity struct {
+	cluster string
+	node    int32
+}
+
+func dialTCP(ctx context.Context, addr string) (net.Conn, error) {
+	return new(net.Dialer).DialContext(ctx, "tcp", addr)
+}
+
+var errClosedEarly = errors.New(
+	"the broker closed the connection at the first request: the port may expect TLS or another protocol")
+
+// open connects, negotiates versions and authenticates.
+func (k connector) open(ctx context.Context, addr string) (*Conn, error) {
+	first := k.firstVersion()
+	conn, firstErr := k.openVersion(ctx, addr, first)
+	if !errors.Is(firstErr, errClosedEarly) {
+		return conn, firstErr
+	}
+	// Some brokers and proxies hang up on a version of ApiVersions that is too new.
+	for _, version := range []int16{3, 0} {
+		if version >= first {
+			continue
+		}
+		conn, err := k.openVersion(ctx, addr, version)
+		if !errors.Is(err, errClosedEarly) {
+			return conn, err
+		}
+	}
+	return nil, firstErr
+}
+
+// firstVersion returns the version of ApiVersions to try first.
+func (k connector) firstVersion() int16 {
+	info := (*kafka.ApiVersionsRequest)(nil).Info()
+	if limit, limited := k.limits[kafka.KeyApiVersions]; limited {
+		return max(min(info.HighestStable(), limit.Highest), info.Lowest)
+	}
+	return info.HighestStable()
+}
+
+func (k connector) openVersion(ctx context.Context, addr string, version int16) (*Conn, error) {
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+	nc, err := k.dial(ctx, addr)
+	if err != nil {
+		return nil, err
+	}
+	stop := context.AfterFunc(ctx, func() { nc.Close() })
+	c := k.newConn(nc, addr)
+	err = k.handshake(ctx, c, version)
+	if !stop() {
+		err = withCause(ctx.Err(), err)
+	}
+	if err != nil {
+		nc.Close()
+		return nil, err
+	}
+	return c, nil
+}
+
+func (k connector) newConn(nc net.Conn, addr string) *Conn {
+	return &Conn{
+		Conn: nc, Limits: k.limits, addr: addr, peer: k.peer, authenticate: k.authenticate,
+		turn:   make(chan struct{}, 1),
+		header: kafka.RequestHeader{ClientId: kwire.StringOf(k.clientID)},
+	}
+}
+
+func (k connector) handshake(ctx context.Context, c *Conn, version int16) error {
+	err := c.negotiate(k.want, version)
+	if isDisconnect(err) && ctx.Err() == nil {
+		return fmt.Errorf("%w (%w)", errClosedEarly, err)
+	}
+	if err != nil || k.authenticate == nil {
+		return err
+	}
+	return k.authenticate(ctx, c)
+}
+
+// negotiate learns the broker's versions, starting with the given version of
+// ApiVersions.
+func (c *Conn) negotiate(want identity, version int16) error {
+	req := kafka.NewApiVersionsRequest()
+	req.ClientSoftwareName, req.ClientSoftwareVersion = "kgen", "1"
+	if want.cluster != "" {
+		req.ClusterId, req.NodeId = kwire.StringOf(want.cluster), want.node
+	}
+	out, err := c.encodeVersion(nil, req, version)
+	if err != nil {
+		return err
+	}
+	frame, err := c.exchange(out)
+	if errors.Is(err, kwire.ErrBadLength) {
+		return fmt.Errorf("%w: the port may expect TLS or another protocol", err)
+	}
+	if err != nil {
+		return err
+	}
+	resp, used, err := DecodeApiVersions(frame, version)
+	if err != nil {
+		return err
+	}
+	if resp.ErrorCode == kerror.UnsupportedVersion && version > 0 {
+		// All but very old brokers list their versions. Always go lower, in case the
+		// broker rejects a version that it lists.
+		return c.negotiate(want, min(VersionsOf(resp)[kafka.KeyApiVersions].Highest, version-1))
+	}
+	if err := resp.ErrorCode.Err(); err != nil {
+		return fmt.Errorf("ApiVersionsResponse v%d: %w", used, err)
+	}
+	c.versions, c.txnV1 = VersionsOf(resp), usesTxnV1(resp)
+	c.peer.throttle.extend(throttleTime(resp, used))
+	return nil
+}
+
+// usesTxnV1 reports whether the cluster's transaction.version is known to be below 2.
+func usesTxnV1(resp *kafka.ApiVersionsResponse) bool {
+	if resp.FinalizedFeaturesEpoch < 0 {
+		return false
+	}
+	for _, f := range resp.FinalizedFeatures {
+		if f.Name == "transaction.version" {
+			return f.MaxVersionLevel < 2
+		}
+	}
+	return true
+}

@@ -1,0 +1,100 @@
+package kapi
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"runtime"
+	"slices"
+	"syscall"
+
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kreflect"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// Err returns the first error code in a response as an error, or nil if there is none.
+// The error names the field and includes the broker's message, if any. Use [errors.Is]
+// or [errors.As] to get the code as a [*kerror.Error].
+func Err(resp kwire.Message) error {
+	for e := range kreflect.Errors(resp) {
+		return fmt.Errorf("%s: %s: %w", resp.Info().Name, e.Path, codeError(e.Code, e.Message))
+	}
+	return nil
+}
+
+// codeError returns a code and the broker's message, which may be empty, as an error.
+func codeError(code kerror.Code, message string) error {
+	if code == kerror.None || message == "" {
+		return code.Err()
+	}
+	return fmt.Errorf("%w: %s", code.Err(), message)
+}
+
+// codeOf returns the Kafka error code in err, or None.
+func codeOf(err error) kerror.Code {
+	if err == nil {
+		return kerror.None
+	}
+	var coded *kerror.Error
+	if !errors.As(err, &coded) {
+		return kerror.None
+	}
+	return coded.Code
+}
+
+var (
+	errClusterClosed = fmt.Errorf("the cluster was closed: %w", net.ErrClosed)
+	errNoBrokers     = fmt.Errorf("the metadata contains no brokers: %w", kerror.BrokerNotAvailable.Err())
+	// errMisrouted means that the known addresses are out of date (KIP-1102, KIP-1242).
+	errMisrouted = kerror.RebootstrapRequired.Err()
+)
+
+// These classify other errors; see mark.
+var (
+	errDial        = errors.New("dial failed")
+	errUnreachable = errors.New("the broker for the request is unreachable")
+	errNotSent     = errors.New("the connection failed before the request was sent")
+	errNoResponse  = errors.New("the connection failed after the request was sent")
+)
+
+// mark returns an error that has the text of err and also matches class.
+func mark(err, class error) error { return &markedError{err, class} }
+
+type markedError struct {
+	error
+	class error
+}
+
+func (e *markedError) Unwrap() error        { return e.error }
+func (e *markedError) Is(target error) bool { return target == e.class }
+
+// withCause adds the reason why a call was interrupted to err. Either may be nil.
+func withCause(cause, err error) error {
+	switch {
+	case cause == nil || errors.Is(err, cause):
+		return err
+	case err == nil:
+		return cause
+	}
+	return fmt.Errorf("%w: %w", cause, err)
+}
+
+// isDisconnect reports whether err means that the peer closed the connection.
+func isDisconnect(err error) bool {
+	var code syscall.Errno
+	if runtime.GOOS == "windows" && errors.As(err, &code) {
+		const aborted, reset = 10053, 10054 // package syscall names these only on Windows
+		return code == aborted || code == reset
+	}
+	return isAny(err, io.EOF, io.ErrUnexpectedEOF, io.ErrClosedPipe, syscall.ECONNRESET, syscall.EPIPE)
+}
+
+func isTimeout(err error) bool { return isAny(err, context.DeadlineExceeded, os.ErrDeadlineExceeded) }
+
+func isAny(err error, targets ...error) bool {
+	return slices.ContainsFunc(targets, func(target error) bool { return errors.Is(err, target) })
+}

@@ -1,0 +1,116 @@
+package kapi
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"reflect"
+	"slices"
+
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// A resultIndex finds the result of each item in one response.
+type resultIndex struct {
+	results []entry
+	byKey   map[entryKey]entry // built only if the results are out of order
+}
+
+// claim assigns the only result to the only item. Legacy responses do not name it.
+func (x *resultIndex) claim(key entryKey, shape *listShape) {
+	if shape.partitions != "" {
+		return
+	}
+	result := &x.results[0]
+	if result.key.name == "" && key.name != "" {
+		assign(result.value.FieldByName(shape.name), reflect.ValueOf(key.name))
+	}
+	result.key = key
+}
+
+// find returns the result for the item at the given position in its request.
+func (x *resultIndex) find(key entryKey, position int) (result entry, found bool) {
+	key = key.primary()
+	if position < len(x.results) && x.results[position].key.primary() == key {
+		return x.results[position], true
+	}
+	if x.byKey == nil {
+		x.byKey = make(map[entryKey]entry, len(x.results))
+		for _, r := range x.results {
+			x.byKey[r.key.primary()] = r
+			if r.key.topicID != (kwire.UUID{}) {
+				x.byKey[entryKey{topicID: r.key.topicID, number: r.key.number}] = r
+			}
+		}
+	}
+	result, found = x.byKey[key]
+	return result, found
+}
+
+// merge returns a response with a result for every item, or nil if the cluster said
+// nothing about any of them.
+func (c *splitCall) merge() kwire.Message {
+	var base kwire.Message
+	whole, hasCode := true, false
+	for _, it := range c.items {
+		base = cmp.Or(base, it.resp)
+		whole = whole && it.err == nil && it.resp == base
+		hasCode = hasCode || codeOf(it.err) != kerror.None
+	}
+	if whole || (base == nil && !hasCode) {
+		return base
+	}
+	results := make([]entry, len(c.items))
+	for i, it := range c.items {
+		results[i] = it.result
+		if it.err != nil {
+			results[i] = c.errorResult(it)
+		}
+	}
+	return c.api.items.response.with(cmp.Or(base, c.resp), results...)
+}
+
+// errorResult builds the result for an item that did not get one from a broker.
+func (c *splitCall) errorResult(it *item) entry {
+	resp := errorResponse(c.resp, c.requestFor([]*item{it}), c.req.Info().Highest, resultCode(it.err))
+	return c.api.items.response.entries(resp)[0]
+}
+
+// resultCode returns the error code that best describes err.
+func resultCode(err error) kerror.Code {
+	switch code := codeOf(err); {
+	case code != kerror.None:
+		return code
+	case isAny(err, errUnreachable, errDial):
+		return kerror.BrokerNotAvailable
+	case isTimeout(err) || errors.Is(err, context.Canceled):
+		return kerror.RequestTimedOut
+	case isAny(err, errNoResponse, errNotSent, errClusterClosed):
+		return kerror.NetworkException
+	case errors.Is(err, kwire.ErrUnsupportedVersion):
+		return kerror.UnsupportedVersion
+	}
+	return kerror.UnknownServerError
+}
+
+// err returns the error of the call: one example of each reason for a missing result, or
+// else the first error code in the merged response.
+func (c *splitCall) err(merged kwire.Message) error {
+	var errs []error
+	var reported []kerror.Code
+	failed := false
+	for _, it := range c.items {
+		failed = failed || it.failed
+		if it.err == nil {
+			continue
+		}
+		if code := resultCode(it.err); !slices.Contains(reported, code) {
+			errs, reported = append(errs, it.err), append(reported, code)
+		}
+	}
+	if len(errs) == 0 && failed {
+		return Err(merged)
+	}
+	return errors.Join(errs...)
+}

@@ -1,0 +1,136 @@
+package kapi
+
+import (
+	"cmp"
+	"context"
+	"math/rand/v2"
+	"reflect"
+	"strings"
+	"time"
+
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kreflect"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+const defaultPatience = 30 * time.Second
+
+// The backoff doubles from minBackoff to maxBackoff. Tests shorten it.
+var minBackoff, maxBackoff = 50 * time.Millisecond, time.Second
+
+// retry calls attempt until it returns false, Patience runs out or the call is
+// interrupted. It returns the last error, along with the cause of an interruption.
+func (s *session) retry(ctx context.Context, attempt func() (again bool, err error)) error {
+	start := time.Now()
+	for backoff := minBackoff; ; backoff = min(2*backoff, maxBackoff) {
+		again, err := attempt()
+		if !again || time.Since(start)+backoff > cmp.Or(s.cluster.Patience, defaultPatience) {
+			return err
+		}
+		jitter := rand.N(backoff / 5)
+		if cause := s.sleep(ctx, backoff-jitter); cause != nil {
+			return withCause(cause, err)
+		}
+	}
+}
+
+// isTemporary reports whether an attempt that got no response is worth repeating. All
+// such errors come from a lookup or a dial, before the request is sent.
+func isTemporary(err error) bool {
+	return isAny(err, errNoBrokers, errMisrouted, errUnreachable) || classify(codeOf(err)) != final
+}
+
+// A codeClass says what an error code implies for a retry.
+type codeClass uint8
+
+const (
+	final     codeClass = iota // a retry would fail the same way
+	rejected                   // temporary, and the broker turned the request away
+	uncertain                  // temporary, but the request may have taken effect
+)
+
+func classify(code kerror.Code) codeClass {
+	switch code {
+	case kerror.NotController, kerror.ThrottlingQuotaExceeded,
+		kerror.NotCoordinator, kerror.CoordinatorNotAvailable, kerror.CoordinatorLoadInProgress,
+		kerror.NotLeaderOrFollower, kerror.LeaderNotAvailable, kerror.NotEnoughReplicas,
+		kerror.ConcurrentTransactions, kerror.RebootstrapRequired:
+		return rejected
+	case kerror.UnknownTopicOrPartition, kerror.UnknownTopicId, kerror.FencedLeaderEpoch,
+		kerror.ElectionNotNeeded, kerror.PreferredLeaderNotAvailable, kerror.EligibleLeadersNotAvailable:
+		return final // Kafka calls these retriable, but they answer the request
+	}
+	if code.Retriable() {
+		return uncertain
+	}
+	return final
+}
+
+// mayRetry reports whether Ask should resend the request that produced resp. A read is
+// resent after any temporary error, a change only if no part of it can have taken effect.
+func (a *api) mayRetry(resp kwire.Message) bool {
+	var seen [uncertain + 1]bool
+	for e := range kreflect.Errors(resp) {
+		switch {
+		case a.stateDepth > 0 && strings.Count(e.Path, "[") >= a.stateDepth:
+		case a.target == PartitionLeader && e.Code == kerror.UnknownTopicOrPartition:
+			seen[rejected] = true // the next lookup decides whether the partition exists
+		default:
+			seen[classify(e.Code)] = true
+		}
+	}
+	if a.readOnly {
+		return seen[rejected] || seen[uncertain]
+	}
+	_, succeeded := outcomeOf(body(resp))
+	return seen[rejected] && !seen[uncertain] && !succeeded
+}
+
+// outcomeOf reports whether v, a response or a part of one, contains error code fields,
+// and whether any of its innermost results is a success.
+func outcomeOf(v reflect.Value) (hasCodes, succeeded bool) {
+	code := v.FieldByName("ErrorCode")
+	if !code.IsValid() {
+		code = v.FieldByName("PartitionErrorCode")
+	}
+	if isSet(code) {
+		return true, false
+	}
+	for i := range v.NumField() {
+		list := v.Field(i)
+		if list.Kind() != reflect.Slice || list.Type().Elem().Kind() != reflect.Struct {
+			continue
+		}
+		for j := range list.Len() {
+			coded, ok := outcomeOf(list.Index(j))
+			hasCodes, succeeded = hasCodes || coded, succeeded || ok
+		}
+	}
+	if hasCodes {
+		return true, succeeded
+	}
+	return code.IsValid(), code.IsValid()
+}
+
+// check is like Err for a response from addr, and drops the routes that the response
+// calls into question.
+func (s *session) check(resp kwire.Message, addr string) error {
+	err := Err(resp)
+	if err != nil {
+		s.invalidate(resp, addr)
+	}
+	return err
+}
+
+func (s *session) invalidate(resp kwire.Message, addr string) {
+	for e := range kreflect.Errors(resp) {
+		switch {
+		case e.Code == kerror.RebootstrapRequired:
+			s.rebootstrap()
+			return
+		case e.Code.Retriable():
+			s.cluster.routes.forget(addr)
+			return
+		}
+	}
+}

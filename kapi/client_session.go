@@ -1,0 +1,237 @@
+package kapi
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"sync"
+	"time"
+)
+
+// A session holds a cluster's connections until the next Close. Each call stays with
+// the session in which it started, so Close ends running calls but not later ones.
+type session struct {
+	cluster *Cluster
+	life    context.Context // canceled by close
+	end     context.CancelFunc
+
+	mu      sync.Mutex
+	pools   map[string]*pool // by address
+	conns   map[*Conn]bool   // all open connections, idle or not
+	sweeper *time.Timer      // nil unless a sweep is scheduled
+}
+
+func newSession(c *Cluster) *session {
+	s := &session{cluster: c, pools: map[string]*pool{}, conns: map[*Conn]bool{}}
+	s.life, s.end = context.WithCancel(context.Background())
+	return s
+}
+
+func (s *session) close() error {
+	s.mu.Lock()
+	s.end()
+	conns := s.conns
+	s.conns = nil
+	if s.sweeper != nil {
+		s.sweeper.Stop()
+	}
+	s.mu.Unlock()
+	var errs []error
+	for conn := range conns {
+		if err := conn.Close(); !errors.Is(err, net.ErrClosed) {
+			errs = append(errs, err)
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// interrupted returns an error if ctx is canceled or the session is closed.
+func (s *session) interrupted(ctx context.Context) error {
+	if s.life.Err() != nil {
+		return errClusterClosed
+	}
+	return ctx.Err()
+}
+
+// sleep waits for d, unless the call is interrupted.
+func (s *session) sleep(ctx context.Context, d time.Duration) error {
+	timer := time.NewTimer(d)
+	defer timer.Stop()
+	select {
+	case <-timer.C:
+	case <-ctx.Done():
+	case <-s.life.Done():
+	}
+	return s.interrupted(ctx)
+}
+
+// anyAddr stands for whichever broker is reachable.
+const anyAddr = ""
+
+// maxResends limits the immediate resends after a broker hangs up. It is low because a
+// broker that rejects a request this way will do so every time.
+const maxResends = 3
+
+// withConn calls f with exclusive use of a pooled connection to addr. If the broker
+// hangs up and it is safe to resend requests of API a, it calls f again.
+func (s *session) withConn(ctx context.Context, addr string, a *api, f func(*Conn) error) error {
+	for resends := 0; ; resends++ {
+		conn, err := s.acquireAt(ctx, addr, a.lane)
+		if err != nil {
+			return withCause(s.interrupted(ctx), err)
+		}
+		err = s.use(ctx, conn, a.lane, f)
+		if err == nil {
+			return nil
+		}
+		if cause := s.interrupted(ctx); cause != nil {
+			return withCause(cause, err)
+		}
+		safe := a.readOnly || errors.Is(err, errNotSent)
+		if !safe || !isDisconnect(err) || resends == maxResends || s.cluster.Patience < 0 {
+			return err
+		}
+	}
+}
+
+// use calls f and releases conn. Canceling ctx closes conn, which interrupts f.
+func (s *session) use(ctx context.Context, conn *Conn, l lane, f func(*Conn) error) error {
+	defer s.release(conn, l)
+	stop := func() bool { return true }
+	if ctx.Done() != nil {
+		stop = context.AfterFunc(ctx, func() { conn.Close() })
+	}
+	err := f(conn)
+	if conn.broken {
+		s.suspect(ctx, conn.addr)
+	}
+	if !stop() {
+		conn.broken = true
+	}
+	return err
+}
+
+// suspect steers later calls away from a broker whose connection failed. Cancellation
+// says nothing about the broker, but a missed deadline may be the only sign that it hangs.
+func (s *session) suspect(ctx context.Context, addr string) {
+	switch s.interrupted(ctx) {
+	case nil:
+		s.pool(addr).peer.failures.Add(1)
+		s.cluster.routes.demote(addr)
+		s.closeIdle(func(conn *Conn) bool { return conn.addr == addr })
+	case context.DeadlineExceeded:
+		s.cluster.routes.demote(addr)
+	}
+}
+
+// acquireAt is like acquire but also accepts anyAddr. A particular broker that is down
+// yields errUnreachable, because another one may take over. If all are down, there is
+// nothing to wait for.
+func (s *session) acquireAt(ctx context.Context, addr string, l lane) (*Conn, error) {
+	if addr == anyAddr {
+		return s.firstReachable(ctx, func(to endpoint) (*Conn, error) { return s.acquire(ctx, to, l) })
+	}
+	conn, err := s.acquire(ctx, endpoint{addr: addr}, l)
+	if err == nil || s.interrupted(ctx) != nil {
+		return conn, err
+	}
+	if errors.Is(err, errDial) || isDisconnect(err) || isTimeout(err) {
+		return nil, mark(fmt.Errorf("broker %s is unreachable: %w", addr, err), errUnreachable)
+	}
+	return nil, err
+}
+
+// An endpoint is an address to connect to.
+type endpoint struct {
+	addr        string
+	hasFallback bool // leave time before the caller's deadline to try other addresses
+}
+
+// firstReachable calls connect for each known address until it succeeds.
+func (s *session) firstReachable(ctx context.Context, connect func(endpoint) (*Conn, error)) (*Conn, error) {
+	addrs := s.cluster.routes.candidates()
+	if len(addrs) == 0 {
+		return nil, errors.New("kapi: Config.Addrs is empty")
+	}
+	var errs []error
+	for restarted := false; len(addrs) > 0; {
+		conn, err := connect(endpoint{addrs[0], len(addrs) > 1})
+		if err == nil {
+			return conn, nil
+		}
+		errs, addrs = append(errs, err), addrs[1:]
+		if s.interrupted(ctx) != nil {
+			break
+		}
+		if errors.Is(err, errMisrouted) && !restarted {
+			addrs, restarted = s.cluster.routes.bootstrap, true
+		}
+	}
+	return nil, errors.Join(errs...)
+}
+
+// open opens a connection that the session closes when it ends.
+func (s *session) open(ctx context.Context, p *pool, to endpoint) (*Conn, error) {
+	c := s.cluster
+	timeout := cmp.Or(c.Timeout, defaultTimeout)
+	if deadline, limited := ctx.Deadline(); limited && to.hasFallback {
+		timeout = min(timeout, time.Until(deadline)/2)
+	}
+	start := time.Now()
+	dialCtx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	defer context.AfterFunc(s.life, cancel)()
+
+	k := c.connector
+	k.limits, k.peer, k.want = c.Limits, &p.peer, c.routes.identityAt(to.addr)
+	conn, err := k.open(dialCtx, to.addr)
+	if errors.Is(err, errMisrouted) {
+		s.rebootstrap()
+		return nil, fmt.Errorf("%s now leads to a different broker: %w", to.addr, err)
+	}
+	if err != nil {
+		// The open connections stay, because the broker may only be refusing more.
+		if !isAny(s.interrupted(ctx), context.Canceled, errClusterClosed) {
+			c.routes.demote(to.addr)
+		}
+		if time.Since(start) >= cmp.Or(c.Timeout, defaultTimeout) {
+			p.dialTimeouts.Add(1)
+		}
+		return nil, withCause(s.interrupted(ctx), err)
+	}
+	c.configure(conn)
+	if !s.track(conn) {
+		conn.Close()
+		return nil, errClusterClosed
+	}
+	return conn, nil
+}
+
+// track registers conn. It reports false if the session is closed.
+func (s *session) track(conn *Conn) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.life.Err() != nil {
+		return false
+	}
+	s.conns[conn] = true
+	return true
+}
+
+// discard closes and forgets conn.
+func (s *session) discard(conn *Conn) {
+	conn.Close()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	delete(s.conns, conn)
+}
+
+// rebootstrap starts over from the bootstrap servers.
+func (s *session) rebootstrap() {
+	all := func(*Conn) bool { return true }
+	s.cluster.routes.reset()
+	s.closeIdle(all)
+	s.closeShared(all)
+}

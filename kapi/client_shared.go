@@ -1,0 +1,75 @@
+package kapi
+
+import (
+	"context"
+	"math/rand/v2"
+	"slices"
+)
+
+// sharedConn returns a connection for [Cluster.Broker] and [Cluster.Any]. Callers never
+// give it back, so it takes no slot in the pool. It prefers a free connection, then a
+// new one, and at the limit a busy one that is not held up by a long poll.
+func (s *session) sharedConn(ctx context.Context, to endpoint) (*Conn, error) {
+	p := s.pool(to.addr)
+	dialTimeouts := p.dialTimeouts.Load()
+	if err := s.enter(ctx, p.sharing); err != nil {
+		return nil, err
+	}
+	defer p.sharing.leave()
+
+	s.mu.Lock()
+	shared := slices.Clone(p.shared)
+	s.mu.Unlock()
+	var busy []*Conn
+	for _, conn := range shared {
+		switch free, usable := s.inspect(conn); {
+		case usable:
+			return conn, nil
+		case !free && conn.longPolls.Load() == 0:
+			busy = append(busy, conn)
+		}
+	}
+	if len(busy) >= s.cluster.maxConns {
+		return busy[rand.IntN(len(busy))], nil
+	}
+
+	s.closeShared(func(conn *Conn) bool { return conn.broken || conn.expired() })
+	conn, err := s.openAfterWait(ctx, p, to, dialTimeouts)
+	if err != nil {
+		return nil, err
+	}
+	conn.onFailure = func() {
+		s.discard(conn)
+		s.suspect(context.Background(), to.addr)
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	p.shared = append(p.shared, conn)
+	return conn, nil
+}
+
+// inspect reports whether a shared connection is free and, if so, prepares it for reuse.
+func (s *session) inspect(conn *Conn) (free, usable bool) {
+	if !conn.tryLock() {
+		return false, false
+	}
+	defer conn.unlock()
+	s.cluster.configure(conn)
+	conn.broken = !conn.reusable()
+	return true, !conn.broken
+}
+
+// closeShared closes the shared connections that are free and match.
+func (s *session) closeShared(match func(*Conn) bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, p := range s.pools {
+		p.shared = slices.DeleteFunc(p.shared, func(conn *Conn) bool {
+			if !conn.tryLock() {
+				return false
+			}
+			defer conn.unlock()
+			return s.closeIf(conn, match)
+		})
+	}
+}

@@ -1,0 +1,51 @@
+package kapi
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+)
+
+// validApiVersionsRequest applies the checks of a broker: a valid software name and
+// version (KIP-511), and either both or neither of the cluster ID and the node ID.
+func validApiVersionsRequest(req *kafka.ApiVersionsRequest) bool {
+	validName := softwareName.get(compileSoftwareName)
+	return validName.MatchString(req.ClientSoftwareName) && validName.MatchString(req.ClientSoftwareVersion) &&
+		req.ClusterId.Valid == (req.NodeId != -1)
+}
+
+var softwareName lazy[*regexp.Regexp]
+
+func compileSoftwareName() *regexp.Regexp {
+	return regexp.MustCompile(`^[a-zA-Z0-9]([a-zA-Z0-9\-.]*[a-zA-Z0-9])?$`)
+}
+
+// apiVersions returns the versions of all APIs that have a handler.
+func (s *Server) apiVersions() *kafka.ApiVersionsResponse {
+	resp := kafka.NewApiVersionsResponse()
+	offer := func(key kafka.Key, r Range) {
+		if key == kafka.KeyProduce && belongsTo(s.handlers[key].req, key) {
+			// Like Kafka, offer versions that are then rejected: librdkafka before
+			// 2.11.1 does not compress records otherwise.
+			r.Lowest = 0
+		}
+		if !r.empty() {
+			resp.ApiKeys = append(resp.ApiKeys, kafka.ApiVersionsResponseApiVersion{
+				ApiKey: int16(key), MinVersion: r.Lowest, MaxVersion: r.Highest,
+			})
+		}
+	}
+	if _, found := s.handlers[kafka.KeyApiVersions]; !found {
+		info := (*kafka.ApiVersionsRequest)(nil).Info()
+		offer(kafka.KeyApiVersions, Range{info.Lowest, info.HighestStable()})
+	}
+	for key, handler := range s.handlers {
+		offer(key, handler.versions)
+	}
+	slices.SortFunc(resp.ApiKeys, func(a, b kafka.ApiVersionsResponseApiVersion) int {
+		return cmp.Compare(a.ApiKey, b.ApiKey)
+	})
+	return resp
+}

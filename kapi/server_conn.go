@@ -1,0 +1,149 @@
+package kapi
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log"
+	"net"
+	"runtime/debug"
+	"sync"
+	"time"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// A serverConn is the server's side of a connection.
+type serverConn struct {
+	server  *Server
+	conn    net.Conn
+	reader  *bufio.Reader
+	ctx     context.Context // canceled when the connection ends
+	cancel  context.CancelFunc
+	removed chan struct{} // closed once the server has closed conn
+
+	mu       sync.Mutex
+	active   bool // a request is being handled
+	draining bool // no further request may start
+}
+
+func newServerConn(s *Server, conn net.Conn) *serverConn {
+	c := &serverConn{server: s, conn: conn, reader: bufio.NewReader(conn), removed: make(chan struct{})}
+	c.ctx, c.cancel = context.WithCancel(context.Background())
+	return c
+}
+
+func (c *serverConn) serve() {
+	defer c.cancel()
+	defer c.logPanic()
+	s, ctx := c.server, c.ctx
+	if s.ConnContext != nil {
+		ctx = s.ConnContext(ctx, c.conn)
+	}
+	for c.setActive(false) {
+		c.setIdleDeadline()
+		frame, err := kwire.ReadFrame(c.reader, nil, cmp.Or(s.MaxFrame, defaultMaxFrame))
+		if errors.Is(err, kwire.ErrBadLength) {
+			s.logError(err)
+		}
+		if err != nil || !c.setActive(true) {
+			return
+		}
+		if err := c.serveRequest(ctx, frame); err != nil {
+			abandoned := c.ctx.Err() != nil && errors.Is(err, context.Canceled)
+			if !abandoned {
+				s.logError(err)
+			}
+			return
+		}
+	}
+}
+
+func (c *serverConn) serveRequest(ctx context.Context, frame []byte) error {
+	out, err := c.respond(ctx, frame)
+	if err != nil || len(out) == 0 {
+		return err
+	}
+	c.setIdleDeadline()
+	_, err = c.conn.Write(out)
+	return err
+}
+
+func (c *serverConn) respond(ctx context.Context, frame []byte) ([]byte, error) {
+	key, _, err := kwire.PeekRequest(frame)
+	if err != nil {
+		return nil, err
+	}
+	if c.server.handlers[kafka.Key(key)].usesContext {
+		stop := c.watchForDisconnect()
+		defer stop()
+	}
+	return c.server.respond(ctx, frame)
+}
+
+// watchForDisconnect reads ahead while a handler runs, and cancels the context if the
+// client hangs up. It gives up once pipelined requests fill the buffer.
+func (c *serverConn) watchForDisconnect() (stop func()) {
+	if err := c.conn.SetReadDeadline(time.Time{}); err != nil {
+		if isDisconnect(err) || errors.Is(err, net.ErrClosed) {
+			c.cancel()
+		}
+		return func() {} // without deadlines, the read could not be interrupted
+	}
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		var err error
+		for err == nil {
+			_, err = c.reader.Peek(c.reader.Buffered() + 1)
+		}
+		if err != bufio.ErrBufferFull && !isTimeout(err) {
+			c.cancel()
+		}
+	}()
+	return func() {
+		c.conn.SetReadDeadline(time.Unix(1, 0))
+		<-done
+		c.conn.SetReadDeadline(time.Time{})
+	}
+}
+
+func (c *serverConn) setIdleDeadline() {
+	if timeout := c.server.IdleTimeout; timeout > 0 {
+		c.conn.SetDeadline(time.Now().Add(timeout))
+	}
+}
+
+// setActive records whether a request is being handled, and reports whether to go on.
+func (c *serverConn) setActive(active bool) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.active = active
+	return !c.draining
+}
+
+// drain ends the connection as soon as no request is being handled.
+func (c *serverConn) drain() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.draining = true
+	if !c.active {
+		c.conn.Close()
+	}
+}
+
+// logPanic recovers from a panic and logs it. It must be deferred.
+func (c *serverConn) logPanic() {
+	value := recover()
+	if value == nil {
+		return
+	}
+	err := fmt.Errorf("kapi: panic serving %v: %v\n%s", c.conn.RemoteAddr(), value, debug.Stack())
+	if c.server.Log == nil {
+		log.Print(err)
+	}
+	c.server.logError(err)
+}

@@ -1,0 +1,219 @@
+package kapi
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kreflect"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// A handler serves one API.
+type handler struct {
+	req, resp   kwire.Message // only their types matter
+	versions    Range
+	usesContext bool
+	serve       func(ctx context.Context, h *kafka.RequestHeader, req, resp kwire.Message) error
+}
+
+// Handle registers f as the handler for requests of type Req, replacing any earlier
+// handler for the API. Req can come from package kafka or from your own generated package,
+// and the server advertises the versions in that package. Handle panics if Req is not a
+// generated type or was generated with -side client.
+//
+// The response is prefilled with a successful result for each item in the request, such
+// as a topic; for APIs that are not Kafka's, see [kreflect.Outline]. Both req and resp use
+// the fields of current versions, whatever the version in the header; see [NewForm].
+// Values that an old client cannot receive are omitted on the wire. Records are not
+// converted: Produce 0-2 and Fetch 0-3, which -history adds, carry message sets.
+//
+// f may keep req, and may put shared data in resp, which the server never modifies.
+//
+// If f returns a [*kerror.Error], the client gets the response that Kafka sends when the
+// whole request fails with that code. Any other error, or a panic, is logged and closes
+// the connection.
+//
+// Handlers for different connections run concurrently, unless [Server.Lock] is set.
+func Handle[Req Request[Resp], Resp kwire.Message](s *Server, f func(h *kafka.RequestHeader, req Req, resp Resp) error) {
+	s.register(newHandler(func(_ context.Context, h *kafka.RequestHeader, req Req, resp Resp) error {
+		return f(h, req, resp)
+	}))
+}
+
+// HandleContext is like [Handle] but also passes f the context of the connection. It is
+// canceled when the client disconnects or the server is closed, and carries the values
+// from [Server.ConnContext].
+func HandleContext[Req Request[Resp], Resp kwire.Message](
+	s *Server, f func(ctx context.Context, h *kafka.RequestHeader, req Req, resp Resp) error,
+) {
+	h := newHandler(f)
+	h.usesContext = true
+	s.register(h)
+}
+
+func newHandler[Req, Resp kwire.Message](f func(context.Context, *kafka.RequestHeader, Req, Resp) error) handler {
+	var req Req
+	var resp Resp
+	serve := func(ctx context.Context, h *kafka.RequestHeader, req, resp kwire.Message) error {
+		return f(ctx, h, req.(Req), resp.(Resp))
+	}
+	return handler{req: req, resp: resp, serve: serve}
+}
+
+func (s *Server) register(h handler) {
+	if _, err := kreflect.Of(h.req); err != nil {
+		panic(fmt.Sprintf("kapi: cannot handle %T: %v", h.req, err))
+	}
+	req, resp := h.req.Info(), h.resp.Info()
+	if err := newLike(h.req).Decode(nil, req.Lowest); errors.Is(err, kwire.ErrOtherSide) {
+		panic(fmt.Sprintf("kapi: cannot handle %T: its package was generated with -side client", h.req))
+	}
+	if s.handlers == nil {
+		s.handlers = map[kafka.Key]handler{}
+	}
+	h.versions = Range{max(req.Lowest, resp.Lowest), min(req.HighestStable(), resp.HighestStable())}
+	s.handlers[kafka.Key(req.APIKey)] = h
+}
+
+// Coordinate makes s the coordinator of all groups and transactions: it responds to
+// FindCoordinator with its own address and the given node ID.
+func (s *Server) Coordinate(node int32) {
+	Handle(s, func(_ *kafka.RequestHeader, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
+		for i := range resp.Coordinators {
+			c := &resp.Coordinators[i]
+			c.NodeId, c.Host, c.Port = node, s.Addr().IP.String(), int32(s.Addr().Port)
+		}
+		return nil
+	})
+}
+
+// Answer serves a single request without a connection. The argument is the request's frame
+// without the four-byte size; the result is a complete frame, with the size.
+//
+// A request without a handler gets a response with the code UNSUPPORTED_VERSION. For
+// Produce with Acks 0, the result is empty.
+//
+// Answer returns an error if the request is malformed, if the handler returns an error
+// without a Kafka code, or if Produce with Acks 0 fails. The handler gets a background
+// context, and its panics reach the caller.
+func (s *Server) Answer(frame []byte) ([]byte, error) { return s.respond(context.Background(), frame) }
+
+func (s *Server) respond(ctx context.Context, frame []byte) ([]byte, error) {
+	h, req, err := s.decode(frame)
+	if h == nil {
+		return nil, err
+	}
+	key, version := kafka.Key(h.RequestApiKey), h.RequestApiVersion
+	if key == kafka.KeyApiVersions && errors.Is(err, kwire.ErrUnsupportedVersion) {
+		resp := s.apiVersions()
+		resp.ErrorCode = kerror.UnsupportedVersion
+		return encodeResponse(h.CorrelationId, resp, version)
+	}
+	if err != nil {
+		return nil, err
+	}
+	NewForm(req, version)
+	var resp kwire.Message
+	if handler, found := s.handlers[key]; found {
+		if s.Lock != nil {
+			s.Lock.Lock()
+			defer s.Lock.Unlock() // after encoding, because resp may alias shared data
+		}
+		resp, err = handler.call(ctx, h, req)
+	} else {
+		resp, err = s.defaultResponse(req, version)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s v%d: %w", strings.TrimSuffix(req.Info().Name, "Request"), version, err)
+	}
+	if expectsNoResponse(req) {
+		return nil, Err(resp) // closing the connection is the only way to report a failure
+	}
+	return encodeResponse(h.CorrelationId, resp, version)
+}
+
+func expectsNoResponse(req kwire.Message) bool {
+	if !belongsTo(req, kafka.KeyProduce) {
+		return false
+	}
+	acks := field(req, "Acks")
+	return acks.IsValid() && acks.IsZero()
+}
+
+// decode decodes a request into the type that its handler expects. If only the body is
+// malformed, it returns the header along with the error.
+func (s *Server) decode(frame []byte) (*kafka.RequestHeader, kwire.Message, error) {
+	key, version, err := kwire.PeekRequest(frame)
+	if err != nil {
+		return nil, nil, err
+	}
+	var flags kwire.DecodeFlags
+	if s.Lenient {
+		flags = kwire.Lenient
+	}
+	handler, found := s.handlers[kafka.Key(key)]
+	if !found {
+		return kafka.DecodeRequestWith(frame, flags)
+	}
+	req := newLike(handler.req)
+	headerVersion, err := requestHeaderVersion(req, version)
+	if err != nil {
+		return nil, nil, err
+	}
+	h := new(kafka.RequestHeader)
+	n, err := h.DecodePrefix(frame, headerVersion, flags)
+	if err != nil {
+		return nil, nil, err
+	}
+	return h, req, req.DecodeWith(frame[n:], version, flags)
+}
+
+func (h handler) call(ctx context.Context, header *kafka.RequestHeader, req kwire.Message) (kwire.Message, error) {
+	resp := newLike(h.resp)
+	fillResults(resp, req, header.RequestApiVersion, kerror.None)
+	err := h.serve(ctx, header, req, resp)
+	var coded *kerror.Error
+	if errors.As(err, &coded) {
+		return errorResponse(resp, req, header.RequestApiVersion, coded.Code), nil
+	}
+	return resp, err
+}
+
+// defaultResponse returns the response to a request without a handler.
+func (s *Server) defaultResponse(req kwire.Message, version int16) (kwire.Message, error) {
+	code := kerror.UnsupportedVersion
+	if req, ok := req.(*kafka.ApiVersionsRequest); ok {
+		if version < 3 || validApiVersionsRequest(req) {
+			return s.apiVersions(), nil
+		}
+		code = kerror.InvalidRequest
+	}
+	resp, err := kafka.NewResponse(kafka.Key(req.Info().APIKey))
+	if err != nil {
+		return nil, err
+	}
+	return errorResponse(resp, req, version, code), nil
+}
+
+// encodeResponse returns the frame for resp, without the values that the version cannot
+// carry. It does not modify resp.
+func encodeResponse(correlationID int32, resp kwire.Message, version int16) ([]byte, error) {
+	if code, _ := kreflect.ErrorCode(resp); code == kerror.UnsupportedVersion && belongsTo(resp, kafka.KeyApiVersions) {
+		version = 0 // which any client can read (KIP-511)
+	}
+	resp, err := toLegacy(resp, version)
+	if err != nil {
+		return nil, err
+	}
+	out, err := kafka.AppendResponse(nil, correlationID, resp, version)
+	if !isAny(err, kwire.ErrFieldNotInVersion, kwire.ErrNullNotAllowed) {
+		return out, err
+	}
+	resp = kreflect.Clone(resp)
+	kreflect.Trim(resp, version)
+	return kafka.AppendResponse(nil, correlationID, resp, version)
+}
