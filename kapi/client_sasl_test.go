@@ -1,10 +1,13 @@
 package kapi_test
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"net"
+	"regexp"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -349,5 +352,94 @@ func TestRejectedRenewal(t *testing.T) {
 	}
 	if second, err := c.Any(t.Context()); err != nil || second == first {
 		t.Errorf("got the same connection, or error %v", err)
+	}
+}
+
+func TestScramSendsNoProofForBadChallenge(t *testing.T) {
+	for _, challenge := range []string{
+		"r=nonce1,s=c2FsdA==,i=1", "r=nonce1,i=4096", "r=nonce1,s=,i=4096", "m=new,r=nonce1,s=c2FsdA==,i=4096",
+		"r=nonce,s=c2FsdA==,i=4096", "s=c2FsdA==,r=nonce1,i=4096", "r=nonce1,s=c2FsdA==,i=+4096",
+	} {
+		sent := 0
+		err := kapi.ScramSHA256("u", "p", "nonce", func([]byte) ([]byte, error) {
+			sent++
+			return []byte(challenge), nil
+		})
+		if err == nil || sent != 1 {
+			t.Errorf("challenge %s: got error %v after %d messages, want an error after 1", challenge, err, sent)
+		}
+	}
+}
+
+// acceptAnyone returns the configuration for a cluster that accepts any first SASL message,
+// and the messages it gets.
+func acceptAnyone(sasl kapi.SASL, lifetimeMs int64) (kapi.Config, chan string) {
+	n, messages := newNetwork(), make(chan string, 10)
+	on(n, func(int32, *kafka.SaslHandshakeRequest, *kafka.SaslHandshakeResponse) error { return nil })
+	on(n, func(_ int32, req *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
+		messages <- string(req.AuthBytes)
+		resp.SessionLifetimeMs = lifetimeMs
+		return nil
+	})
+	config := n.config()
+	config.SASL = sasl
+	return config, messages
+}
+
+func TestExtensions(t *testing.T) {
+	token := func(context.Context) (string, error) { return "abc", nil }
+	for _, test := range []struct {
+		mechanism  string
+		extensions map[string]string
+		want       string // a pattern for the first message, or empty if none may be sent
+	}{
+		{"SCRAM-SHA-256", map[string]string{"tokenauth": "true"}, `^n,,n=id,r=\w+,tokenauth=true$`},
+		{"OAUTHBEARER", map[string]string{"pool": "a,b", "cluster": "c"}, "^n,,\x01auth=Bearer abc\x01cluster=c\x01pool=a,b\x01\x01$"},
+		{"SCRAM-SHA-256", map[string]string{"key": "a,b"}, ""},
+		{"SCRAM-SHA-256", map[string]string{"a=b": "c"}, ""},
+		{"OAUTHBEARER", map[string]string{"auth": "x"}, ""},
+		{"OAUTHBEARER", map[string]string{"key": "a\x01"}, ""},
+		{"PLAIN", map[string]string{"tokenauth": "true"}, ""},
+	} {
+		config, messages := acceptAnyone(kapi.SASL{Mechanism: test.mechanism, User: "id", Token: token, Extensions: test.extensions}, 0)
+		c, err := config.Connect(t.Context())
+		c.Close()
+		close(messages)
+		if got := <-messages; !regexp.MustCompile(cmp.Or(test.want, "^$")).MatchString(got) {
+			t.Errorf("%s with %q: sent %q, want %q", test.mechanism, test.extensions, got, test.want)
+		}
+		if test.want == "" {
+			wantErrorText(t, err, "extension")
+		}
+	}
+}
+
+func TestLongSessionIsNotRenewedEarly(t *testing.T) {
+	const year = 365 * 86_400_000
+	for _, lifetimeMs := range []int64{5 * year, 20 * year, 290 * year, 300 * year, math.MaxInt64} {
+		config, messages := acceptAnyone(kapi.SASL{Mechanism: "PLAIN"}, lifetimeMs)
+		conn := must(config.Open(t.Context(), config.Addrs[0]))
+		conn.MakeIdle(4 * year * time.Millisecond)
+		must(kapi.Do(conn, kafka.NewMetadataRequest()))
+		conn.Close()
+		if len(messages) != 1 {
+			t.Errorf("lifetime %d ms: authenticated %d times, want 1", lifetimeMs, len(messages))
+		}
+	}
+}
+
+func TestPasswordIsNeverPrinted(t *testing.T) {
+	const password = "plum-7-pear"
+	config, _ := acceptAnyone(kapi.SASL{Mechanism: "PLAIN", User: "alice", Password: password}, 0)
+	c := must(config.Connect(t.Context()))
+	defer c.Close()
+	for _, value := range []any{config, &config, config.SASL, &config.SASL, c, must(c.Any(t.Context()))} {
+		for _, verb := range strings.Fields("%v %+v %#v %s %q %x %d %t %f %c") {
+			text := fmt.Sprintf(verb, value)
+			asBytes := strings.Trim(strings.TrimPrefix(fmt.Sprintf(verb, []byte(password)), "[]byte"), `[]{}"`)
+			if strings.Contains(text, password) || strings.Contains(text, asBytes) {
+				t.Errorf("%s of %T reveals the password", verb, value)
+			}
+		}
 	}
 }

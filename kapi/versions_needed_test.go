@@ -5,6 +5,7 @@ import (
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kwire"
 )
 
 // Since version 4 of CreateTopics (KIP-464), -1 is the broker's default for the number of
@@ -29,4 +30,53 @@ func TestDefaultSizeOfTopics(t *testing.T) {
 			}
 		}
 	}
+}
+
+// topicRequests maps requests for one topic to the first version that has IDs, not names.
+func topicRequests(name string, id kwire.UUID) map[kwire.Message]int16 {
+	groups := []kafka.OffsetFetchRequestGroup{{Topics: []kafka.OffsetFetchRequestTopics{{Name: name, TopicId: id}}}}
+	return map[kwire.Message]int16{
+		&kafka.FetchRequest{Topics: []kafka.FetchRequestTopic{{Topic: name, TopicId: id}}}:                       13,
+		&kafka.FetchRequest{ForgottenTopicsData: []kafka.FetchRequestForgottenTopic{{Topic: name, TopicId: id}}}: 13,
+		&kafka.ProduceRequest{TopicData: []kafka.ProduceRequestTopicProduceData{{Name: name, TopicId: id}}}:      13,
+		&kafka.OffsetCommitRequest{Topics: []kafka.OffsetCommitRequestTopic{{Name: name, TopicId: id}}}:          10,
+		&kafka.TxnOffsetCommitRequest{Topics: []kafka.TxnOffsetCommitRequestTopic{{Name: name, TopicId: id}}}:    6,
+		&kafka.OffsetFetchRequest{Groups: groups}:                                                                10,
+	}
+}
+
+func TestPickKeepsTopicNames(t *testing.T) {
+	requests := topicRequests("t", kwire.UUID{})
+	requests[&kafka.DeleteTopicsRequest{TopicNames: []string{"t"}}] = 6
+	for req, idsFrom := range requests {
+		if got, err := kapi.Ours().Pick(req, nil); got != idsFrom-1 || err != nil {
+			t.Errorf("Pick(%T) = %d, %v; want %d", req, got, err, idsFrom-1)
+		}
+	}
+	for req := range topicRequests("t", kwire.UUID{1}) {
+		if got, err := kapi.Ours().Pick(req, nil); got != req.Info().HighestStable() || err != nil {
+			t.Errorf("Pick(%T) with a name and an ID = %d, %v; want the highest version", req, got, err)
+		}
+	}
+}
+
+func TestPickKeepsTopicIDs(t *testing.T) {
+	id := kwire.UUID{1}
+	requests := topicRequests("", id)
+	requests[&kafka.MetadataRequest{Topics: []kafka.MetadataRequestTopic{{TopicId: id}}}] = 12
+	requests[&kafka.DeleteTopicsRequest{Topics: []kafka.DeleteTopicsRequestDeleteTopicState{{TopicId: id}}}] = 6
+	for req, idsFrom := range requests {
+		key := kafka.Key(req.Info().APIKey)
+		wantError(t, errOf(kapi.Versions{key: {Highest: idsFrom}}.Pick(req, nil)), nil)
+		wantErrorText(t, errOf(kapi.Versions{key: {Highest: idsFrom - 1}}.Pick(req, nil)), "a topic without a name")
+	}
+	mixed := &kafka.FetchRequest{Topics: []kafka.FetchRequestTopic{{Topic: "t"}, {TopicId: id}}}
+	wantError(t, errOf(kapi.Ours().Pick(mixed, nil)), kwire.ErrUnsupportedVersion)
+}
+
+func TestTopicNameIsNotDropped(t *testing.T) {
+	var s kapi.Server
+	kapi.Handle(&s, func(*header, *kafka.OffsetCommitRequest, *kafka.OffsetCommitResponse) error { return nil })
+	req := &kafka.OffsetCommitRequest{Topics: []kafka.OffsetCommitRequestTopic{{Name: "orders"}}}
+	wantLog(t, must(kapi.Do(serve(t, &s), req)), `{Topics: [{Name: "orders"}]}`)
 }

@@ -96,7 +96,6 @@ func TestLag(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	c.Limits = kapi.Versions{kafka.KeyOffsetCommit: {Lowest: 0, Highest: 9}} // with names of topics
 	for i, group := range []string{"billing", "shipping"} {
 		p := *kafka.NewOffsetCommitRequestPartition()
 		p.PartitionIndex, p.CommittedOffset = 1, int64(3+i)

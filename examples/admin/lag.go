@@ -57,45 +57,34 @@ type partition struct {
 	index int32
 }
 
-// endOffsets returns the end offsets of all partitions that have a leader. Only the
-// leader knows the end offset, so each broker gets a request for its partitions.
+// endOffsets returns the end offsets of all partitions that are online.
 func endOffsets(ctx context.Context, c *kapi.Cluster) (map[partition]int64, error) {
-	all, err := c.Metadata(ctx)
+	metadata, err := c.Metadata(ctx)
 	if err != nil {
 		return nil, err
 	}
-	requests := map[int32]*kafka.ListOffsetsRequest{} // by leader
-	for _, t := range all.Topics {
-		byLeader := map[int32][]kafka.ListOffsetsRequestPartition{}
+	req := kafka.NewListOffsetsRequest()
+	req.ReplicaId = -1 // a client
+	for _, t := range metadata.Topics {
+		topic := kafka.ListOffsetsRequestTopic{Name: t.Name.Value}
 		for _, p := range t.Partitions {
-			if p.LeaderId >= 0 {
-				asked := *kafka.NewListOffsetsRequestPartition()
-				asked.PartitionIndex, asked.Timestamp = p.PartitionIndex, int64(kenum.OffsetSpecLatest)
-				byLeader[p.LeaderId] = append(byLeader[p.LeaderId], asked)
+			if p.LeaderId < 0 {
+				continue // Ask would wait for an election
 			}
+			latest := kafka.NewListOffsetsRequestPartition()
+			latest.PartitionIndex, latest.Timestamp = p.PartitionIndex, int64(kenum.OffsetSpecLatest)
+			topic.Partitions = append(topic.Partitions, *latest)
 		}
-		for leader, partitions := range byLeader {
-			if requests[leader] == nil {
-				requests[leader] = kafka.NewListOffsetsRequest()
-				requests[leader].ReplicaId = -1 // a client
-			}
-			requests[leader].Topics = append(requests[leader].Topics, kafka.ListOffsetsRequestTopic{Name: t.Name.Value, Partitions: partitions})
-		}
+		req.Topics = append(req.Topics, topic)
+	}
+	resp, err := kapi.Ask(ctx, c, req)
+	if err != nil {
+		return nil, err
 	}
 	ends := map[partition]int64{}
-	for leader, req := range requests {
-		conn, err := c.Broker(ctx, leader)
-		if err != nil {
-			return nil, err
-		}
-		resp, err := kapi.Call(conn, req)
-		if err != nil {
-			return nil, err
-		}
-		for _, t := range resp.Topics {
-			for _, p := range t.Partitions {
-				ends[partition{t.Name, p.PartitionIndex}] = p.Offset
-			}
+	for _, t := range resp.Topics {
+		for _, p := range t.Partitions {
+			ends[partition{t.Name, p.PartitionIndex}] = p.Offset
 		}
 	}
 	return ends, nil

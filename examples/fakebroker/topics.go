@@ -12,10 +12,10 @@ import (
 // maxPartitions limits the partitions of a new topic, because each takes memory.
 const maxPartitions = 1000
 
-func (b *Broker) metadata(h *kafka.RequestHeader, req *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+func (b *Broker) metadata(_ *kafka.RequestHeader, req *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
 	resp.Brokers = []kafka.MetadataResponseBroker{{NodeId: nodeID, Host: b.Addr().IP.String(), Port: int32(b.Addr().Port)}}
 	resp.ControllerId, resp.ClusterId = nodeID, kwire.StringOf("fake")
-	if req.Topics == nil || h.RequestApiVersion == 0 && len(req.Topics) == 0 {
+	if req.Topics == nil {
 		for _, t := range b.topics {
 			m := kafka.NewMetadataResponseTopic()
 			m.Name = kwire.StringOf(t.name)

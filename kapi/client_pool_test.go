@@ -1,0 +1,227 @@
+package kapi_test
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"math"
+	"net"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kerror"
+)
+
+// A gate holds requests in their handlers until it is opened.
+type gate struct {
+	arrived atomic.Int32
+	opened  chan struct{}
+	open    func()
+}
+
+func newGate(t *testing.T) *gate {
+	g := &gate{opened: make(chan struct{})}
+	g.open = sync.OnceFunc(func() { close(g.opened) })
+	t.Cleanup(g.open)
+	return g
+}
+
+func (g *gate) hold() error {
+	g.arrived.Add(1)
+	<-g.opened
+	return nil
+}
+
+func (g *gate) await(t *testing.T, n int32) {
+	t.Helper()
+	eventually(t, fmt.Sprint(n, " requests arrive"), func() bool { return g.arrived.Load() >= n })
+}
+
+// shortContext returns a context for a call that is expected to block.
+func shortContext(t *testing.T) context.Context {
+	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Millisecond)
+	t.Cleanup(cancel)
+	return ctx
+}
+
+var heartbeat = &kafka.HeartbeatRequest{GroupId: "g0"}
+
+// gatedNetwork returns a network that holds Heartbeat requests at a gate.
+func gatedNetwork(t *testing.T) (*network, *gate) {
+	n, g := newNetwork(), newGate(t)
+	on(n, func(int32, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error { return g.hold() })
+	return n, g
+}
+
+func TestCanceledContextSendsNothing(t *testing.T) {
+	n, g := gatedNetwork(t)
+	g.open()
+	c := n.connect(t, 0)
+	conn := must(c.Any(t.Context()))
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	for range 50 {
+		wantError(t, errOf(kapi.Ask(ctx, c, heartbeat)), context.Canceled)
+		wantError(t, errOf(kapi.DoContext(ctx, conn, heartbeat)), context.Canceled)
+		must(kapi.Ask(t.Context(), c, heartbeat))
+		must(kapi.DoContext(t.Context(), conn, heartbeat))
+	}
+	if g.arrived.Load() != 100 || n.dials.Load() != 2 || n.lookups.Load() != 1 {
+		t.Errorf("%d requests, %d dials, %d lookups; want 100, 2, 1", g.arrived.Load(), n.dials.Load(), n.lookups.Load())
+	}
+}
+
+func TestBurstStaysWithinDefaultLimit(t *testing.T) {
+	n, g := gatedNetwork(t)
+	c := n.connect(t, 0)
+	wait := background(t, 1000, func(int) { wantError(t, errOf(kapi.Ask(t.Context(), c, heartbeat)), nil) })
+	g.await(t, 16)
+	wantError(t, errOf(kapi.Ask(shortContext(t), c, heartbeat)), context.DeadlineExceeded)
+	g.open()
+	wait()
+	if _, peak := n.conns(); peak != 16 || g.arrived.Load() != 1000 {
+		t.Errorf("%d requests on %d connections, want 1000 on 16", g.arrived.Load(), peak)
+	}
+}
+
+func TestThrottleAppliesToWholeBroker(t *testing.T) {
+	n := newNetwork()
+	var requests atomic.Int32
+	on(n, func(_ int32, _ *kafka.HeartbeatRequest, resp *kafka.HeartbeatResponse) error {
+		requests.Add(1)
+		resp.ThrottleTimeMs = math.MaxInt32
+		return nil
+	})
+	c := n.connect(t, 0)
+	req := &kafka.HeartbeatRequest{GroupId: "g1"}
+	must(kapi.Ask(t.Context(), c, req))
+	background(t, 20, func(int) { wantError(t, errOf(kapi.Ask(shortContext(t), c, req)), context.DeadlineExceeded) })()
+	must(c.Metadata(t.Context())) // from broker 0
+
+	conn := must(c.Broker(t.Context(), 1))
+	if wait := conn.Throttled(); wait > 5*time.Minute {
+		t.Errorf("throttled for %v, want at most five minutes", wait)
+	}
+	time.AfterFunc(10*time.Millisecond, func() { conn.Close() })
+	background(t, 1, func(int) { wantError(t, errOf(kapi.Do(conn, req)), io.ErrClosedPipe) })()
+	if requests.Load() != 1 {
+		t.Errorf("the broker got %d requests, want 1", requests.Load())
+	}
+}
+
+func TestLongPollsStarveNothing(t *testing.T) {
+	n, g := newNetwork(), newGate(t)
+	on(n, func(int32, *kafka.JoinGroupRequest, *kafka.JoinGroupResponse) error { return g.hold() })
+	on(n, func(int32, *kafka.SyncGroupRequest, *kafka.SyncGroupResponse) error { return g.hold() })
+	on(n, func(int32, *kafka.FetchRequest, *kafka.FetchResponse) error { return g.hold() })
+	c, ctx := n.connect(t, 1), t.Context()
+	polls := []func() error{
+		func() error { return errOf(kapi.Ask(ctx, c, &kafka.JoinGroupRequest{GroupId: "g0"})) },
+		func() error { return errOf(kapi.Ask(ctx, c, &kafka.SyncGroupRequest{GroupId: "g0"})) },
+		func() error { return errOf(c.Fetch(ctx, "t", 0, 0)) },
+	}
+	wait := background(t, 15, func(i int) { wantError(t, polls[i%3](), nil) })
+	g.await(t, 5+5+1)
+	must(c.Metadata(ctx))
+	g.open()
+	wait()
+	if open, _ := n.conns(); open > 2 {
+		t.Errorf("%d connections stay open, want at most 2", open)
+	}
+}
+
+func TestBrokerSharesBusyConnsButNotLongPolls(t *testing.T) {
+	n, g := gatedNetwork(t)
+	on(n, func(int32, *kafka.FetchRequest, *kafka.FetchResponse) error { return g.hold() })
+	c := n.connect(t, 1)
+	polling := must(c.Broker(t.Context(), 0))
+	go kapi.Do(polling, kafka.NewFetchRequest())
+	g.await(t, 1)
+	busy := must(c.Broker(t.Context(), 0))
+	go kapi.Do(busy, heartbeat)
+	g.await(t, 2)
+	if must(c.Broker(t.Context(), 0)) != busy {
+		t.Error("Broker did not share the busy connection at the limit")
+	}
+}
+
+func TestCancellationSparesSharedConn(t *testing.T) {
+	n, g := gatedNetwork(t)
+	c := n.connect(t, 0)
+	conn := must(c.Broker(t.Context(), 0))
+	ctx, cancel := context.WithCancel(t.Context())
+	asked := background(t, 1, func(int) { wantError(t, errOf(kapi.Ask(ctx, c, heartbeat)), context.Canceled) })
+	done := background(t, 2, func(int) { wantError(t, errOf(kapi.DoContext(ctx, conn, heartbeat)), context.Canceled) })
+	g.await(t, 2)
+	cancel()
+	asked()
+	done()
+	g.open()
+	wantError(t, errOf(kapi.Call(conn, kafka.NewMetadataRequest())), nil)
+}
+
+func TestCloseEndsRetriesButNotLaterCalls(t *testing.T) {
+	n := newNetwork()
+	var attempts atomic.Int32
+	on(n, func(int32, *kafka.ProduceRequest, *kafka.ProduceResponse) error {
+		attempts.Add(1)
+		return kerror.NotEnoughReplicas.Err()
+	})
+	c := n.connect(t, 0)
+	wait := background(t, 1, func(int) { wantError(t, errOf(c.Produce(t.Context(), "t", 0, nil)), net.ErrClosed) })
+	eventually(t, "Produce retries", func() bool { return attempts.Load() > 2 })
+	wantError(t, c.Close(), nil)
+	wait()
+	eventually(t, "all connections are closed", n.allClosed)
+	wantError(t, errOf(c.Metadata(t.Context())), nil)
+}
+
+func TestIdleConnsExpireWithoutCalls(t *testing.T) {
+	n := newNetwork()
+	c := n.connect(t, 0)
+	c.MakeIdle(10 * time.Minute)
+	c.SweepSoon()
+	eventually(t, "the connection is closed", n.allClosed)
+}
+
+func TestEveryCallTriesEveryAddress(t *testing.T) {
+	n := newNetwork()
+	n.down[0].Store(true)
+	n.down[1].Store(true)
+	c := n.connect(t, 0)
+	background(t, 16, func(int) {
+		for i := range 20 {
+			ctx, cancel := context.WithTimeout(t.Context(), time.Duration(i)*10*time.Microsecond)
+			c.Metadata(ctx) // a missed deadline reorders the addresses
+			cancel()
+			wantError(t, errOf(c.Metadata(t.Context())), nil)
+		}
+	})()
+}
+
+// If each queued call dialed in turn, they would take 100 seconds.
+func TestQueueForDeadHostFailsTogether(t *testing.T) {
+	n := newNetwork()
+	config := n.config()
+	config.Addrs, config.MaxConnsPerBroker = config.Addrs[:1], 1
+	config.Dial = func(ctx context.Context, addr string) (net.Conn, error) {
+		if n.down[0].Load() {
+			<-ctx.Done()
+			return nil, ctx.Err()
+		}
+		return n.dial(ctx, addr)
+	}
+	c := must(config.Connect(t.Context()))
+	c.Close()
+	n.down[0].Store(true)
+	c.Timeout = 100 * time.Millisecond
+	background(t, 1000, func(int) {
+		if _, err := c.Metadata(t.Context()); err == nil {
+			t.Error("got a response from a dead host")
+		}
+	})()
+}

@@ -1,0 +1,127 @@
+package kapi_test
+
+import (
+	"encoding/json"
+	"errors"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// Only the part for the unreachable coordinator may be retried.
+func TestLostChangeIsNotResent(t *testing.T) {
+	n := newNetwork()
+	var lost atomic.Int32
+	on(n, func(_ int32, req *kafka.DeleteGroupsRequest, _ *kafka.DeleteGroupsResponse) error {
+		if !slices.Contains(req.GroupsNames, "g0") {
+			return nil
+		}
+		lost.Add(1)
+		n.shift.Store(1)
+		return errHangUp
+	})
+	n.down[1].Store(true)
+	resp, err := kapi.Ask(t.Context(), n.connect(t, 0), &kafka.DeleteGroupsRequest{GroupsNames: []string{"g0", "g1"}})
+	wantError(t, err, io.EOF)
+	wantLog(t, resp, `{Results: [{GroupId: "g0", ErrorCode: NETWORK_EXCEPTION}, {GroupId: "g1"}]}`)
+	if lost.Load() != 1 {
+		t.Errorf("g0 was deleted %d times", lost.Load())
+	}
+}
+
+// wantLog compares the fields of m that differ from their defaults.
+func wantLog(t *testing.T, m kwire.Message, want string) {
+	t.Helper()
+	if got := strings.TrimPrefix(kapi.Log(m).String(), m.Info().Name); got != want {
+		t.Errorf("%s:\n got %s\nwant %s", m.Info().Name, got, want)
+	}
+}
+
+func TestWhichResponsesAreRetried(t *testing.T) {
+	for _, test := range []struct {
+		api, response string
+		retried       bool
+	}{
+		{"Metadata", `{"Topics": [{"Partitions": [{"ErrorCode": LEADER_NOT_AVAILABLE}]}]}`, false},
+		{"Metadata", `{"Topics": [{"ErrorCode": LEADER_NOT_AVAILABLE}]}`, true}, // being created
+		{"DescribeTopicPartitions", `{"Topics": [{"Partitions": [{"ErrorCode": LEADER_NOT_AVAILABLE}]}]}`, false},
+		{"DescribeLogDirs", `{"Results": [{}, {"ErrorCode": KAFKA_STORAGE_ERROR}]}`, false},
+		{"ElectLeaders", `{"ReplicaElectionResults": [{"PartitionResult": [{"ErrorCode": PREFERRED_LEADER_NOT_AVAILABLE}]}]}`, false},
+		{"ElectLeaders", `{"ErrorCode": NOT_CONTROLLER}`, true},
+		{"DescribeAcls", `{"ErrorCode": REQUEST_TIMED_OUT}`, true},
+		{"CreateAcls", `{"Results": [{"ErrorCode": REQUEST_TIMED_OUT}]}`, false},
+		{"CreateAcls", `{"Results": [{"ErrorCode": NOT_CONTROLLER}, {"ErrorCode": NOT_CONTROLLER}]}`, true},
+		{"CreateAcls", `{"Results": [{"ErrorCode": NOT_CONTROLLER}, {"ErrorCode": REQUEST_TIMED_OUT}]}`, false},
+		{"CreateAcls", `{"Results": [{"ErrorCode": NOT_CONTROLLER}, {}]}`, false},
+		{"OffsetCommit", `{"Topics": [{"Partitions": [{"ErrorCode": NOT_COORDINATOR}]}]}`, true},
+		{"OffsetForLeaderEpoch", `{"Topics": [{"Partitions": [{"ErrorCode": FENCED_LEADER_EPOCH}]}]}`, false},
+		{"ListOffsets", `{"Topics": [{"Partitions": [{"ErrorCode": UNKNOWN_TOPIC_OR_PARTITION}]}]}`, true},
+	} {
+		text := test.response
+		for code := range kerror.Code(100) {
+			text = strings.ReplaceAll(text, " "+code.String(), strconv.Itoa(int(code)))
+		}
+		req, resp := kafka.NewMessage(test.api+"Request"), kafka.NewMessage(test.api+"Response")
+		n := newNetwork()
+		var requests atomic.Int32
+		kapi.HandleAny(&n.brokers[0], req, resp, func(_ *header, _, resp kwire.Message) error {
+			if requests.Add(1) == 1 {
+				wantError(t, json.Unmarshal([]byte(text), resp), nil)
+			}
+			return nil
+		})
+		_, err := n.connect(t, 0).AskAny(t.Context(), req, resp)
+		if (requests.Load() > 1) != test.retried || (err == nil) != test.retried {
+			t.Errorf("%+v: got error %v after %d requests", test, err, requests.Load())
+		}
+	}
+}
+
+func TestLookupFailsOver(t *testing.T) {
+	for name, fault := range map[string]func() error{"hang up": func() error { return errHangUp }, "silence": newGate(t).hold} {
+		n := newNetwork()
+		on(n, func(int32, *kafka.JoinGroupRequest, *kafka.JoinGroupResponse) error { return nil })
+		kapi.Handle(&n.brokers[0], func(*header, *kafka.FindCoordinatorRequest, *kafka.FindCoordinatorResponse) error {
+			return fault()
+		})
+		c := n.connect(t, 0)
+		c.Timeout = 100 * time.Millisecond
+		// JoinGroup has a long timeout of its own, so only lookups can time out.
+		if _, err := kapi.Ask(t.Context(), c, &kafka.JoinGroupRequest{GroupId: "g1", RebalanceTimeoutMs: 60_000}); err != nil {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
+
+func TestRejectedReadIsResentOnlyAFewTimes(t *testing.T) {
+	n := newNetwork()
+	n.onLookup = func() error { return errHangUp }
+	_, err := kapi.Ask(t.Context(), n.connect(t, 0), heartbeat)
+	if !errors.Is(err, io.EOF) || strings.Contains(err.Error(), "SASL") || n.lookups.Load() != 4 {
+		t.Errorf("got error %v after %d lookups, want a plain EOF after 4", err, n.lookups.Load())
+	}
+}
+
+func TestControllerListenerIsNamed(t *testing.T) {
+	var s kapi.Server
+	kapi.Handle(&s, func(*header, *kafka.BrokerRegistrationRequest, *kafka.BrokerRegistrationResponse) error { return nil })
+	wantErrorText(t, errOf(kapi.Ask(t.Context(), start(t, &s), create)), "is a KRaft controller")
+}
+
+func TestOversizedFirstRequestIsExplained(t *testing.T) {
+	n := newNetwork()
+	n.brokers[0].MaxFrame = 1 << 10
+	on(n, func(int32, *kafka.SaslHandshakeRequest, *kafka.SaslHandshakeResponse) error { return nil })
+	on(n, func(int32, *kafka.PushTelemetryRequest, *kafka.PushTelemetryResponse) error { return nil })
+	_, err := kapi.Ask(t.Context(), n.connect(t, 0), &kafka.PushTelemetryRequest{Metrics: make([]byte, 2<<20)})
+	wantErrorText(t, err, "size limit")
+}

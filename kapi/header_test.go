@@ -1,0 +1,52 @@
+package kapi_test
+
+import (
+	"bytes"
+	"fmt"
+	"testing"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kapi/internal/pruned/private"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// Put has the key of Produce and a field Acks, but none of the rules for Produce apply.
+func TestPrivateProtocolWithHeaderV3(t *testing.T) {
+	var s kapi.Server
+	kapi.Handle(&s, func(h *header, req *private.PutRequest, resp *private.PutResponse) error {
+		resp.Label = fmt.Sprint(req.Label, h.RequestApiVersion, h.UnknownTags.Len())
+		return nil
+	})
+	c := start(t, &s)
+	wantLog(t, must(kapi.Ask(t.Context(), c, &private.PutRequest{Label: "v"})), `{Label: "v2 0"}`)
+	if got := must(c.Any(t.Context())).Versions()[0].String(); got != "1-2" {
+		t.Errorf("the server advertises versions %s, want 1-2", got)
+	}
+	const clientInstanceID = "01 00 10 000102030405060708090a0b0c0d0e0f"
+	wantAnswer(t, &s, "0000 0002 00000007 ffff"+clientInstanceID+"0000 0276 00", "00000007 00 05 76322031 00")
+}
+
+// wantAnswer checks the response to a request. Both are in hex, without their size.
+func wantAnswer(t *testing.T, s *kapi.Server, request, response string) {
+	t.Helper()
+	got, err := s.Answer(hextest.Bytes(t, request))
+	if err != nil || !bytes.Equal(got[4:], hextest.Bytes(t, response)) {
+		t.Errorf("Answer(%s) = %x, %v; want %s", request, got, err, response)
+	}
+}
+
+// withHeaderV0 is like version 0 of ControlledShutdown.
+type withHeaderV0 struct{ kafka.ApiVersionsRequest }
+
+func (r *withHeaderV0) Info() kwire.Info {
+	info := r.ApiVersionsRequest.Info()
+	info.HeaderVersions = "\x00"
+	return info
+}
+
+func TestHeaderV0IsRejected(t *testing.T) {
+	_, err := kapi.Do(serve(t, new(kapi.Server)), new(withHeaderV0))
+	wantErrorText(t, err, "uses request header v0, but kapi supports only v1 to v3")
+}

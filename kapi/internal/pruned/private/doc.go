@@ -1,0 +1,5 @@
+// Package private is a protocol that reuses Kafka's API key 0 and has request header v3.
+// The tests of package kapi use it.
+package private
+
+//go:generate go run ../../../../cmd/kgen -out . -schemas schemas

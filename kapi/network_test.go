@@ -1,0 +1,206 @@
+package kapi_test
+
+import (
+	"context"
+	"errors"
+	"net"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+type header = kafka.RequestHeader
+
+// A network is an in-memory cluster of brokers 0 to 2. Every topic but "missing" has six
+// partitions. Partition p is led by broker (p+shift)%3, the controller is that of
+// partition 0, and a group's coordinator follows from its last digit in the same way.
+type network struct {
+	brokers [3]kapi.Server
+	down    [3]atomic.Bool // dialing fails
+	shift   atomic.Int32
+
+	// These may be nil. An error from onLookup or onWrite breaks the connection.
+	onLookup, onWrite func() error
+
+	lookups, dials atomic.Int32
+	mu             sync.Mutex
+	open, peak     [3]int // client connections
+}
+
+var errHangUp = errors.New("hang up")
+
+func newNetwork() *network {
+	n := new(network)
+	on(n, func(_ int32, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+		resp.ControllerId = n.leader(0)
+		for node := range int32(3) {
+			resp.Brokers = append(resp.Brokers, kafka.MetadataResponseBroker{NodeId: node, Host: "memory", Port: node})
+		}
+		for i := range resp.Topics {
+			t := &resp.Topics[i]
+			if t.Name.Value == "missing" {
+				t.ErrorCode = kerror.UnknownTopicOrPartition
+				continue
+			}
+			for p := range int32(6) {
+				t.Partitions = append(t.Partitions, kafka.MetadataResponsePartition{PartitionIndex: p, LeaderId: n.leader(p)})
+			}
+		}
+		return n.lookup()
+	})
+	on(n, func(_ int32, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
+		for i := range resp.Coordinators {
+			c := &resp.Coordinators[i]
+			c.Host, c.Port = "memory", n.coordinator(c.Key)
+			if c.Key == "forbidden" {
+				c.ErrorCode = kerror.GroupAuthorizationFailed
+			}
+		}
+		return n.lookup()
+	})
+	return n
+}
+
+// on registers a handler with every broker.
+func on[Req kapi.Request[Resp], Resp kwire.Message](n *network, f func(node int32, req Req, resp Resp) error) {
+	for i := range n.brokers {
+		kapi.Handle(&n.brokers[i], func(_ *header, req Req, resp Resp) error { return f(int32(i), req, resp) })
+	}
+}
+
+func (n *network) leader(partition int32) int32   { return (partition + n.shift.Load()) % 3 }
+func (n *network) coordinator(group string) int32 { return n.leader(int32(group[len(group)-1] - '0')) }
+
+func (n *network) lookup() error {
+	n.lookups.Add(1)
+	if n.onLookup == nil {
+		return nil
+	}
+	return n.onLookup()
+}
+
+func (n *network) config() kapi.Config {
+	return kapi.Config{Addrs: []string{"memory:0", "memory:1", "memory:2"}, Dial: n.dial}
+}
+
+func (n *network) connect(t *testing.T, maxConns int) *kapi.Cluster {
+	t.Helper()
+	config := n.config()
+	config.MaxConnsPerBroker = maxConns
+	c, err := config.Connect(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { c.Close() })
+	return c
+}
+
+func (n *network) dial(_ context.Context, addr string) (net.Conn, error) {
+	node := int(addr[len(addr)-1] - '0')
+	if n.down[node].Load() {
+		return nil, errors.New("proxy: connection refused")
+	}
+	client, server := net.Pipe()
+	go func() {
+		defer server.Close()
+		n.brokers[node].ServeConn(server)
+	}()
+	n.dials.Add(1)
+	n.count(node, 1)
+	return &networkConn{client, n, sync.OnceFunc(func() { n.count(node, -1) })}, nil
+}
+
+func (n *network) count(node, delta int) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.open[node] += delta
+	n.peak[node] = max(n.peak[node], n.open[node])
+}
+
+// conns returns the current and the highest number of connections to any one broker.
+func (n *network) conns() (open, peak int) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return slices.Max(n.open[:]), slices.Max(n.peak[:])
+}
+
+func (n *network) allClosed() bool {
+	open, _ := n.conns()
+	return open == 0
+}
+
+type networkConn struct {
+	net.Conn
+	network *network
+	closed  func()
+}
+
+func (c *networkConn) Write(b []byte) (int, error) {
+	if c.network.onWrite != nil && c.network.onWrite() != nil {
+		c.Conn.Close()
+	}
+	return c.Conn.Write(b)
+}
+
+func (c *networkConn) Close() error {
+	c.closed()
+	return c.Conn.Close()
+}
+
+// hangTimeout is how long a test waits before it concludes that something hangs.
+const hangTimeout = time.Minute
+
+func eventually(t *testing.T, what string, done func() bool) {
+	t.Helper()
+	for start := time.Now(); !done(); time.Sleep(time.Millisecond) {
+		if time.Since(start) > hangTimeout {
+			t.Fatalf("timed out waiting until %s", what)
+		}
+	}
+}
+
+// background calls f(0) to f(n-1) concurrently. The returned function waits for them.
+func background(t *testing.T, n int, f func(i int)) (wait func()) {
+	var finished atomic.Int32
+	for i := range n {
+		go func() {
+			defer finished.Add(1)
+			f(i)
+		}()
+	}
+	return func() {
+		t.Helper()
+		eventually(t, "all calls return", func() bool { return int(finished.Load()) == n })
+	}
+}
+
+func wantError(t *testing.T, got, want error) {
+	t.Helper()
+	if !errors.Is(got, want) {
+		t.Errorf("got error %v, want %v", got, want)
+	}
+}
+
+func wantErrorText(t *testing.T, got error, want string) {
+	t.Helper()
+	if got == nil || !strings.Contains(got.Error(), want) {
+		t.Errorf("got error %v, want one that contains %q", got, want)
+	}
+}
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+func errOf[T any](_ T, err error) error { return err }

@@ -1,0 +1,186 @@
+package kapi_test
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"net"
+	"reflect"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kreflect"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+func TestOldClientLeavesHandlerDataAlone(t *testing.T) {
+	shared := &kafka.MetadataResponse{Topics: []kafka.MetadataResponseTopic{{
+		Name: kwire.StringOf("orders"), TopicId: kwire.UUID{1}, TopicAuthorizedOperations: 8,
+		Partitions: []kafka.MetadataResponsePartition{{LeaderId: 1, LeaderEpoch: 5}},
+	}}}
+	want := kreflect.Clone(shared)
+	var s kapi.Server
+	kapi.Handle(&s, func(_ *header, req *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+		*resp = *shared
+		if len(req.Topics) > 0 {
+			return kerror.InvalidRequest.Err()
+		}
+		return nil
+	})
+	c := start(t, &s)
+	for version := range int16(13) {
+		c.Limits = kapi.Versions{kafka.KeyMetadata: {Highest: version}}
+		must(c.Metadata(t.Context()))
+		must(c.Metadata(t.Context(), "failing"))
+		if !reflect.DeepEqual(shared, want) {
+			t.Fatalf("after v%d, the handler's data is %+v", version, shared)
+		}
+	}
+}
+
+// An unlockHook is a lock that calls a function when it is released.
+type unlockHook func()
+
+func (unlockHook) Lock()     {}
+func (f unlockHook) Unlock() { f() }
+
+func TestResponseIsEncodedUnderLock(t *testing.T) {
+	groups := []kafka.ListGroupsResponseListedGroup{{GroupId: "locked"}}
+	s := kapi.Server{Lock: unlockHook(func() { groups[0].GroupId = "unlocked" })}
+	kapi.Handle(&s, func(_ *header, _ *kafka.ListGroupsRequest, resp *kafka.ListGroupsResponse) error {
+		resp.Groups = groups
+		return nil
+	})
+	wantLog(t, must(kapi.Do(serve(t, &s), kafka.NewListGroupsRequest())), `{Groups: [{GroupId: "locked"}]}`)
+}
+
+func TestPanicClosesOneConnection(t *testing.T) {
+	logged := make(chan error, 1)
+	s := kapi.Server{Lock: new(sync.Mutex), Log: func(err error) { logged <- err }}
+	kapi.Handle(&s, func(_ *header, _ *kafka.DeleteGroupsRequest, resp *kafka.DeleteGroupsResponse) error {
+		resp.Results[0].ErrorCode = kerror.None
+		return nil
+	})
+	first, second := serve(t, &s), serve(t, &s)
+	if _, err := kapi.Do(first, &kafka.DeleteGroupsRequest{}); err == nil {
+		t.Error("got a response from a handler that panicked")
+	}
+	wantErrorText(t, <-logged, t.Name()) // in the stack trace
+	wantError(t, errOf(kapi.Call(second, &kafka.DeleteGroupsRequest{GroupsNames: []string{"g"}})), nil)
+}
+
+func TestCloseEndsServe(t *testing.T) {
+	var s kapi.Server
+	l := must(net.Listen("tcp", "127.0.0.1:0"))
+	wait := background(t, 1, func(int) { wantError(t, s.Serve(l), nil) })
+	if got := s.Addr(); got.String() != l.Addr().String() {
+		t.Errorf("Addr() = %v, want %v", got, l.Addr())
+	}
+	wantError(t, s.Close(), nil)
+	wait()
+
+	late := must(net.Listen("tcp", "127.0.0.1:0"))
+	wantError(t, s.Serve(late), nil)
+	wantError(t, late.Close(), net.ErrClosed)
+}
+
+func TestShutdownFinishesRunningRequests(t *testing.T) {
+	var s kapi.Server
+	g := newGate(t)
+	kapi.HandleContext(&s, func(ctx context.Context, _ *header, _ *kafka.HeartbeatRequest, _ *kafka.HeartbeatResponse) error {
+		g.hold()
+		return ctx.Err()
+	})
+	idle, busy := serve(t, &s), serve(t, &s)
+	wait := background(t, 1, func(int) { wantError(t, errOf(kapi.Call(busy, heartbeat)), nil) })
+	g.await(t, 1)
+	wantError(t, s.Shutdown(shortContext(t)), context.DeadlineExceeded)
+	wantError(t, errOf(idle.Read(make([]byte, 1))), io.EOF)
+	g.open()
+	wantError(t, s.Shutdown(t.Context()), nil)
+	if n := s.OpenConnections(); n != 0 {
+		t.Errorf("%d connections after Shutdown", n)
+	}
+	wait()
+}
+
+func TestHandlerContextEndsWithConnection(t *testing.T) {
+	for _, side := range []string{"client", "server"} {
+		var s kapi.Server
+		contexts := make(chan context.Context, 2)
+		kapi.HandleContext(&s, func(ctx context.Context, _ *header, _ *kafka.HeartbeatRequest, _ *kafka.HeartbeatResponse) error {
+			contexts <- ctx
+			<-ctx.Done()
+			return ctx.Err()
+		})
+		conn := serve(t, &s)
+		frame := must(kafka.AppendRequest(nil, 1, "", heartbeat, 0))
+		must(conn.Write(frame))
+		ctx := <-contexts
+		must(conn.Write(frame)) // a pipelined request must not hide the disconnect
+		wantError(t, ctx.Err(), nil)
+		map[string]io.Closer{"client": conn, "server": &s}[side].Close()
+		eventually(t, "closing the "+side+" cancels the context", func() bool { return ctx.Err() != nil })
+	}
+}
+
+func TestConnContextHoldsStateAcrossPipelinedRequests(t *testing.T) {
+	type key struct{}
+	type state struct {
+		peer     net.Addr
+		requests int
+	}
+	s := kapi.Server{ConnContext: func(ctx context.Context, conn net.Conn) context.Context {
+		return context.WithValue(ctx, key{}, &state{peer: conn.RemoteAddr()})
+	}}
+	kapi.HandleContext(&s, func(ctx context.Context, _ *header, _ *kafka.SyncGroupRequest, resp *kafka.SyncGroupResponse) error {
+		st := ctx.Value(key{}).(*state)
+		st.requests++
+		resp.Assignment = fmt.Append(nil, st.peer, st.requests)
+		return ctx.Err()
+	})
+	frame := must(kafka.AppendRequest(nil, 1, "", &kafka.SyncGroupRequest{GroupId: strings.Repeat("g", 1000)}, 0))
+	for range 2 {
+		conn := serve(t, &s)
+		must(conn.Write(bytes.Repeat(frame, 10)))
+		for i := range 10 {
+			got, want := must(kwire.ReadFrame(conn, nil, 100)), fmt.Append(nil, conn.LocalAddr(), i+1)
+			if !bytes.HasSuffix(got, want) {
+				t.Errorf("got response %q, want assignment %q", got, want)
+			}
+		}
+	}
+}
+
+func TestIdleTimeout(t *testing.T) {
+	s := kapi.Server{IdleTimeout: 5 * time.Millisecond}
+	frame := must(kafka.AppendRequest(nil, 1, "", heartbeat, 0))
+	// The client sends nothing, stalls within a request, or does not read the response.
+	for _, sent := range [][]byte{nil, frame[:6], frame} {
+		client, server := net.Pipe()
+		go client.Write(sent)
+		background(t, 1, func(int) { s.ServeConn(server) })()
+		client.Close()
+	}
+}
+
+func TestPrefilledSnapshotHasPosition(t *testing.T) {
+	var s kapi.Server
+	kapi.Handle(&s, func(*header, *kafka.FetchSnapshotRequest, *kafka.FetchSnapshotResponse) error { return nil })
+	req := &kafka.FetchSnapshotRequest{Topics: []kafka.FetchSnapshotRequestTopicSnapshot{{
+		Partitions: []kafka.FetchSnapshotRequestPartitionSnapshot{{Position: 4096}},
+	}}}
+	outline := req.NewResponse()
+	kreflect.Outline(outline, req, 1)
+	for _, resp := range []*kafka.FetchSnapshotResponse{outline, must(kapi.Do(serve(t, &s), req))} {
+		if got := resp.Topics[0].Partitions[0].Position; got != 4096 {
+			t.Errorf("Position = %d, want 4096", got)
+		}
+	}
+}
