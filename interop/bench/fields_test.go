@@ -80,7 +80,7 @@ func first[T any](s *kframe.Selection[T]) func(kframe.Frame) error {
 	}
 }
 
-// clientID returns the offset after the client id and an empty section of tagged fields,
+// clientID returns the offset after the client ID and an empty section of tagged fields,
 // or 0 if there is none.
 func clientID(b []byte) int {
 	if len(b) < 10 {
@@ -100,7 +100,7 @@ func acksByHand(b []byte) bool {
 	if i == 0 || i >= len(b) || b[i] >= 0x80 {
 		return false
 	}
-	if i += 1 + max(int(b[i])-1, 0); i+2 > len(b) { // after the transactional id
+	if i += 1 + max(int(b[i])-1, 0); i+2 > len(b) { // after the transactional ID
 		return false
 	}
 	acksSink = int16(binary.BigEndian.Uint16(b[i:]))

@@ -2,7 +2,7 @@
 // other Go clients, and with the minimum that any codec needs.
 //
 // To run all benchmarks, which takes about 15 minutes, use this command in the
-// interop folder:
+// interop directory:
 //
 //	go run ./bench/cmd/bench
 //
@@ -24,8 +24,8 @@
 //   - EncodeNew encodes into a new buffer.
 //   - EncodeVectored encodes into several buffers, without copying records.
 //   - Decode decodes into a new value. It copies strings, but bytes fields may
-//     refer to the input.
-//   - DecodeAlias decodes into a new value whose strings refer to the input.
+//     alias the input.
+//   - DecodeAlias decodes into a new value whose strings alias the input.
 //   - DecodeAgain decodes into the same value each time.
 //   - Floor measures the minimum that any codec needs: copying the bytes (copy,
 //     or copy-new with a new buffer), following the lengths without storing

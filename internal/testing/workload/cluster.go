@@ -14,7 +14,7 @@ const partitions = 10
 // topicName returns a name of 20 characters.
 func topicName(i int) string { return fmt.Sprintf("topic-%014d", i) }
 
-// topicID returns an id that looks random but is always the same for a topic.
+// topicID returns an ID that looks random but is always the same for a topic.
 func topicID(i int) (id kwire.UUID) {
 	random(byte(i), byte(i>>8)).Read(id[:])
 	return id

@@ -24,7 +24,7 @@ func FootprintOf(m kwire.Message) Footprint {
 }
 
 // Structs returns the size of all elements and pointer targets. It excludes
-// strings and bytes, because these may refer to the decoded input.
+// strings and bytes, because these may alias the decoded input.
 func (f Footprint) Structs() int {
 	total := 0
 	for t, n := range f.Elements {

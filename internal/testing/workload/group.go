@@ -7,14 +7,14 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// memberID returns an id in the format of the Java client.
+// memberID returns an ID in the format of the Java client.
 func memberID(i int) string {
 	return fmt.Sprintf("consumer-%d-0f8fad5b-d9cb-469f-a165-70867728950e", i)
 }
 
 func offsetCommit() *kafka.OffsetCommitRequest {
 	m := kafka.NewOffsetCommitRequest()
-	m.GroupId = "benchmark-group-0001"
+	m.GroupId = groupID
 	m.GenerationIdOrMemberEpoch = 5
 	m.MemberId = memberID(1)
 	for i := range 100 {

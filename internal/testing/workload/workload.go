@@ -7,6 +7,8 @@ package workload
 
 import (
 	"fmt"
+	"reflect"
+	"slices"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kwire"
@@ -23,41 +25,71 @@ type Workload struct {
 	Versions []int16
 	// All users share Message, so do not change it.
 	Message kwire.Message
-	// New returns a new message of the same type, with all fields zero.
-	New func() kwire.Message
+	// Small is set for heartbeats and single-partition messages, which dominate
+	// real connections.
+	Small bool
 }
 
-// All builds all workloads. They need about 15 MB.
-func All() []Workload {
-	return []Workload{
-		of("metadata-100x10", metadata(100), 12, 11, 8),
-		of("metadata-1000x10", metadata(1000), 12, 11, 8),
-		of("metadata-unknowntags-100x10", withUnknownTags(metadata(100)), 12),
-		of("fetch-10x10x1K", fetch(1<<10), 12, 11),
-		of("fetch-10x10x64K", fetch(64<<10), 12, 11),
-		of("fetch-knowntags-10x10", fetchRedirect(), 16),
-		of("produce-10x10x1K", produce(1<<10), 9, 8),
-		of("produce-10x10x64K", produce(64<<10), 9, 8),
-		of("listoffsets-100x10", listOffsets(), 7, 6, 5),
-		of("offsetcommit-100x10", offsetCommit(), 8, 7),
-		of("joingroup-100", joinGroup(), 9, 8, 7, 5),
-		of("apiversions-70", apiVersions(), 3, 2),
-		of("deleterecords-0", deleteRecords(0), 2, 1),
-		of("deleterecords-1", deleteRecords(1), 2, 1),
-		of("describeconfigs-300x3", describeConfigs(), 4, 3),
+// Each builds one workload at a time. Benchmarks use it so that the garbage
+// collector does not spend their time marking other workloads.
+func Each(yield func(Workload) bool) {
+	for _, build := range builders {
+		if !yield(build()) {
+			return
+		}
 	}
 }
 
-func of[T any, M interface {
-	*T
-	kwire.Message
-}](name string, m M, versions ...int16) Workload {
-	return Workload{
-		Name:     name,
-		Versions: versions,
-		Message:  m,
-		New:      func() kwire.Message { return M(new(T)) },
+// All builds all workloads. They take about 15 MB.
+func All() []Workload { return slices.Collect(Each) }
+
+var builders = []func() Workload{
+	func() Workload { return small(of("produce-request", produceRequest(), 9, 8)) },
+	func() Workload { return small(of("produce-response", produceResponse(), 9, 8)) },
+	func() Workload { return small(of("fetch-request", fetchRequest(), 12, 11)) },
+	func() Workload { return small(of("fetch-response", fetchResponse(), 12, 11)) },
+	func() Workload { return small(of("offsetcommit-request", offsetCommitRequest(), 8, 7)) },
+	func() Workload { return small(of("offsetcommit-response", offsetCommitResponse(), 8, 7)) },
+	func() Workload { return small(of("heartbeat-request", heartbeatRequest(), 4, 3)) },
+	func() Workload { return small(of("heartbeat-response", heartbeatResponse(), 4, 3)) },
+	func() Workload { return of("metadata-100x10", metadata(100), 12, 11, 8) },
+	func() Workload { return of("metadata-1000x10", metadata(1000), 12, 11, 8) },
+	func() Workload { return of("metadata-unknowntags-100x10", withUnknownTags(metadata(100)), 12) },
+	func() Workload { return of("fetch-10x10x1K", fetch(1<<10), 12, 11) },
+	func() Workload { return of("fetch-10x10x64K", fetch(64<<10), 12, 11) },
+	func() Workload { return of("fetch-knowntags-10x10", fetchRedirect(), 16) },
+	func() Workload { return of("produce-10x10x1K", produce(1<<10), 9, 8) },
+	func() Workload { return of("produce-10x10x64K", produce(64<<10), 9, 8) },
+	func() Workload { return of("listoffsets-100x10", listOffsets(), 7, 6, 5) },
+	func() Workload { return of("offsetcommit-100x10", offsetCommit(), 8, 7) },
+	func() Workload { return of("joingroup-100", joinGroup(), 9, 8, 7, 5) },
+	func() Workload { return of("apiversions-70", apiVersions(), 3, 2) },
+	func() Workload { return of("deleterecords-0", deleteRecords(0), 2, 1) },
+	func() Workload { return of("deleterecords-1", deleteRecords(1), 2, 1) },
+	func() Workload { return of("describeconfigs-300x3", describeConfigs(), 4, 3) },
+}
+
+func of(name string, m kwire.Message, versions ...int16) Workload {
+	return Workload{Name: name, Versions: versions, Message: m}
+}
+
+func small(w Workload) Workload {
+	w.Small = true
+	return w
+}
+
+// New returns a zero message of the workload's type.
+func (w Workload) New() kwire.Message {
+	return reflect.New(reflect.TypeOf(w.Message).Elem()).Interface().(kwire.Message)
+}
+
+// In returns the workload encoded in the given version.
+func (w Workload) In(version int16) (Case, error) {
+	wire, err := w.Message.Encode(nil, version)
+	if err != nil {
+		return Case{}, fmt.Errorf("%s: %w", w.Name, err)
 	}
+	return Case{w, version, wire}, nil
 }
 
 // Case is a workload in one version.
@@ -80,11 +112,11 @@ func Cases() ([]Case, error) {
 	var cases []Case
 	for _, w := range All() {
 		for _, version := range w.Versions {
-			wire, err := w.Message.Encode(nil, version)
+			c, err := w.In(version)
 			if err != nil {
-				return nil, fmt.Errorf("%s: %w", w.Name, err)
+				return nil, err
 			}
-			cases = append(cases, Case{w, version, wire})
+			cases = append(cases, c)
 		}
 	}
 	return cases, nil

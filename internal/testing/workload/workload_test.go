@@ -139,3 +139,23 @@ func TestFootprint(t *testing.T) {
 		t.Errorf("%d bytes, want %d", got.Structs(), wantBytes)
 	}
 }
+
+func TestVariants(t *testing.T) {
+	c, err := of("two topics", deleteRecords(2)).In(1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for topics, variant := range map[int]func() ([]byte, error){2: c.OtherValues, 1: c.OtherShape} {
+		wire, err := variant()
+		if err != nil {
+			t.Fatal(err)
+		}
+		var m kafka.DeleteRecordsRequest
+		if err := m.Decode(wire, 1); err != nil || len(m.Topics) != topics {
+			t.Fatalf("got %d topics, %v; want %d", len(m.Topics), err, topics)
+		}
+		if got := m.Topics[0]; got.Name != "topic-0000000000000_" || got.Partitions[0].Offset != 123455 {
+			t.Errorf("Topics[0] = %+v, want a changed name and offset", got)
+		}
+	}
+}

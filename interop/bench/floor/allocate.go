@@ -9,7 +9,7 @@ import (
 // Allocate returns a function that allocates the memory of a decoded message:
 // the message, one slice for all array elements of a type, and one slice for
 // all structs of a type that pointers refer to. It allocates no memory for
-// strings, because they can refer to the input.
+// strings, because they can alias the input.
 func Allocate(c workload.Case) func() {
 	footprint := workload.FootprintOf(c.Message)
 	message := reflect.TypeOf(c.Message).Elem()

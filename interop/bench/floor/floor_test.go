@@ -15,9 +15,9 @@ func TestWalk(t *testing.T) {
 	}
 	for _, c := range cases {
 		walk := Walk(c)
-		if c.Version != c.Versions[0] {
+		if c.Small || c.Version != c.Versions[0] {
 			if walk != nil {
-				t.Errorf("%v: Walk must return nil, because it only knows the layout of v%d", c, c.Versions[0])
+				t.Errorf("%v: Walk must return nil", c)
 			}
 			continue
 		}

@@ -11,10 +11,9 @@ import (
 
 // Walk returns a function that follows the lengths in the body of a case and
 // returns the offset of its end. The function panics on invalid input. Walk
-// returns nil if c does not have the first version of its workload, because it
-// knows no other layouts.
+// returns nil for small workloads and for all but the first version of the others.
 func Walk(c workload.Case) func(b []byte) int {
-	if c.Version != c.Versions[0] {
+	if c.Small || c.Version != c.Versions[0] {
 		return nil
 	}
 	switch c.Message.Info().Name {
@@ -52,8 +51,8 @@ func uvarint(b []byte, i int) (v, next int) {
 	return int(long), i + width
 }
 
-// text skips a compact string or compact bytes, which may be null.
-func text(b []byte, i int) int {
+// skipString skips a compact string or compact bytes, which may be null.
+func skipString(b []byte, i int) int {
 	n, i := uvarint(b, i)
 	return i + max(n-1, 0)
 }
@@ -64,13 +63,13 @@ func array(b []byte, i int) (n, next int) {
 	return max(n-1, 0), i
 }
 
-// numbers skips a compact array of elements of a fixed size.
-func numbers(b []byte, i, size int) int {
+// skipInts skips a compact array of elements of a fixed size.
+func skipInts(b []byte, i, size int) int {
 	n, i := array(b, i)
 	return i + n*size
 }
 
-func tags(b []byte, i int) int {
+func skipTags(b []byte, i int) int {
 	n, i := uvarint(b, i)
 	for range n {
 		_, i = uvarint(b, i)

@@ -13,6 +13,10 @@ func Load(c workload.Case) (peer.Codec, error) {
 	switch c.Message.Info().Name { // not its type, which differs in the copy for bench -before
 	case "ProduceRequest":
 		return load[kafka.ProduceRequest](c)
+	case "ProduceResponse":
+		return load[kafka.ProduceResponse](c)
+	case "FetchRequest":
+		return load[kafka.FetchRequest](c)
 	case "FetchResponse":
 		return load[kafka.FetchResponse](c)
 	case "ListOffsetsResponse":
@@ -21,6 +25,12 @@ func Load(c workload.Case) (peer.Codec, error) {
 		return load[kafka.MetadataResponse](c)
 	case "OffsetCommitRequest":
 		return load[kafka.OffsetCommitRequest](c)
+	case "OffsetCommitResponse":
+		return load[kafka.OffsetCommitResponse](c)
+	case "HeartbeatRequest":
+		return load[kafka.HeartbeatRequest](c)
+	case "HeartbeatResponse":
+		return load[kafka.HeartbeatResponse](c)
 	case "JoinGroupResponse":
 		return load[kafka.JoinGroupResponse](c)
 	case "ApiVersionsResponse":

@@ -14,6 +14,10 @@ func Load(c workload.Case) (peer.Codec, error) {
 	switch c.Message.Info().Name {
 	case "ProduceRequest":
 		return load[kmsg.ProduceRequest](c)
+	case "ProduceResponse":
+		return load[kmsg.ProduceResponse](c)
+	case "FetchRequest":
+		return load[kmsg.FetchRequest](c)
 	case "FetchResponse":
 		return load[kmsg.FetchResponse](c)
 	case "ListOffsetsResponse":
@@ -22,6 +26,12 @@ func Load(c workload.Case) (peer.Codec, error) {
 		return load[kmsg.MetadataResponse](c)
 	case "OffsetCommitRequest":
 		return load[kmsg.OffsetCommitRequest](c)
+	case "OffsetCommitResponse":
+		return load[kmsg.OffsetCommitResponse](c)
+	case "HeartbeatRequest":
+		return load[kmsg.HeartbeatRequest](c)
+	case "HeartbeatResponse":
+		return load[kmsg.HeartbeatResponse](c)
 	case "JoinGroupResponse":
 		return load[kmsg.JoinGroupResponse](c)
 	case "ApiVersionsResponse":

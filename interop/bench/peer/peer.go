@@ -19,7 +19,7 @@ type Codec struct {
 	// EncodeVectored encodes into several buffers, without copying records.
 	EncodeVectored func() [][]byte
 	// Decode decodes src into a new value and copies its strings. DecodeAlias
-	// also uses a new value, but its strings refer to src. DecodeAgain uses the
+	// also uses a new value, but its strings alias src. DecodeAgain uses the
 	// same value for each call.
 	Decode, DecodeAlias, DecodeAgain func(src []byte) error
 

@@ -33,7 +33,7 @@ func addBefore(o overlay, dir, temp, commit string) error {
 	return peer.addTo(o)
 }
 
-// extract writes the packages of a commit to a folder in temp and returns the folder.
+// extract writes the packages of a commit to a directory in temp and returns the directory.
 func extract(repository, temp, commit string) (string, error) {
 	dir := filepath.Join(temp, "extracted")
 	if err := os.Mkdir(dir, 0o777); err != nil {

@@ -1,6 +1,6 @@
 // Command bench compares the speed of kgen's generated code with the codecs of
 // other Go clients and writes the results to bench/RESULTS.md. Run it in the
-// interop folder, on a machine that does nothing else:
+// interop directory, on a machine that does nothing else:
 //
 //	go run ./bench/cmd/bench [flags]
 //
@@ -103,7 +103,7 @@ func measure(dir string, o options, progress io.Writer) ([]byte, error) {
 		return nil, err
 	}
 	binary := filepath.Join(temp, "bench.test")
-	// vet fails, because the folders in the overlay do not exist.
+	// vet fails, because the directories in the overlay do not exist.
 	if _, err := goCommand(dir, "test", "-c", "-vet=off", "-overlay", overlay, "-o", binary, "./bench"); err != nil {
 		return nil, err
 	}

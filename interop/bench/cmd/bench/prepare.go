@@ -94,7 +94,7 @@ func prepare(dir, temp, before string) (file string, err error) {
 	return file, os.WriteFile(file, content, 0o666)
 }
 
-// download downloads a module, given as module@version, and returns its folder
+// download downloads a module, given as module@version, and returns its directory
 // in the module cache.
 func download(dir, module string) (string, error) {
 	out, err := goCommand(dir, "mod", "download", "-json", module)
@@ -115,13 +115,13 @@ func moduleVersion(dir, module string) (string, error) {
 
 // copied describes a copy of a package in an overlay, with changed imports.
 type copied struct {
-	from, to string // folders; to exists only in the overlay
-	temp     string // folder for the changed files
+	from, to string // directories; to exists only in the overlay
+	temp     string // directory for the changed files
 	imports  *strings.Replacer
 }
 
-// addTo adds the Go files of the package and its internal folders to the
-// overlay, except for tests. It skips other folders, which contain programs or
+// addTo adds the Go files of the package and its internal directories to the
+// overlay, except for tests. It skips other directories, which contain programs or
 // other modules.
 func (c copied) addTo(o overlay) error {
 	return filepath.WalkDir(c.from, func(path string, d fs.DirEntry, err error) error {

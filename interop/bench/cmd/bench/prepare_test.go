@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// The copy must have the package and its internal folders, with changed
+// The copy must have the package and its internal directories, with changed
 // imports, and nothing else.
 func TestCopied(t *testing.T) {
 	from, temp := t.TempDir(), t.TempDir()
