@@ -17,7 +17,7 @@ import (
 )
 
 var parsed = template.Must(template.New("").
-	Funcs(template.FuncMap{"quote": strconv.Quote, "doc": docText}).
+	Funcs(TemplateFuncs).
 	Option("missingkey=error").
 	ParseFS(templates.FS, "*.go.tmpl"))
 
@@ -32,15 +32,36 @@ func newRenderer(overrides map[string]string) (renderer, error) {
 	}
 	own := template.Must(parsed.Clone())
 	for _, name := range slices.Sorted(maps.Keys(overrides)) {
-		if _, err := own.New(name).Parse(overrides[name]); err != nil {
+		if err := override(own, name, overrides[name]); err != nil {
 			return renderer{}, err
 		}
 	}
 	return renderer{own}, checkUsed(own)
 }
 
+// override adds the definitions in the named file to set.
+func override(set *template.Template, name, text string) error {
+	file, err := template.New(name).Funcs(TemplateFuncs).Parse(text)
+	if err != nil {
+		return err
+	}
+	for _, t := range file.Templates() {
+		tree := t.Tree
+		if t != file && parse.IsEmptyTree(tree.Root) && parsed.Lookup(t.Name()) != nil {
+			tree = printsNothing.Tree
+		}
+		if _, err := set.AddParseTree(t.Name(), tree); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// printsNothing stands in for an empty definition, which text/template would ignore.
+var printsNothing = template.Must(template.New("empty").Parse(`{{""}}`))
+
 // checkUsed returns an error if an override neither replaces a template nor is
-// used by one. Its name is misspelt, or belongs to an older version of kgen.
+// used by one. Its name is misspelled, or belongs to an older version of kgen.
 func checkUsed(own *template.Template) error {
 	var calls strings.Builder
 	for _, t := range own.Templates() {
@@ -78,7 +99,7 @@ func (r renderer) goFile(name string, h header, declarations string, data any) (
 }
 
 // formatSource formats source, which a template has written. If the source is
-// invalid, the error shows the lines around the mistake.
+// invalid, the error shows the lines around it.
 func formatSource(name string, source []byte) (File, error) {
 	formatted, err := format.Source(source)
 	if err != nil {

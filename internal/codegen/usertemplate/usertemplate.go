@@ -1,7 +1,7 @@
 // Package usertemplate generates files from the templates of users. The data for the
 // templates comes from package templatedata.
 //
-// A folder of templates can have three subfolders. Templates in the folder
+// A directory of templates can have three subdirectories. Templates in the directory
 // itself contain definitions that those in message/ and set/ can use.
 //
 //	message/  templates that generate a file for each message; MESSAGE in
@@ -12,7 +12,6 @@ package usertemplate
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"go/format"
@@ -23,18 +22,16 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"text/template"
 
-	"github.com/iancoleman/strcase"
 	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/codegen/templatedata"
 	"github.com/kgen-go/kgen/internal/text/charset"
 )
 
-// Templates holds the templates of a folder.
+// Templates holds the templates of a directory.
 type Templates struct {
 	shared       *template.Template
 	message, set []namedTemplate
@@ -59,28 +56,11 @@ type Page struct {
 	Set     *templatedata.Set
 }
 
-// functions are the functions for templates, in addition to those of
-// text/template.
-var functions = template.FuncMap{
-	"quote": strconv.Quote,
-	"json": func(v any) (string, error) {
-		b, err := json.Marshal(v)
-		return string(b), err
-	},
-	"snake":   strcase.ToSnake,
-	"camel":   strcase.ToLowerCamel,
-	"upper":   strings.ToUpper,
-	"lower":   strings.ToLower,
-	"join":    strings.Join,
-	"replace": strings.ReplaceAll,
-	"prefix":  strings.HasPrefix,
-}
-
-// Load parses the templates in a folder. An error contains the file and line.
+// Load parses the templates in a directory. An error contains the file and line.
 func Load(dir string) (*Templates, error) {
-	t := &Templates{shared: template.New("").Funcs(functions).Option("missingkey=error"), Overrides: map[string]string{}}
-	folder := os.DirFS(dir)
-	if err := t.each(folder, ".", func(p, text string) error {
+	t := &Templates{shared: template.New("").Funcs(gogen.TemplateFuncs).Option("missingkey=error"), Overrides: map[string]string{}}
+	fsys := os.DirFS(dir)
+	if err := t.each(fsys, ".", func(p, text string) error {
 		_, err := t.shared.New(p).Parse(text)
 		return err
 	}); err != nil {
@@ -88,7 +68,7 @@ func Load(dir string) (*Templates, error) {
 	}
 	var failures []error
 	for sub, list := range map[string]*[]namedTemplate{"message": &t.message, "set": &t.set} {
-		failures = append(failures, t.each(folder, sub, func(p, text string) error {
+		failures = append(failures, t.each(fsys, sub, func(p, text string) error {
 			name := strings.TrimSuffix(path.Base(p), ".tmpl")
 			if _, known := output.Header(name); !known {
 				return fmt.Errorf("%s: kgen does not know the comment syntax for %s; supported are %s", p, name, strings.Join(output.Endings(), ", "))
@@ -104,7 +84,7 @@ func Load(dir string) (*Templates, error) {
 			return err
 		}))
 	}
-	failures = append(failures, t.each(folder, "override", func(p, text string) error {
+	failures = append(failures, t.each(fsys, "override", func(p, text string) error {
 		t.Overrides[filepath.ToSlash(filepath.Join(dir, p))] = text
 		return nil
 	}))
@@ -117,14 +97,17 @@ func Load(dir string) (*Templates, error) {
 	return t, nil
 }
 
-// each calls do with the path and text of each template in the folder sub.
-func (t *Templates) each(folder fs.FS, sub string, do func(path, text string) error) error {
-	paths, err := fs.Glob(folder, path.Join(sub, "*.tmpl"))
+// each calls do with the path and text of each template in the directory sub.
+func (t *Templates) each(fsys fs.FS, sub string, do func(path, text string) error) error {
+	paths, err := fs.Glob(fsys, path.Join(sub, "*.tmpl"))
 	if err != nil {
 		return err
 	}
 	for _, p := range paths {
-		text, err := fs.ReadFile(folder, p)
+		if isSidecar(path.Base(p)) {
+			continue
+		}
+		text, err := fs.ReadFile(fsys, p)
 		if err != nil {
 			return err
 		}
@@ -136,6 +119,12 @@ func (t *Templates) each(folder fs.FS, sub string, do func(path, text string) er
 		}
 	}
 	return nil
+}
+
+// isSidecar reports whether name is a hidden file that macOS or an editor puts next
+// to a template. Other hidden templates are deliberate, such as .golangci.yml.tmpl.
+func isSidecar(name string) bool {
+	return strings.HasPrefix(name, "._") || strings.HasPrefix(name, ".#") || strings.HasPrefix(name, ".~")
 }
 
 // Render generates the files for a set, sorted by name. It formats Go files.

@@ -1,0 +1,28 @@
+package gogen
+
+import (
+	"encoding/json"
+	"strconv"
+	"strings"
+	"text/template"
+
+	"github.com/iancoleman/strcase"
+)
+
+// TemplateFuncs are available in all templates: built-in ones, overrides, and
+// those that add files.
+var TemplateFuncs = template.FuncMap{
+	"quote": strconv.Quote,
+	"doc":   docText,
+	"json": func(v any) (string, error) {
+		b, err := json.Marshal(v)
+		return string(b), err
+	},
+	"snake":   strcase.ToSnake,
+	"camel":   strcase.ToLowerCamel,
+	"upper":   strings.ToUpper,
+	"lower":   strings.ToLower,
+	"join":    strings.Join,
+	"replace": strings.ReplaceAll,
+	"prefix":  strings.HasPrefix,
+}

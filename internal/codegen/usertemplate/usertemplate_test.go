@@ -1,0 +1,66 @@
+package usertemplate
+
+import (
+	"os"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/codegen/templatedata"
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/schema"
+)
+
+// renderDir renders the templates in dir for a schema with markup in its text.
+func renderDir(t *testing.T, dir string) []output.File {
+	t.Helper()
+	file, diagnostics := schema.Parse("Hello.json", "Hello.json", []byte(`{
+		"name": "Hello", "type": "data", "validVersions": "0", "flexibleVersions": "none", "fields": [
+		{"name": "N", "type": "int8", "versions": "0+", "about": "it's \"a\"\n<b> | [c](d) */ \u001b @e"}]}`))
+	if len(diagnostics) > 0 {
+		t.Fatal(diagnostics)
+	}
+	set, diagnostics := model.Build([]*schema.File{file}, model.Options{})
+	if schema.HasErrors(diagnostics) {
+		t.Fatal(diagnostics)
+	}
+	templates, err := Load(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	files, err := templates.Render(templatedata.Describe(set, "wire"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return files
+}
+
+func TestSidecarFilesAreSkipped(t *testing.T) {
+	dir := t.TempDir()
+	junk := &fstest.MapFile{Data: []byte("\x00\x05{{")}
+	err := os.CopyFS(dir, fstest.MapFS{
+		"set/.config.yml.tmpl":      {Data: []byte("package: {{.Package}}")},
+		"set/._t.md.tmpl":           junk,
+		"message/.#MESSAGE.go.tmpl": junk,
+		"._shared.tmpl":             junk,
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if files := renderDir(t, dir); len(files) != 1 || files[0].Name != ".config.yml" {
+		t.Errorf("generated %s, want only .config.yml", files)
+	}
+}
+
+func TestExamplesEscapeSchemaText(t *testing.T) {
+	for example, want := range map[string]string{
+		"markdown":   `| it's "a" &lt;b&gt; \| \[c](d) \*/ \x1b @e |`,
+		"typescript": `/** it's "a" &lt;b&gt; | \[c](d) * / \x1b \@e Versions`,
+	} {
+		got := string(renderDir(t, "../../../examples/templates/"+example)[0].Content)
+		if !strings.Contains(got, want) {
+			t.Errorf("%s: missing %s in:\n%s", example, want, got)
+		}
+	}
+}
