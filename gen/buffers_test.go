@@ -10,7 +10,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// TestRequestBuffers: the buffers must share memory with the record batches of
+// TestRequestBuffers: the buffers must alias the record batches of
 // a Produce request, and must have the same bytes as the result of
 // AppendRequest.
 func TestRequestBuffers(t *testing.T) {
@@ -35,7 +35,7 @@ func TestRequestBuffers(t *testing.T) {
 	// The size: 13 bytes of header; 1, 2 and 4 of TransactionalId, Acks and
 	// TimeoutMs; 1, 7 and 1 of the topic up to its partitions; 4+3+65536+1,
 	// 4+1+3+1 and again 4+3+65536+1; tags 1 and 1. Then key 0, version 9,
-	// correlation id 7, client id "me", no tags.
+	// correlation ID 7, client ID "me", no tags.
 	head := "00020038" + "0000" + "0009" + "00000007" + "00026d65" + "00"
 	if prefix := hex.EncodeToString(got[:len(head)/2]); prefix != head {
 		t.Errorf("frame starts with %s, want %s", prefix, head)

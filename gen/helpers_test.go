@@ -26,14 +26,14 @@ func TestRequestInfo(t *testing.T) {
 
 // The frames are put together by hand after the documented layouts.
 func TestAppendRequestHeader(t *testing.T) {
-	header := &kafka.RequestHeader{CorrelationId: 7} // a null client id
+	header := &kafka.RequestHeader{CorrelationId: 7} // a null client ID
 	header.UnknownTags.Set(1, []byte{0xaa})
 	got, err := kafka.AppendRequestHeader(nil, header, &kafka.ListGroupsRequest{}, 3)
 	want := hextest.Bytes(t,
 		"0000000f",  // size
 		"0010 0003", // API key 16, version 3
-		"00000007",  // correlation id
-		"ffff",      // client id: null, never compact
+		"00000007",  // correlation ID
+		"ffff",      // client ID: null, never compact
 		"01 01 01aa",
 		"00",
 	)
@@ -80,7 +80,7 @@ func TestFind(t *testing.T) {
 		t.Errorf("found %v", got)
 	}
 	if got := resp.FindTopic(""); got != &resp.Topics[1] {
-		t.Errorf("found %v: a null name is no empty one", got)
+		t.Errorf(`FindTopic("") = %v, want Topics[1]`, got)
 	}
 	if got := resp.FindTopic("b"); got != nil {
 		t.Errorf("found %v", got)

@@ -1,6 +1,5 @@
-// Package kwire contains the types and functions that you need to work with
-// messages that kgen generates: the interface [Message], types for fields,
-// frames and errors.
+// Package kwire is the runtime of generated code. It defines the [Message]
+// interface, field types, framing and errors.
 //
 // # Messages
 //
@@ -10,10 +9,10 @@
 //	buf, err = req.Encode(buf[:0], 12)
 //	err = resp.Decode(body, 12)
 //
-// # All types and functions
+// # Overview
 //
 //   - [Info] describes a message: its name, [Kind], API key and versions.
-//   - [NullString] is a string that can be null, [UUID] an id, and [Tags]
+//   - [NullString] is a nullable string, [UUID] an ID, and [Tags]
 //     contains the unknown tagged fields of a struct.
 //   - [AppendFrame], [FrameBuffers] with a [Vector], [ReadFrame], [WriteFrame],
 //     [SplitFrame], [PeekRequest] and [PeekResponse] work with the frames of requests and
@@ -27,28 +26,38 @@
 //
 // # Memory
 //
-// Decode reuses the memory of the message. If you decode into the same message
-// again and again, it soon needs no more allocations. This also means that
-// values which share memory with a message, such as a slice from one of its
-// fields, change with the next Decode.
+// Decoded bytes fields, records and unknown tagged fields alias the input. Strings
+// are copied unless you pass [AliasStrings].
 //
-// Bytes fields, records and unknown tagged fields share memory with the input.
-// Strings are copied, unless you use [AliasStrings].
+// Nested slices are allocated in chunks of up to 16 KiB, and strings in chunks of
+// up to 4 KiB. A chunk stays alive as long as any value in it does.
 //
-// Slices inside array elements are allocated in chunks of up to 16 KiB, and
-// strings in chunks of up to 4 KiB. A chunk stays in memory as long as any of
-// its values is in use.
+// Malformed lengths cannot cause large allocations. For Kafka's messages, Decode
+// allocates at most 64 times the size of the input, plus 64 KiB.
 //
-// Invalid lengths in the input cannot cause large allocations. For the messages
-// of Kafka, Decode allocates at most 64 times the size of the input, plus 64
-// KiB.
+// # Reusing a message
+//
+// Decode overwrites the slices and structs that the message already points to. If
+// the next message has the same shape, it allocates only for strings that changed
+// and for unknown tagged fields. Between calls, you may delete, reorder and
+// truncate elements in place. An element that Decode adds back allocates its
+// nested slices again.
+//
+// Decode cannot detect two kinds of sharing:
+//
+//   - A slice or struct pointer that you also use elsewhere, because you took it
+//     from the message or assigned it there. Decode overwrites its content.
+//   - A slice or struct pointer that occurs twice in the message, as after
+//     p.IsrNodes = p.ReplicaNodes or after duplicating an element. Both fields end
+//     up with the values decoded last.
+//
+// In either case, call SetDefaults before Decode, or use a new message.
 //
 // # Concurrency
 //
-// Several goroutines can encode the same message at the same time. While one
-// decodes into a message or changes it, no other goroutine must use it. A
-// [Vector] must not be used by two goroutines at the same time. All functions
-// that do not take a pointer to your data can be called concurrently.
+// A message may be encoded concurrently, but decoding into it or modifying it
+// requires exclusive access. A [Vector] is not safe for concurrent use. Functions
+// that take no pointer to your data are.
 //
 // # Strict decoding
 //

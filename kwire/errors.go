@@ -18,7 +18,7 @@ var (
 	// ErrBadVarint means that a varint has more than 5 bytes (10 for 64 bits)
 	// or, in strict mode, more than 32 bits.
 	ErrBadVarint = errors.New("bad varint")
-	// ErrBadMarker means that the byte in front of a nullable struct is neither
+	// ErrBadMarker means that the byte before a nullable struct is neither
 	// -1 (null) nor 1. This is only an error in strict mode.
 	ErrBadMarker = errors.New("bad presence marker")
 	// ErrNullNotAllowed means that a field is null but cannot be null in this

@@ -25,7 +25,7 @@ func ExampleAppendFrame() {
 	}
 	fmt.Printf("request  %x\n", frame)
 
-	// Size, correlation id, error code, number of groups, group id, protocol.
+	// Size, correlation ID, error code, number of groups, group ID, protocol.
 	answer := []byte("\x00\x00\x00\x1c" + "\x00\x00\x00\x07" + "\x00\x00" + "\x00\x00\x00\x01" +
 		"\x00\x06orders" + "\x00\x08consumer")
 	content, rest, err := kwire.SplitFrame(answer)
@@ -82,4 +82,35 @@ func ExampleReadFrame() {
 	// Output:
 	// Heartbeat v2 in 20 bytes
 	// ListGroups v2 in 12 bytes
+}
+
+// Hand-written codecs usually represent a nullable string as a pointer.
+func ExampleStringFromPtr() {
+	rack := "eu-1"
+	fmt.Println(kwire.StringFromPtr(&rack), kwire.StringFromPtr(nil))
+	fmt.Println(*kwire.StringOf("eu-2").Ptr(), kwire.NullString{}.Ptr())
+	// Output:
+	// "eu-1" null
+	// eu-2 <nil>
+}
+
+// One struct serves every version of a message.
+func ExampleMessage() {
+	req := kafka.HeartbeatRequest{GroupId: "g", GenerationId: 7, MemberId: "m"}
+	body, err := req.Encode(nil, 4)
+	if err != nil {
+		log.Fatal(err)
+	}
+	var got kafka.HeartbeatRequest
+	if err := got.Decode(body, 4); err != nil {
+		log.Fatal(err)
+	}
+	fmt.Printf("% x: generation %d\n", body, got.GenerationId)
+
+	req.GroupInstanceId = kwire.StringOf("static-1") // added in version 3
+	_, err = req.Encode(nil, 2)
+	fmt.Println(errors.Is(err, kwire.ErrFieldNotInVersion))
+	// Output:
+	// 02 67 00 00 00 07 02 6d 00 00: generation 7
+	// true
 }

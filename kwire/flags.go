@@ -4,7 +4,7 @@ package kwire
 type DecodeFlags uint8
 
 const (
-	// AliasStrings makes strings share memory with the input instead of copying
+	// AliasStrings makes strings alias the input instead of copying
 	// them. Do not change the input while any of the strings is in use.
 	//
 	// This also applies if you decode into the same message again without this

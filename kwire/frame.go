@@ -66,9 +66,9 @@ func FrameSize(header Message, headerVersion int16, body Message, version int16)
 }
 
 // FrameBuffers encodes a frame without copying the large bytes fields of the
-// body. The returned buffers together are the frame. Write them as
-// net.Buffers, which a TCP connection sends with writev. They share memory with
-// these fields and with v, and are valid until v is used again.
+// body. Write the result as net.Buffers, which a TCP connection sends with
+// writev. The buffers alias those fields and v, and are valid until the next use
+// of v.
 func FrameBuffers(v *Vector, header Message, headerVersion int16, body Message, version int16) ([][]byte, error) {
 	b, err := header.Encode(append(v.state.Header(), 0, 0, 0, 0), headerVersion)
 	if err != nil {
@@ -110,10 +110,9 @@ func frameTooLong(body Message, version int16) error {
 		Detail: fmt.Sprintf("more than %d bytes with its header", MaxLen)}
 }
 
-// SplitFrame returns the header and body of the frame at the start of src,
-// without the size, and the rest of src after the frame. Both share memory with
-// src. If src does not contain the whole frame, the error is [ErrShortBuffer]:
-// read more and try again.
+// SplitFrame returns the first frame in src, without its size prefix, and the
+// bytes after it. Both alias src. If the frame is incomplete, the error is
+// [ErrShortBuffer]: read more and try again.
 func SplitFrame(src []byte) (frame, rest []byte, err error) {
 	if len(src) < 4 {
 		return nil, src, short(src, 0, 4)
@@ -209,8 +208,8 @@ func PeekRequest(frame []byte) (key, version int16, err error) {
 	return int16(binary.BigEndian.Uint16(frame)), int16(binary.BigEndian.Uint16(frame[2:])), nil
 }
 
-// PeekResponse returns the correlation id of a response without decoding it.
-// The frame must not include the size. Use the correlation id to find the
+// PeekResponse returns the correlation ID of a response without decoding it.
+// The frame must not include the size. Use the correlation ID to find the
 // request, which is necessary to decode the response.
 func PeekResponse(frame []byte) (correlationID int32, err error) {
 	if len(frame) < 4 {

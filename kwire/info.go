@@ -101,12 +101,10 @@ func (f Info) HeaderVersion(version int16) int16 {
 	return header
 }
 
-// A Message is a pointer to a generated message. All generated messages
-// implement this interface.
+// A Message is a pointer to a generated message.
 //
-// Several goroutines can encode the same message at the same time. Decode,
-// DecodeWith and SetDefaults change the message, so no other goroutine must use
-// it meanwhile.
+// It is safe to encode a message concurrently. Decode, DecodeWith and
+// SetDefaults require exclusive access.
 type Message interface {
 	// Info returns the name, API key and versions of the message. It also works
 	// for a nil pointer.
@@ -124,12 +122,13 @@ type Message interface {
 	// long as Encode, because it encodes the message to a temporary buffer, and
 	// returns the same errors.
 	EncodedSize(version int16) (int, error)
-	// Decode replaces the message with the one in src. The message must have
-	// the given version and fill src completely. Bytes fields and unknown
-	// tagged fields share memory with src.
+	// Decode replaces the message with the one in src, which must have the given
+	// version and fill src completely. Bytes fields and unknown tagged fields
+	// alias src. Decode reuses the slices of the message; see "Reusing a message"
+	// in the package documentation.
 	//
-	// Errors are of type [*Error]. After an error, the content of the message
-	// is undefined.
+	// Errors are of type [*Error]. After an error, the content of the message is
+	// undefined.
 	Decode(src []byte, version int16) error
 	// DecodeWith is like Decode but takes flags.
 	DecodeWith(src []byte, version int16, flags DecodeFlags) error

@@ -55,7 +55,7 @@ func TestFrameLimit(t *testing.T) {
 		b, err := kwire.AppendFrame([]byte{}, header, 0, huge{body, t, size}, 1)
 		check("AppendFrame", b[:min(len(b), 4)], err)
 
-		// A number of four bytes and a length of four are in front of the
+		// A number of four bytes and a length of four are before the
 		// content.
 		var v kwire.Vector
 		buffers, err := kwire.FrameBuffers(&v, header, 0, vectored{body, claim(t, nil, size-8)}, 1)

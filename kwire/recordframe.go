@@ -29,7 +29,7 @@ func AppendMetadataRecord(dst []byte, m Message, version int16) ([]byte, error) 
 }
 
 // DecodeMetadataRecord decodes the value of a metadata record, and returns the
-// message with its version. Bytes fields of the message share memory with src.
+// message with its version. Bytes fields of the message alias src.
 //
 // It calls newRecord with the type of the message, to create it. Generated
 // packages have a function for this, NewMetadataRecord, which returns
@@ -57,7 +57,7 @@ func DecodeMetadataRecord(newRecord func(key int16) (Message, error), src []byte
 	return m, version, m.DecodeWith(src[i:], version, flags)
 }
 
-// frameNumber reads one of the three numbers in front of a metadata record. It
+// frameNumber reads one of the three numbers before a metadata record. It
 // is an unsigned varint of at most 5 bytes whose value must fit into an int16.
 // Like Kafka, lenient decoding ignores all bits after the first 32.
 func frameNumber(src []byte, i int, name string, flags DecodeFlags) (v int16, next int, err error) {
@@ -94,7 +94,7 @@ func AppendRecordKey(dst []byte, key Message) ([]byte, error) {
 }
 
 // DecodeRecordKey decodes the key of a coordinator record. Bytes fields of the
-// message share memory with src.
+// message alias src.
 //
 // It calls newKey with the type of the record, to create the message. Generated
 // packages have a function for this, NewCoordinatorKey, which returns
@@ -121,7 +121,7 @@ func AppendRecordValue(dst []byte, value Message, version int16) ([]byte, error)
 }
 
 // DecodeRecordValue decodes the value of a coordinator record, and returns the
-// message with its version. Bytes fields of the message share memory with src.
+// message with its version. Bytes fields of the message alias src.
 // If src is nil, the record is a tombstone, and the result is a nil message
 // with version -1.
 //

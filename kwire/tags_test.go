@@ -182,7 +182,7 @@ func TestTagsAgainstMap(t *testing.T) {
 }
 
 // TestTagsReadAtOnce lets several goroutines read and change copies of the same
-// Tags, so that the race detector can find mistakes.
+// Tags, so that the race detector can find errors.
 func TestTagsReadAtOnce(t *testing.T) {
 	var tags kwire.Tags
 	for number := range uint32(10) {

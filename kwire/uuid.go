@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// UUID is a 128-bit id, with the most significant byte first. In the Kafka
-// protocol, the zero UUID means that there is no id.
+// UUID is a 128-bit ID, with the most significant byte first. In the Kafka
+// protocol, the zero UUID means that there is no ID.
 type UUID [16]byte
 
 // String returns the UUID in the format of Kafka: 22 characters of URL-safe

@@ -2,10 +2,10 @@ package kwire
 
 import "github.com/kgen-go/kgen/kwire/internal/vector"
 
-// A Vector provides the memory to encode messages without copying large bytes
-// fields. Reuse it to avoid allocations. The buffers that a function returns
-// are valid until the Vector is used again. The zero value is ready to use. Two
-// goroutines must not use a Vector at the same time.
+// A Vector is scratch space for encoding messages without copying their large
+// bytes fields. Reuse it to avoid allocations; each use invalidates the buffers
+// of the previous one. The zero value is ready to use. A Vector is not safe for
+// concurrent use.
 type Vector struct {
 	state vector.State
 }

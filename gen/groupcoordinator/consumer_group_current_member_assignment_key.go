@@ -54,7 +54,7 @@ func (m *ConsumerGroupCurrentMemberAssignmentKey) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupCurrentMemberAssignmentKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupCurrentMemberAssignmentKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&consumerGroupCurrentMemberAssignmentKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -74,7 +74,7 @@ func (m *ConsumerGroupCurrentMemberAssignmentKey) Decode(src []byte, version int
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerGroupCurrentMemberAssignmentKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupCurrentMemberAssignmentKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupCurrentMemberAssignmentKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

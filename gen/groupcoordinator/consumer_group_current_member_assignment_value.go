@@ -43,6 +43,35 @@ type ConsumerGroupCurrentMemberAssignmentValue struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ConsumerGroupCurrentMemberAssignmentValueTopicPartitions is an element of
+// ConsumerGroupCurrentMemberAssignmentValue.AssignedPartitions, and an element
+// of ConsumerGroupCurrentMemberAssignmentValue.PartitionsPendingRevocation.
+//
+// The zero value differs from the defaults in AssignmentEpochs; see
+// [NewConsumerGroupCurrentMemberAssignmentValueTopicPartitions].
+//
+//	field             versions  wire type
+//	TopicId           0+        uuid
+//	Partitions        0+        []int32
+//	AssignmentEpochs  0+        []int32, nullable, tag 0
+type ConsumerGroupCurrentMemberAssignmentValueTopicPartitions struct {
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	TopicId kwire.UUID
+
+	// Numbers of the topic's partitions, counted from 0.
+	Partitions []int32
+
+	// Epoch in which the member got each entry of Partitions, in the same
+	// order, to detect commits of former owners (KIP-1251); null when not
+	// recorded.
+	//
+	// Can be null, default empty.
+	AssignmentEpochs []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewConsumerGroupCurrentMemberAssignmentValue returns a
 // ConsumerGroupCurrentMemberAssignmentValue with all fields set to their
 // defaults.
@@ -71,7 +100,7 @@ func (m *ConsumerGroupCurrentMemberAssignmentValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupCurrentMemberAssignmentValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupCurrentMemberAssignmentValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&consumerGroupCurrentMemberAssignmentValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -91,7 +120,7 @@ func (m *ConsumerGroupCurrentMemberAssignmentValue) Decode(src []byte, version i
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerGroupCurrentMemberAssignmentValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupCurrentMemberAssignmentValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupCurrentMemberAssignmentValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -101,7 +130,26 @@ func (m *ConsumerGroupCurrentMemberAssignmentValue) DecodeWith(src []byte, versi
 	return d.End(src, i, &consumerGroupCurrentMemberAssignmentValueInfo, version)
 }
 
-// consumerGroupCurrentMemberAssignmentValueSlabs allocates the slices inside array elements, many at once.
+// NewConsumerGroupCurrentMemberAssignmentValueTopicPartitions returns a
+// ConsumerGroupCurrentMemberAssignmentValueTopicPartitions with all fields set
+// to their defaults.
+//
+// By default, AssignmentEpochs is an empty array. To send null, which can mean
+// all instead of none, set it to nil.
+func NewConsumerGroupCurrentMemberAssignmentValueTopicPartitions() *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions {
+	m := new(ConsumerGroupCurrentMemberAssignmentValueTopicPartitions)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions) SetDefaults() {
+	*m = ConsumerGroupCurrentMemberAssignmentValueTopicPartitions{
+		AssignmentEpochs: []int32{},
+	}
+}
+
+// consumerGroupCurrentMemberAssignmentValueSlabs batches the allocations of nested slices.
 type consumerGroupCurrentMemberAssignmentValueSlabs struct {
 	int32s codec.Slab[int32]
 }
@@ -134,6 +182,8 @@ func (m *ConsumerGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b [
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AssignedPartitions")
 	if n > cap(m.AssignedPartitions) || m.AssignedPartitions == nil {
 		m.AssignedPartitions = make([]ConsumerGroupCurrentMemberAssignmentValueTopicPartitions, n)
+	} else if n > len(m.AssignedPartitions) {
+		clear(m.AssignedPartitions[len(m.AssignedPartitions):n])
 	}
 	m.AssignedPartitions = m.AssignedPartitions[:n]
 	for j := range m.AssignedPartitions {
@@ -144,6 +194,8 @@ func (m *ConsumerGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b [
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "PartitionsPendingRevocation")
 	if n > cap(m.PartitionsPendingRevocation) || m.PartitionsPendingRevocation == nil {
 		m.PartitionsPendingRevocation = make([]ConsumerGroupCurrentMemberAssignmentValueTopicPartitions, n)
+	} else if n > len(m.PartitionsPendingRevocation) {
+		clear(m.PartitionsPendingRevocation[len(m.PartitionsPendingRevocation):n])
 	}
 	m.PartitionsPendingRevocation = m.PartitionsPendingRevocation[:n]
 	for j := range m.PartitionsPendingRevocation {
@@ -152,51 +204,6 @@ func (m *ConsumerGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b [
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ConsumerGroupCurrentMemberAssignmentValueTopicPartitions is an element of
-// ConsumerGroupCurrentMemberAssignmentValue.AssignedPartitions, and an element
-// of ConsumerGroupCurrentMemberAssignmentValue.PartitionsPendingRevocation.
-//
-//	field             versions  wire type
-//	TopicId           0+        uuid
-//	Partitions        0+        []int32
-//	AssignmentEpochs  0+        []int32, nullable, tag 0
-type ConsumerGroupCurrentMemberAssignmentValueTopicPartitions struct {
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	TopicId kwire.UUID
-
-	// Numbers of the topic's partitions, counted from 0.
-	Partitions []int32
-
-	// Epoch in which the member got each entry of Partitions, in the same
-	// order, to detect commits of former owners (KIP-1251); null when not
-	// recorded.
-	//
-	// Can be null, default empty.
-	AssignmentEpochs []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewConsumerGroupCurrentMemberAssignmentValueTopicPartitions returns a
-// ConsumerGroupCurrentMemberAssignmentValueTopicPartitions with all fields set
-// to their defaults.
-//
-// By default, AssignmentEpochs is an empty array. To send null, which can mean
-// all instead of none, set it to nil.
-func NewConsumerGroupCurrentMemberAssignmentValueTopicPartitions() *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions {
-	m := new(ConsumerGroupCurrentMemberAssignmentValueTopicPartitions)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions) SetDefaults() {
-	*m = ConsumerGroupCurrentMemberAssignmentValueTopicPartitions{
-		AssignmentEpochs: []int32{},
-	}
 }
 
 func (m *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions) encode(e *codec.Encoder, b []byte, version int16) []byte {

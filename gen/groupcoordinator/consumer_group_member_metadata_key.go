@@ -49,7 +49,7 @@ func (m *ConsumerGroupMemberMetadataKey) SetDefaults() { *m = ConsumerGroupMembe
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupMemberMetadataKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupMemberMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&consumerGroupMemberMetadataKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -69,7 +69,7 @@ func (m *ConsumerGroupMemberMetadataKey) Decode(src []byte, version int16) error
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerGroupMemberMetadataKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupMemberMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupMemberMetadataKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -15,6 +15,10 @@ import (
 // Holds the metadata of a member of a consumer group: its client, its
 // subscription and its preferences (KIP-848).
 //
+// The zero value differs from the defaults in InstanceId, RackId,
+// SubscribedTopicRegex, RebalanceTimeoutMs, ServerAssignor and
+// ClassicMemberMetadata; see [NewConsumerGroupMemberMetadataValue].
+//
 //	field                  versions  wire type
 //	InstanceId             0+        string, nullable
 //	RackId                 0+        string, nullable
@@ -73,6 +77,42 @@ type ConsumerGroupMemberMetadataValue struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ConsumerGroupMemberMetadataValueClassicMemberMetadata is the type of
+// ConsumerGroupMemberMetadataValue.ClassicMemberMetadata.
+//
+//	field               versions  wire type
+//	SessionTimeoutMs    0+        int32
+//	SupportedProtocols  0+        []ClassicProtocol
+type ConsumerGroupMemberMetadataValueClassicMemberMetadata struct {
+	// Time in milliseconds without a heartbeat after which the coordinator
+	// removes the classic member.
+	SessionTimeoutMs int32
+
+	// Protocols that the classic member offered when it joined, most preferred
+	// first.
+	SupportedProtocols []ConsumerGroupMemberMetadataValueClassicProtocol
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ConsumerGroupMemberMetadataValueClassicProtocol is an element of
+// ConsumerGroupMemberMetadataValueClassicMemberMetadata.SupportedProtocols.
+//
+//	field     versions  wire type
+//	Name      0+        string
+//	Metadata  0+        bytes
+type ConsumerGroupMemberMetadataValueClassicProtocol struct {
+	// Protocol name, for consumers that of a client-side assignor such as
+	// cooperative-sticky.
+	Name string
+
+	// Data about the member for this protocol; for consumers an encoded
+	// ConsumerProtocolSubscription.
+	Metadata []byte
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewConsumerGroupMemberMetadataValue returns a
 // ConsumerGroupMemberMetadataValue with all fields set to their defaults.
 func NewConsumerGroupMemberMetadataValue() *ConsumerGroupMemberMetadataValue {
@@ -119,7 +159,7 @@ func (m *ConsumerGroupMemberMetadataValue) GetClassicMemberMetadata() (s Consume
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupMemberMetadataValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupMemberMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&consumerGroupMemberMetadataValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -139,7 +179,7 @@ func (m *ConsumerGroupMemberMetadataValue) Decode(src []byte, version int16) err
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerGroupMemberMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupMemberMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupMemberMetadataValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -149,7 +189,31 @@ func (m *ConsumerGroupMemberMetadataValue) DecodeWith(src []byte, version int16,
 	return d.End(src, i, &consumerGroupMemberMetadataValueInfo, version)
 }
 
-// consumerGroupMemberMetadataValueSlabs allocates the slices inside array elements, many at once.
+// NewConsumerGroupMemberMetadataValueClassicMemberMetadata returns a
+// ConsumerGroupMemberMetadataValueClassicMemberMetadata with all fields set to
+// their defaults.
+func NewConsumerGroupMemberMetadataValueClassicMemberMetadata() *ConsumerGroupMemberMetadataValueClassicMemberMetadata {
+	return new(ConsumerGroupMemberMetadataValueClassicMemberMetadata)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) SetDefaults() {
+	*m = ConsumerGroupMemberMetadataValueClassicMemberMetadata{}
+}
+
+// NewConsumerGroupMemberMetadataValueClassicProtocol returns a
+// ConsumerGroupMemberMetadataValueClassicProtocol with all fields set to their
+// defaults.
+func NewConsumerGroupMemberMetadataValueClassicProtocol() *ConsumerGroupMemberMetadataValueClassicProtocol {
+	return new(ConsumerGroupMemberMetadataValueClassicProtocol)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ConsumerGroupMemberMetadataValueClassicProtocol) SetDefaults() {
+	*m = ConsumerGroupMemberMetadataValueClassicProtocol{}
+}
+
+// consumerGroupMemberMetadataValueSlabs batches the allocations of nested slices.
 type consumerGroupMemberMetadataValueSlabs struct {
 	consumerGroupMemberMetadataValueClassicProtocolList codec.Slab[ConsumerGroupMemberMetadataValueClassicProtocol]
 }
@@ -233,41 +297,11 @@ func (m *ConsumerGroupMemberMetadataValue) decodeTags(d *codec.Decoder, b []byte
 	return t.End(d)
 }
 
-// ConsumerGroupMemberMetadataValueClassicMemberMetadata is the type of
-// ConsumerGroupMemberMetadataValue.ClassicMemberMetadata.
-//
-//	field               versions  wire type
-//	SessionTimeoutMs    0+        int32
-//	SupportedProtocols  0+        []ClassicProtocol
-type ConsumerGroupMemberMetadataValueClassicMemberMetadata struct {
-	// Time in milliseconds without a heartbeat after which the coordinator
-	// removes the classic member.
-	SessionTimeoutMs int32
-
-	// Protocols that the classic member offered when it joined, most preferred
-	// first.
-	SupportedProtocols []ConsumerGroupMemberMetadataValueClassicProtocol
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewConsumerGroupMemberMetadataValueClassicMemberMetadata returns a
-// ConsumerGroupMemberMetadataValueClassicMemberMetadata with all fields set to
-// their defaults.
-func NewConsumerGroupMemberMetadataValueClassicMemberMetadata() *ConsumerGroupMemberMetadataValueClassicMemberMetadata {
-	return new(ConsumerGroupMemberMetadataValueClassicMemberMetadata)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) SetDefaults() {
-	*m = ConsumerGroupMemberMetadataValueClassicMemberMetadata{}
-}
-
 // isDefault reports whether all fields have their defaults.
 func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) isDefault() bool {
-	return !(m.SessionTimeoutMs != 0 ||
-		len(m.SupportedProtocols) != 0 ||
-		!m.UnknownTags.IsEmpty())
+	return m.SessionTimeoutMs == 0 &&
+		len(m.SupportedProtocols) == 0 &&
+		m.UnknownTags.IsEmpty()
 }
 
 func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -304,34 +338,4 @@ func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) decode(d *codec.
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ConsumerGroupMemberMetadataValueClassicProtocol is an element of
-// ConsumerGroupMemberMetadataValueClassicMemberMetadata.SupportedProtocols.
-//
-//	field     versions  wire type
-//	Name      0+        string
-//	Metadata  0+        bytes
-type ConsumerGroupMemberMetadataValueClassicProtocol struct {
-	// Protocol name, for consumers that of a client-side assignor such as
-	// cooperative-sticky.
-	Name string
-
-	// Data about the member for this protocol; for consumers an encoded
-	// ConsumerProtocolSubscription.
-	Metadata []byte
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewConsumerGroupMemberMetadataValueClassicProtocol returns a
-// ConsumerGroupMemberMetadataValueClassicProtocol with all fields set to their
-// defaults.
-func NewConsumerGroupMemberMetadataValueClassicProtocol() *ConsumerGroupMemberMetadataValueClassicProtocol {
-	return new(ConsumerGroupMemberMetadataValueClassicProtocol)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ConsumerGroupMemberMetadataValueClassicProtocol) SetDefaults() {
-	*m = ConsumerGroupMemberMetadataValueClassicProtocol{}
 }

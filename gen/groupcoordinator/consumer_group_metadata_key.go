@@ -42,7 +42,7 @@ func (m *ConsumerGroupMetadataKey) SetDefaults() { *m = ConsumerGroupMetadataKey
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupMetadataKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&consumerGroupMetadataKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -62,7 +62,7 @@ func (m *ConsumerGroupMetadataKey) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerGroupMetadataKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupMetadataKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -56,7 +56,7 @@ func (m *ConsumerGroupMetadataValue) SetDefaults() { *m = ConsumerGroupMetadataV
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupMetadataValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&consumerGroupMetadataValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -76,7 +76,7 @@ func (m *ConsumerGroupMetadataValue) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerGroupMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupMetadataValueInfo, version, m == nil)
 	}
 	var d codec.Decoder

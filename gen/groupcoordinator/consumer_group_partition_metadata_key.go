@@ -50,7 +50,7 @@ func (m *ConsumerGroupPartitionMetadataKey) SetDefaults() { *m = ConsumerGroupPa
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupPartitionMetadataKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupPartitionMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&consumerGroupPartitionMetadataKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -70,7 +70,7 @@ func (m *ConsumerGroupPartitionMetadataKey) Decode(src []byte, version int16) er
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerGroupPartitionMetadataKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupPartitionMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupPartitionMetadataKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -27,93 +27,6 @@ type ConsumerGroupPartitionMetadataValue struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewConsumerGroupPartitionMetadataValue returns a
-// ConsumerGroupPartitionMetadataValue with all fields set to their defaults.
-func NewConsumerGroupPartitionMetadataValue() *ConsumerGroupPartitionMetadataValue {
-	return new(ConsumerGroupPartitionMetadataValue)
-}
-
-var consumerGroupPartitionMetadataValueInfo = kwire.Info{
-	Name:          "ConsumerGroupPartitionMetadataValue",
-	Kind:          kwire.KindCoordinatorValue,
-	APIKey:        4,
-	Lowest:        0,
-	Highest:       0,
-	FirstFlexible: 0,
-}
-
-// Info returns the name, API key and versions of the message.
-func (*ConsumerGroupPartitionMetadataValue) Info() kwire.Info {
-	return consumerGroupPartitionMetadataValueInfo
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ConsumerGroupPartitionMetadataValue) SetDefaults() {
-	*m = ConsumerGroupPartitionMetadataValue{}
-}
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *ConsumerGroupPartitionMetadataValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupPartitionMetadataValueInfo, version) {
-		return dst, codec.Unsupported(&consumerGroupPartitionMetadataValueInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &consumerGroupPartitionMetadataValueInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *ConsumerGroupPartitionMetadataValue) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *ConsumerGroupPartitionMetadataValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *ConsumerGroupPartitionMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupPartitionMetadataValueInfo, version) {
-		return codec.Unsupported(&consumerGroupPartitionMetadataValueInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs consumerGroupPartitionMetadataValueSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &consumerGroupPartitionMetadataValueInfo, version)
-}
-
-// consumerGroupPartitionMetadataValueSlabs allocates the slices inside array elements, many at once.
-type consumerGroupPartitionMetadataValueSlabs struct {
-	consumerGroupPartitionMetadataValuePartitionMetadataList codec.Slab[ConsumerGroupPartitionMetadataValuePartitionMetadata]
-	strings                                                  codec.Slab[string]
-}
-
-func (m *ConsumerGroupPartitionMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendCompactLen(b, len(m.Topics))
-	for j := range m.Topics {
-		if b = m.Topics[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Topics", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *ConsumerGroupPartitionMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupPartitionMetadataValueSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 23, "Topics")
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]ConsumerGroupPartitionMetadataValueTopicMetadata, n)
-	}
-	m.Topics = m.Topics[:n]
-	for j := range m.Topics {
-		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-			return d.InElement(i, "Topics", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // ConsumerGroupPartitionMetadataValueTopicMetadata is an element of
 // ConsumerGroupPartitionMetadataValue.Topics.
 //
@@ -141,6 +54,79 @@ type ConsumerGroupPartitionMetadataValueTopicMetadata struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ConsumerGroupPartitionMetadataValuePartitionMetadata is an element of
+// ConsumerGroupPartitionMetadataValueTopicMetadata.PartitionMetadata.
+//
+//	field      versions  wire type
+//	Partition  0+        int32
+//	Racks      0+        []string
+type ConsumerGroupPartitionMetadataValuePartitionMetadata struct {
+	// Partition number within the topic, counted from 0.
+	Partition int32
+
+	// Racks of the brokers that hold a replica of the partition.
+	Racks []string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewConsumerGroupPartitionMetadataValue returns a
+// ConsumerGroupPartitionMetadataValue with all fields set to their defaults.
+func NewConsumerGroupPartitionMetadataValue() *ConsumerGroupPartitionMetadataValue {
+	return new(ConsumerGroupPartitionMetadataValue)
+}
+
+var consumerGroupPartitionMetadataValueInfo = kwire.Info{
+	Name:          "ConsumerGroupPartitionMetadataValue",
+	Kind:          kwire.KindCoordinatorValue,
+	APIKey:        4,
+	Lowest:        0,
+	Highest:       0,
+	FirstFlexible: 0,
+}
+
+// Info returns the name, API key and versions of the message.
+func (*ConsumerGroupPartitionMetadataValue) Info() kwire.Info {
+	return consumerGroupPartitionMetadataValueInfo
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ConsumerGroupPartitionMetadataValue) SetDefaults() {
+	*m = ConsumerGroupPartitionMetadataValue{}
+}
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *ConsumerGroupPartitionMetadataValue) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version != 0 {
+		return dst, codec.Unsupported(&consumerGroupPartitionMetadataValueInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &consumerGroupPartitionMetadataValueInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *ConsumerGroupPartitionMetadataValue) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *ConsumerGroupPartitionMetadataValue) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *ConsumerGroupPartitionMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version != 0 {
+		return codec.Unsupported(&consumerGroupPartitionMetadataValueInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs consumerGroupPartitionMetadataValueSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &consumerGroupPartitionMetadataValueInfo, version)
+}
+
 // NewConsumerGroupPartitionMetadataValueTopicMetadata returns a
 // ConsumerGroupPartitionMetadataValueTopicMetadata with all fields set to
 // their defaults.
@@ -151,6 +137,50 @@ func NewConsumerGroupPartitionMetadataValueTopicMetadata() *ConsumerGroupPartiti
 // SetDefaults sets all fields to their defaults.
 func (m *ConsumerGroupPartitionMetadataValueTopicMetadata) SetDefaults() {
 	*m = ConsumerGroupPartitionMetadataValueTopicMetadata{}
+}
+
+// NewConsumerGroupPartitionMetadataValuePartitionMetadata returns a
+// ConsumerGroupPartitionMetadataValuePartitionMetadata with all fields set to
+// their defaults.
+func NewConsumerGroupPartitionMetadataValuePartitionMetadata() *ConsumerGroupPartitionMetadataValuePartitionMetadata {
+	return new(ConsumerGroupPartitionMetadataValuePartitionMetadata)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ConsumerGroupPartitionMetadataValuePartitionMetadata) SetDefaults() {
+	*m = ConsumerGroupPartitionMetadataValuePartitionMetadata{}
+}
+
+// consumerGroupPartitionMetadataValueSlabs batches the allocations of nested slices.
+type consumerGroupPartitionMetadataValueSlabs struct {
+	consumerGroupPartitionMetadataValuePartitionMetadataList codec.Slab[ConsumerGroupPartitionMetadataValuePartitionMetadata]
+	strings                                                  codec.Slab[string]
+}
+
+func (m *ConsumerGroupPartitionMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	for j := range m.Topics {
+		if b = m.Topics[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *ConsumerGroupPartitionMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupPartitionMetadataValueSlabs) int {
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 23, "Topics")
+	if n > cap(m.Topics) || m.Topics == nil {
+		m.Topics = make([]ConsumerGroupPartitionMetadataValueTopicMetadata, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
+	}
+	m.Topics = m.Topics[:n]
+	for j := range m.Topics {
+		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+			return d.InElement(i, "Topics", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *ConsumerGroupPartitionMetadataValueTopicMetadata) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -188,6 +218,8 @@ func (m *ConsumerGroupPartitionMetadataValueTopicMetadata) decode(d *codec.Decod
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "PartitionMetadata")
 	if n > cap(m.PartitionMetadata) || m.PartitionMetadata == nil {
 		m.PartitionMetadata = slabs.consumerGroupPartitionMetadataValuePartitionMetadataList.Make(n, groups, (len(b)-i)/6)
+	} else if n > len(m.PartitionMetadata) {
+		clear(m.PartitionMetadata[len(m.PartitionMetadata):n])
 	}
 	m.PartitionMetadata = m.PartitionMetadata[:n]
 	partitionMetadataLeft := codec.Groups(groups, len(m.PartitionMetadata))
@@ -206,32 +238,4 @@ func (m *ConsumerGroupPartitionMetadataValueTopicMetadata) decode(d *codec.Decod
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ConsumerGroupPartitionMetadataValuePartitionMetadata is an element of
-// ConsumerGroupPartitionMetadataValueTopicMetadata.PartitionMetadata.
-//
-//	field      versions  wire type
-//	Partition  0+        int32
-//	Racks      0+        []string
-type ConsumerGroupPartitionMetadataValuePartitionMetadata struct {
-	// Partition number within the topic, counted from 0.
-	Partition int32
-
-	// Racks of the brokers that hold a replica of the partition.
-	Racks []string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewConsumerGroupPartitionMetadataValuePartitionMetadata returns a
-// ConsumerGroupPartitionMetadataValuePartitionMetadata with all fields set to
-// their defaults.
-func NewConsumerGroupPartitionMetadataValuePartitionMetadata() *ConsumerGroupPartitionMetadataValuePartitionMetadata {
-	return new(ConsumerGroupPartitionMetadataValuePartitionMetadata)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ConsumerGroupPartitionMetadataValuePartitionMetadata) SetDefaults() {
-	*m = ConsumerGroupPartitionMetadataValuePartitionMetadata{}
 }

@@ -51,7 +51,7 @@ func (m *ConsumerGroupRegularExpressionKey) SetDefaults() { *m = ConsumerGroupRe
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupRegularExpressionKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupRegularExpressionKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&consumerGroupRegularExpressionKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -71,7 +71,7 @@ func (m *ConsumerGroupRegularExpressionKey) Decode(src []byte, version int16) er
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerGroupRegularExpressionKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupRegularExpressionKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupRegularExpressionKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -59,7 +59,7 @@ func (m *ConsumerGroupRegularExpressionValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupRegularExpressionValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupRegularExpressionValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&consumerGroupRegularExpressionValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -79,7 +79,7 @@ func (m *ConsumerGroupRegularExpressionValue) Decode(src []byte, version int16) 
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerGroupRegularExpressionValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupRegularExpressionValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupRegularExpressionValueInfo, version, m == nil)
 	}
 	var d codec.Decoder

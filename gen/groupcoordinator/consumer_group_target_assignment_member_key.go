@@ -54,7 +54,7 @@ func (m *ConsumerGroupTargetAssignmentMemberKey) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupTargetAssignmentMemberKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupTargetAssignmentMemberKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&consumerGroupTargetAssignmentMemberKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -74,7 +74,7 @@ func (m *ConsumerGroupTargetAssignmentMemberKey) Decode(src []byte, version int1
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerGroupTargetAssignmentMemberKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupTargetAssignmentMemberKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupTargetAssignmentMemberKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

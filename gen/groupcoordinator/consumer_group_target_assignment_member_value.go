@@ -22,6 +22,23 @@ type ConsumerGroupTargetAssignmentMemberValue struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ConsumerGroupTargetAssignmentMemberValueTopicPartition is an element of
+// ConsumerGroupTargetAssignmentMemberValue.TopicPartitions.
+//
+//	field       versions  wire type
+//	TopicId     0+        uuid
+//	Partitions  0+        []int32
+type ConsumerGroupTargetAssignmentMemberValueTopicPartition struct {
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	TopicId kwire.UUID
+
+	// Numbers of the topic's partitions, counted from 0.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewConsumerGroupTargetAssignmentMemberValue returns a
 // ConsumerGroupTargetAssignmentMemberValue with all fields set to their
 // defaults.
@@ -50,7 +67,7 @@ func (m *ConsumerGroupTargetAssignmentMemberValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupTargetAssignmentMemberValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupTargetAssignmentMemberValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&consumerGroupTargetAssignmentMemberValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -70,7 +87,7 @@ func (m *ConsumerGroupTargetAssignmentMemberValue) Decode(src []byte, version in
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerGroupTargetAssignmentMemberValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupTargetAssignmentMemberValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupTargetAssignmentMemberValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -80,7 +97,19 @@ func (m *ConsumerGroupTargetAssignmentMemberValue) DecodeWith(src []byte, versio
 	return d.End(src, i, &consumerGroupTargetAssignmentMemberValueInfo, version)
 }
 
-// consumerGroupTargetAssignmentMemberValueSlabs allocates the slices inside array elements, many at once.
+// NewConsumerGroupTargetAssignmentMemberValueTopicPartition returns a
+// ConsumerGroupTargetAssignmentMemberValueTopicPartition with all fields set
+// to their defaults.
+func NewConsumerGroupTargetAssignmentMemberValueTopicPartition() *ConsumerGroupTargetAssignmentMemberValueTopicPartition {
+	return new(ConsumerGroupTargetAssignmentMemberValueTopicPartition)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ConsumerGroupTargetAssignmentMemberValueTopicPartition) SetDefaults() {
+	*m = ConsumerGroupTargetAssignmentMemberValueTopicPartition{}
+}
+
+// consumerGroupTargetAssignmentMemberValueSlabs batches the allocations of nested slices.
 type consumerGroupTargetAssignmentMemberValueSlabs struct {
 	int32s codec.Slab[int32]
 }
@@ -104,6 +133,8 @@ func (m *ConsumerGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "TopicPartitions")
 	if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
 		m.TopicPartitions = make([]ConsumerGroupTargetAssignmentMemberValueTopicPartition, n)
+	} else if n > len(m.TopicPartitions) {
+		clear(m.TopicPartitions[len(m.TopicPartitions):n])
 	}
 	m.TopicPartitions = m.TopicPartitions[:n]
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
@@ -121,33 +152,4 @@ func (m *ConsumerGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ConsumerGroupTargetAssignmentMemberValueTopicPartition is an element of
-// ConsumerGroupTargetAssignmentMemberValue.TopicPartitions.
-//
-//	field       versions  wire type
-//	TopicId     0+        uuid
-//	Partitions  0+        []int32
-type ConsumerGroupTargetAssignmentMemberValueTopicPartition struct {
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	TopicId kwire.UUID
-
-	// Numbers of the topic's partitions, counted from 0.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewConsumerGroupTargetAssignmentMemberValueTopicPartition returns a
-// ConsumerGroupTargetAssignmentMemberValueTopicPartition with all fields set
-// to their defaults.
-func NewConsumerGroupTargetAssignmentMemberValueTopicPartition() *ConsumerGroupTargetAssignmentMemberValueTopicPartition {
-	return new(ConsumerGroupTargetAssignmentMemberValueTopicPartition)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ConsumerGroupTargetAssignmentMemberValueTopicPartition) SetDefaults() {
-	*m = ConsumerGroupTargetAssignmentMemberValueTopicPartition{}
 }

@@ -50,7 +50,7 @@ func (m *ConsumerGroupTargetAssignmentMetadataKey) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupTargetAssignmentMetadataKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupTargetAssignmentMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&consumerGroupTargetAssignmentMetadataKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -70,7 +70,7 @@ func (m *ConsumerGroupTargetAssignmentMetadataKey) Decode(src []byte, version in
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerGroupTargetAssignmentMetadataKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupTargetAssignmentMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupTargetAssignmentMetadataKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -60,7 +60,7 @@ func (m *ConsumerGroupTargetAssignmentMetadataValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupTargetAssignmentMetadataValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupTargetAssignmentMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&consumerGroupTargetAssignmentMetadataValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -80,7 +80,7 @@ func (m *ConsumerGroupTargetAssignmentMetadataValue) Decode(src []byte, version 
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerGroupTargetAssignmentMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupTargetAssignmentMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupTargetAssignmentMetadataValueInfo, version, m == nil)
 	}
 	var d codec.Decoder

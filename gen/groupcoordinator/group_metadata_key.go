@@ -42,7 +42,7 @@ func (m *GroupMetadataKey) SetDefaults() { *m = GroupMetadataKey{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *GroupMetadataKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&groupMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&groupMetadataKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -62,7 +62,7 @@ func (m *GroupMetadataKey) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *GroupMetadataKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&groupMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&groupMetadataKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

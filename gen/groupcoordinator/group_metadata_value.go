@@ -26,6 +26,9 @@ import (
 // downgraded cannot read later versions; additions should therefore be tagged
 // fields, which it skips.
 //
+// The zero value differs from the defaults in Protocol, Leader and
+// CurrentStateTimestamp; see [NewGroupMetadataValue].
+//
 //	field                  versions  wire type
 //	protocolType           0+        string
 //	generation             0+        int32
@@ -66,6 +69,59 @@ type GroupMetadataValue struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// GroupMetadataValueMemberMetadata is an element of
+// GroupMetadataValue.Members.
+//
+// The zero value differs from the defaults in RebalanceTimeout; see
+// [NewGroupMetadataValueMemberMetadata].
+//
+//	field             versions  wire type
+//	memberId          0+        string
+//	groupInstanceId   3+        string, nullable
+//	clientId          0+        string
+//	clientHost        0+        string
+//	rebalanceTimeout  1+        int32
+//	sessionTimeout    0+        int32
+//	subscription      0+        bytes
+//	assignment        0+        bytes
+type GroupMetadataValueMemberMetadata struct {
+	// ID that the coordinator gave to the member.
+	MemberId string
+
+	// Name that the operator gave to a static member (group.instance.id,
+	// KIP-345); null for a dynamic member.
+	//
+	// Versions 3+ (omitted in others), can be null, default null.
+	GroupInstanceId kwire.NullString
+
+	// Name that the client application gives itself (client.id).
+	ClientId string
+
+	// Address from which the member is connected to the coordinator.
+	ClientHost string
+
+	// Time in milliseconds that the member has to rejoin once a rebalance
+	// begins (KIP-62); version 0 does not have it and uses sessionTimeout
+	// instead.
+	//
+	// Versions 1+ (omitted in others), default -1.
+	RebalanceTimeout int32
+
+	// Time in milliseconds without a heartbeat after which the coordinator
+	// removes the member.
+	SessionTimeout int32
+
+	// Data about the member for the chosen protocol, opaque to the broker; for
+	// consumers an encoded ConsumerProtocolSubscription.
+	Subscription []byte
+
+	// Assignment of the member, computed by the leader and opaque to the
+	// broker; for consumers an encoded ConsumerProtocolAssignment.
+	Assignment []byte
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewGroupMetadataValue returns a GroupMetadataValue with all fields set to
 // their defaults.
 func NewGroupMetadataValue() *GroupMetadataValue {
@@ -97,7 +153,7 @@ func (m *GroupMetadataValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *GroupMetadataValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&groupMetadataValueInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return dst, codec.Unsupported(&groupMetadataValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -112,10 +168,9 @@ func (m *GroupMetadataValue) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *GroupMetadataValue) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&groupMetadataValueInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return nil, codec.Unsupported(&groupMetadataValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -130,13 +185,28 @@ func (m *GroupMetadataValue) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *GroupMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&groupMetadataValueInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&groupMetadataValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &groupMetadataValueInfo, version)
+}
+
+// NewGroupMetadataValueMemberMetadata returns a
+// GroupMetadataValueMemberMetadata with all fields set to their defaults.
+func NewGroupMetadataValueMemberMetadata() *GroupMetadataValueMemberMetadata {
+	m := new(GroupMetadataValueMemberMetadata)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *GroupMetadataValueMemberMetadata) SetDefaults() {
+	*m = GroupMetadataValueMemberMetadata{
+		RebalanceTimeout: -1,
+	}
 }
 
 func (m *GroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -157,7 +227,7 @@ func (m *GroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) [
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.MemberId), "memberId"), elem.MemberId...)
 			if version >= 3 {
-				b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "groupInstanceId"), elem.GroupInstanceId.Value...)
+				b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "groupInstanceId"), elem.GroupInstanceId)
 			}
 			b = append(e.ClassicStringLen(b, len(elem.ClientId), "clientId"), elem.ClientId...)
 			b = append(e.ClassicStringLen(b, len(elem.ClientHost), "clientHost"), elem.ClientHost...)
@@ -180,7 +250,7 @@ func (m *GroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) [
 		for j, list := 0, m.Members; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.CompactStringLen(b, len(elem.MemberId), "memberId"), elem.MemberId...)
-			b = append(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "groupInstanceId"), elem.GroupInstanceId.Value...)
+			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "groupInstanceId"), elem.GroupInstanceId)
 			b = append(e.CompactStringLen(b, len(elem.ClientId), "clientId"), elem.ClientId...)
 			b = append(e.CompactStringLen(b, len(elem.ClientHost), "clientHost"), elem.ClientHost...)
 			b = codec.Extend(b, 8)
@@ -272,69 +342,4 @@ func (m *GroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version i
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// GroupMetadataValueMemberMetadata is an element of
-// GroupMetadataValue.Members.
-//
-//	field             versions  wire type
-//	memberId          0+        string
-//	groupInstanceId   3+        string, nullable
-//	clientId          0+        string
-//	clientHost        0+        string
-//	rebalanceTimeout  1+        int32
-//	sessionTimeout    0+        int32
-//	subscription      0+        bytes
-//	assignment        0+        bytes
-type GroupMetadataValueMemberMetadata struct {
-	// ID that the coordinator gave to the member.
-	MemberId string
-
-	// Name that the operator gave to a static member (group.instance.id,
-	// KIP-345); null for a dynamic member.
-	//
-	// Versions 3+ (omitted in others), can be null, default null.
-	GroupInstanceId kwire.NullString
-
-	// Name that the client application gives itself (client.id).
-	ClientId string
-
-	// Address from which the member is connected to the coordinator.
-	ClientHost string
-
-	// Time in milliseconds that the member has to rejoin once a rebalance
-	// begins (KIP-62); version 0 does not have it and uses sessionTimeout
-	// instead.
-	//
-	// Versions 1+ (omitted in others), default -1.
-	RebalanceTimeout int32
-
-	// Time in milliseconds without a heartbeat after which the coordinator
-	// removes the member.
-	SessionTimeout int32
-
-	// Data about the member for the chosen protocol, opaque to the broker; for
-	// consumers an encoded ConsumerProtocolSubscription.
-	Subscription []byte
-
-	// Assignment of the member, computed by the leader and opaque to the
-	// broker; for consumers an encoded ConsumerProtocolAssignment.
-	Assignment []byte
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewGroupMetadataValueMemberMetadata returns a
-// GroupMetadataValueMemberMetadata with all fields set to their defaults.
-func NewGroupMetadataValueMemberMetadata() *GroupMetadataValueMemberMetadata {
-	m := new(GroupMetadataValueMemberMetadata)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *GroupMetadataValueMemberMetadata) SetDefaults() {
-	*m = GroupMetadataValueMemberMetadata{
-		RebalanceTimeout: -1,
-	}
 }

@@ -54,7 +54,7 @@ func (m *LegacyOffsetCommitKey) SetDefaults() { *m = LegacyOffsetCommitKey{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *LegacyOffsetCommitKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&legacyOffsetCommitKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&legacyOffsetCommitKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -74,7 +74,7 @@ func (m *LegacyOffsetCommitKey) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *LegacyOffsetCommitKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&legacyOffsetCommitKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&legacyOffsetCommitKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -51,7 +51,7 @@ func (m *LegacyOffsetCommitValue) SetDefaults() { *m = LegacyOffsetCommitValue{}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *LegacyOffsetCommitValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&legacyOffsetCommitValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&legacyOffsetCommitValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -71,7 +71,7 @@ func (m *LegacyOffsetCommitValue) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *LegacyOffsetCommitValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&legacyOffsetCommitValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&legacyOffsetCommitValueInfo, version, m == nil)
 	}
 	var d codec.Decoder

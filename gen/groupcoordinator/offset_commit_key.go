@@ -51,7 +51,7 @@ func (m *OffsetCommitKey) SetDefaults() { *m = OffsetCommitKey{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *OffsetCommitKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&offsetCommitKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&offsetCommitKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -71,7 +71,7 @@ func (m *OffsetCommitKey) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *OffsetCommitKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&offsetCommitKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&offsetCommitKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -23,6 +23,9 @@ import (
 // downgraded cannot read later versions; additions should therefore be tagged
 // fields, which it skips.
 //
+// The zero value differs from the defaults in LeaderEpoch and ExpireTimestamp;
+// see [NewOffsetCommitValue].
+//
 //	field            versions  wire type
 //	offset           0+        int64
 //	leaderEpoch      3+        int32
@@ -92,7 +95,7 @@ func (m *OffsetCommitValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *OffsetCommitValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&offsetCommitValueInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return dst, codec.Unsupported(&offsetCommitValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -112,7 +115,7 @@ func (m *OffsetCommitValue) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *OffsetCommitValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&offsetCommitValueInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&offsetCommitValueInfo, version, m == nil)
 	}
 	var d codec.Decoder

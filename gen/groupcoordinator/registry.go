@@ -11,12 +11,12 @@ import (
 
 // If this line does not compile, the version of the kgen module in go.mod is too
 // old for this code.
-const _ = codec.Generation3
+const _ = codec.Generation4
 
 // NewCoordinatorKey returns a new key of a coordinator record with the given
 // key, with all fields set to their defaults. The error is
 // [kwire.ErrUnknownKey] if there is none, or [kwire.ErrUnsupportedVersion] if
-// it has no versions any more.
+// all its versions have been removed.
 func NewCoordinatorKey(key int16) (kwire.Message, error) {
 	var m kwire.Message
 	switch key {
@@ -74,7 +74,7 @@ func NewCoordinatorKey(key int16) (kwire.Message, error) {
 // NewCoordinatorValue returns a new value of a coordinator record with the
 // given key, with all fields set to their defaults. The error is
 // [kwire.ErrUnknownKey] if there is none, or [kwire.ErrUnsupportedVersion] if
-// it has no versions any more.
+// all its versions have been removed.
 func NewCoordinatorValue(key int16) (kwire.Message, error) {
 	var m kwire.Message
 	switch key {

@@ -53,7 +53,7 @@ func (m *ShareGroupCurrentMemberAssignmentKey) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareGroupCurrentMemberAssignmentKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareGroupCurrentMemberAssignmentKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&shareGroupCurrentMemberAssignmentKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -73,7 +73,7 @@ func (m *ShareGroupCurrentMemberAssignmentKey) Decode(src []byte, version int16)
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareGroupCurrentMemberAssignmentKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareGroupCurrentMemberAssignmentKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupCurrentMemberAssignmentKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

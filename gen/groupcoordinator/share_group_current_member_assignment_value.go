@@ -38,6 +38,23 @@ type ShareGroupCurrentMemberAssignmentValue struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ShareGroupCurrentMemberAssignmentValueTopicPartitions is an element of
+// ShareGroupCurrentMemberAssignmentValue.AssignedPartitions.
+//
+//	field       versions  wire type
+//	TopicId     0+        uuid
+//	Partitions  0+        []int32
+type ShareGroupCurrentMemberAssignmentValueTopicPartitions struct {
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	TopicId kwire.UUID
+
+	// Numbers of the topic's partitions, counted from 0.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewShareGroupCurrentMemberAssignmentValue returns a
 // ShareGroupCurrentMemberAssignmentValue with all fields set to their
 // defaults.
@@ -66,7 +83,7 @@ func (m *ShareGroupCurrentMemberAssignmentValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareGroupCurrentMemberAssignmentValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareGroupCurrentMemberAssignmentValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&shareGroupCurrentMemberAssignmentValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -86,7 +103,7 @@ func (m *ShareGroupCurrentMemberAssignmentValue) Decode(src []byte, version int1
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareGroupCurrentMemberAssignmentValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareGroupCurrentMemberAssignmentValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupCurrentMemberAssignmentValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -96,7 +113,19 @@ func (m *ShareGroupCurrentMemberAssignmentValue) DecodeWith(src []byte, version 
 	return d.End(src, i, &shareGroupCurrentMemberAssignmentValueInfo, version)
 }
 
-// shareGroupCurrentMemberAssignmentValueSlabs allocates the slices inside array elements, many at once.
+// NewShareGroupCurrentMemberAssignmentValueTopicPartitions returns a
+// ShareGroupCurrentMemberAssignmentValueTopicPartitions with all fields set to
+// their defaults.
+func NewShareGroupCurrentMemberAssignmentValueTopicPartitions() *ShareGroupCurrentMemberAssignmentValueTopicPartitions {
+	return new(ShareGroupCurrentMemberAssignmentValueTopicPartitions)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareGroupCurrentMemberAssignmentValueTopicPartitions) SetDefaults() {
+	*m = ShareGroupCurrentMemberAssignmentValueTopicPartitions{}
+}
+
+// shareGroupCurrentMemberAssignmentValueSlabs batches the allocations of nested slices.
 type shareGroupCurrentMemberAssignmentValueSlabs struct {
 	int32s codec.Slab[int32]
 }
@@ -128,6 +157,8 @@ func (m *ShareGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []by
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AssignedPartitions")
 	if n > cap(m.AssignedPartitions) || m.AssignedPartitions == nil {
 		m.AssignedPartitions = make([]ShareGroupCurrentMemberAssignmentValueTopicPartitions, n)
+	} else if n > len(m.AssignedPartitions) {
+		clear(m.AssignedPartitions[len(m.AssignedPartitions):n])
 	}
 	m.AssignedPartitions = m.AssignedPartitions[:n]
 	for j, list := 0, m.AssignedPartitions; j < len(list); j++ {
@@ -145,33 +176,4 @@ func (m *ShareGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []by
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ShareGroupCurrentMemberAssignmentValueTopicPartitions is an element of
-// ShareGroupCurrentMemberAssignmentValue.AssignedPartitions.
-//
-//	field       versions  wire type
-//	TopicId     0+        uuid
-//	Partitions  0+        []int32
-type ShareGroupCurrentMemberAssignmentValueTopicPartitions struct {
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	TopicId kwire.UUID
-
-	// Numbers of the topic's partitions, counted from 0.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareGroupCurrentMemberAssignmentValueTopicPartitions returns a
-// ShareGroupCurrentMemberAssignmentValueTopicPartitions with all fields set to
-// their defaults.
-func NewShareGroupCurrentMemberAssignmentValueTopicPartitions() *ShareGroupCurrentMemberAssignmentValueTopicPartitions {
-	return new(ShareGroupCurrentMemberAssignmentValueTopicPartitions)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareGroupCurrentMemberAssignmentValueTopicPartitions) SetDefaults() {
-	*m = ShareGroupCurrentMemberAssignmentValueTopicPartitions{}
 }

@@ -49,7 +49,7 @@ func (m *ShareGroupMemberMetadataKey) SetDefaults() { *m = ShareGroupMemberMetad
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareGroupMemberMetadataKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareGroupMemberMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&shareGroupMemberMetadataKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -69,7 +69,7 @@ func (m *ShareGroupMemberMetadataKey) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareGroupMemberMetadataKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareGroupMemberMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupMemberMetadataKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

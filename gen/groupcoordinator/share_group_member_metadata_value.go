@@ -13,6 +13,9 @@ import (
 // Holds the metadata of a member of a share group: its client and its
 // subscription (KIP-932).
 //
+// The zero value differs from the defaults in RackId; see
+// [NewShareGroupMemberMetadataValue].
+//
 //	field                 versions  wire type
 //	RackId                0+        string, nullable
 //	ClientId              0+        string
@@ -65,7 +68,7 @@ func (m *ShareGroupMemberMetadataValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareGroupMemberMetadataValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareGroupMemberMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&shareGroupMemberMetadataValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -85,7 +88,7 @@ func (m *ShareGroupMemberMetadataValue) Decode(src []byte, version int16) error 
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareGroupMemberMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareGroupMemberMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupMemberMetadataValueInfo, version, m == nil)
 	}
 	var d codec.Decoder

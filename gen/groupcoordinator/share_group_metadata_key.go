@@ -42,7 +42,7 @@ func (m *ShareGroupMetadataKey) SetDefaults() { *m = ShareGroupMetadataKey{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareGroupMetadataKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareGroupMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&shareGroupMetadataKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -62,7 +62,7 @@ func (m *ShareGroupMetadataKey) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareGroupMetadataKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareGroupMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupMetadataKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -50,7 +50,7 @@ func (m *ShareGroupMetadataValue) SetDefaults() { *m = ShareGroupMetadataValue{}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareGroupMetadataValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareGroupMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&shareGroupMetadataValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -70,7 +70,7 @@ func (m *ShareGroupMetadataValue) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareGroupMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareGroupMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupMetadataValueInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -49,7 +49,7 @@ func (m *ShareGroupStatePartitionMetadataKey) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareGroupStatePartitionMetadataKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareGroupStatePartitionMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&shareGroupStatePartitionMetadataKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -69,7 +69,7 @@ func (m *ShareGroupStatePartitionMetadataKey) Decode(src []byte, version int16) 
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareGroupStatePartitionMetadataKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareGroupStatePartitionMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupStatePartitionMetadataKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -32,6 +32,45 @@ type ShareGroupStatePartitionMetadataValue struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ShareGroupStatePartitionMetadataValueTopicPartitionsInfo is an element of
+// ShareGroupStatePartitionMetadataValue.InitializingTopics, and an element of
+// ShareGroupStatePartitionMetadataValue.InitializedTopics.
+//
+//	field       versions  wire type
+//	TopicId     0+        uuid
+//	TopicName   0+        string
+//	Partitions  0+        []int32
+type ShareGroupStatePartitionMetadataValueTopicPartitionsInfo struct {
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	TopicId kwire.UUID
+
+	// Name of the topic that this entry describes.
+	TopicName string
+
+	// Numbers of the topic's partitions, counted from 0.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ShareGroupStatePartitionMetadataValueTopicInfo is an element of
+// ShareGroupStatePartitionMetadataValue.DeletingTopics.
+//
+//	field      versions  wire type
+//	TopicId    0+        uuid
+//	TopicName  0+        string
+type ShareGroupStatePartitionMetadataValueTopicInfo struct {
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	TopicId kwire.UUID
+
+	// Name of the topic with the UUID in TopicId.
+	TopicName string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewShareGroupStatePartitionMetadataValue returns a
 // ShareGroupStatePartitionMetadataValue with all fields set to their defaults.
 func NewShareGroupStatePartitionMetadataValue() *ShareGroupStatePartitionMetadataValue {
@@ -59,7 +98,7 @@ func (m *ShareGroupStatePartitionMetadataValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareGroupStatePartitionMetadataValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareGroupStatePartitionMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&shareGroupStatePartitionMetadataValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -79,7 +118,7 @@ func (m *ShareGroupStatePartitionMetadataValue) Decode(src []byte, version int16
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareGroupStatePartitionMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareGroupStatePartitionMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupStatePartitionMetadataValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -89,7 +128,31 @@ func (m *ShareGroupStatePartitionMetadataValue) DecodeWith(src []byte, version i
 	return d.End(src, i, &shareGroupStatePartitionMetadataValueInfo, version)
 }
 
-// shareGroupStatePartitionMetadataValueSlabs allocates the slices inside array elements, many at once.
+// NewShareGroupStatePartitionMetadataValueTopicPartitionsInfo returns a
+// ShareGroupStatePartitionMetadataValueTopicPartitionsInfo with all fields set
+// to their defaults.
+func NewShareGroupStatePartitionMetadataValueTopicPartitionsInfo() *ShareGroupStatePartitionMetadataValueTopicPartitionsInfo {
+	return new(ShareGroupStatePartitionMetadataValueTopicPartitionsInfo)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareGroupStatePartitionMetadataValueTopicPartitionsInfo) SetDefaults() {
+	*m = ShareGroupStatePartitionMetadataValueTopicPartitionsInfo{}
+}
+
+// NewShareGroupStatePartitionMetadataValueTopicInfo returns a
+// ShareGroupStatePartitionMetadataValueTopicInfo with all fields set to their
+// defaults.
+func NewShareGroupStatePartitionMetadataValueTopicInfo() *ShareGroupStatePartitionMetadataValueTopicInfo {
+	return new(ShareGroupStatePartitionMetadataValueTopicInfo)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareGroupStatePartitionMetadataValueTopicInfo) SetDefaults() {
+	*m = ShareGroupStatePartitionMetadataValueTopicInfo{}
+}
+
+// shareGroupStatePartitionMetadataValueSlabs batches the allocations of nested slices.
 type shareGroupStatePartitionMetadataValueSlabs struct {
 	int32s codec.Slab[int32]
 }
@@ -124,6 +187,8 @@ func (m *ShareGroupStatePartitionMetadataValue) decode(d *codec.Decoder, b []byt
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "InitializingTopics")
 	if n > cap(m.InitializingTopics) || m.InitializingTopics == nil {
 		m.InitializingTopics = make([]ShareGroupStatePartitionMetadataValueTopicPartitionsInfo, n)
+	} else if n > len(m.InitializingTopics) {
+		clear(m.InitializingTopics[len(m.InitializingTopics):n])
 	}
 	m.InitializingTopics = m.InitializingTopics[:n]
 	for j := range m.InitializingTopics {
@@ -134,6 +199,8 @@ func (m *ShareGroupStatePartitionMetadataValue) decode(d *codec.Decoder, b []byt
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 19, "InitializedTopics")
 	if n > cap(m.InitializedTopics) || m.InitializedTopics == nil {
 		m.InitializedTopics = make([]ShareGroupStatePartitionMetadataValueTopicPartitionsInfo, n)
+	} else if n > len(m.InitializedTopics) {
+		clear(m.InitializedTopics[len(m.InitializedTopics):n])
 	}
 	m.InitializedTopics = m.InitializedTopics[:n]
 	for j := range m.InitializedTopics {
@@ -163,40 +230,6 @@ func (m *ShareGroupStatePartitionMetadataValue) decode(d *codec.Decoder, b []byt
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// ShareGroupStatePartitionMetadataValueTopicPartitionsInfo is an element of
-// ShareGroupStatePartitionMetadataValue.InitializingTopics, and an element of
-// ShareGroupStatePartitionMetadataValue.InitializedTopics.
-//
-//	field       versions  wire type
-//	TopicId     0+        uuid
-//	TopicName   0+        string
-//	Partitions  0+        []int32
-type ShareGroupStatePartitionMetadataValueTopicPartitionsInfo struct {
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	TopicId kwire.UUID
-
-	// Name of the topic that this entry describes.
-	TopicName string
-
-	// Numbers of the topic's partitions, counted from 0.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareGroupStatePartitionMetadataValueTopicPartitionsInfo returns a
-// ShareGroupStatePartitionMetadataValueTopicPartitionsInfo with all fields set
-// to their defaults.
-func NewShareGroupStatePartitionMetadataValueTopicPartitionsInfo() *ShareGroupStatePartitionMetadataValueTopicPartitionsInfo {
-	return new(ShareGroupStatePartitionMetadataValueTopicPartitionsInfo)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareGroupStatePartitionMetadataValueTopicPartitionsInfo) SetDefaults() {
-	*m = ShareGroupStatePartitionMetadataValueTopicPartitionsInfo{}
-}
-
 func (m *ShareGroupStatePartitionMetadataValueTopicPartitionsInfo) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
@@ -213,33 +246,4 @@ func (m *ShareGroupStatePartitionMetadataValueTopicPartitionsInfo) decode(d *cod
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, groups, "Partitions")
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ShareGroupStatePartitionMetadataValueTopicInfo is an element of
-// ShareGroupStatePartitionMetadataValue.DeletingTopics.
-//
-//	field      versions  wire type
-//	TopicId    0+        uuid
-//	TopicName  0+        string
-type ShareGroupStatePartitionMetadataValueTopicInfo struct {
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	TopicId kwire.UUID
-
-	// Name of the topic with the UUID in TopicId.
-	TopicName string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareGroupStatePartitionMetadataValueTopicInfo returns a
-// ShareGroupStatePartitionMetadataValueTopicInfo with all fields set to their
-// defaults.
-func NewShareGroupStatePartitionMetadataValueTopicInfo() *ShareGroupStatePartitionMetadataValueTopicInfo {
-	return new(ShareGroupStatePartitionMetadataValueTopicInfo)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareGroupStatePartitionMetadataValueTopicInfo) SetDefaults() {
-	*m = ShareGroupStatePartitionMetadataValueTopicInfo{}
 }

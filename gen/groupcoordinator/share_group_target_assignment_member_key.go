@@ -53,7 +53,7 @@ func (m *ShareGroupTargetAssignmentMemberKey) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareGroupTargetAssignmentMemberKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareGroupTargetAssignmentMemberKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&shareGroupTargetAssignmentMemberKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -73,7 +73,7 @@ func (m *ShareGroupTargetAssignmentMemberKey) Decode(src []byte, version int16) 
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareGroupTargetAssignmentMemberKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareGroupTargetAssignmentMemberKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupTargetAssignmentMemberKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

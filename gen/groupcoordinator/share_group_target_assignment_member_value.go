@@ -22,6 +22,23 @@ type ShareGroupTargetAssignmentMemberValue struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ShareGroupTargetAssignmentMemberValueTopicPartition is an element of
+// ShareGroupTargetAssignmentMemberValue.TopicPartitions.
+//
+//	field       versions  wire type
+//	TopicId     0+        uuid
+//	Partitions  0+        []int32
+type ShareGroupTargetAssignmentMemberValueTopicPartition struct {
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	TopicId kwire.UUID
+
+	// Numbers of the topic's partitions, counted from 0.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewShareGroupTargetAssignmentMemberValue returns a
 // ShareGroupTargetAssignmentMemberValue with all fields set to their defaults.
 func NewShareGroupTargetAssignmentMemberValue() *ShareGroupTargetAssignmentMemberValue {
@@ -49,7 +66,7 @@ func (m *ShareGroupTargetAssignmentMemberValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareGroupTargetAssignmentMemberValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareGroupTargetAssignmentMemberValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&shareGroupTargetAssignmentMemberValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -69,7 +86,7 @@ func (m *ShareGroupTargetAssignmentMemberValue) Decode(src []byte, version int16
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareGroupTargetAssignmentMemberValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareGroupTargetAssignmentMemberValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupTargetAssignmentMemberValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -79,7 +96,19 @@ func (m *ShareGroupTargetAssignmentMemberValue) DecodeWith(src []byte, version i
 	return d.End(src, i, &shareGroupTargetAssignmentMemberValueInfo, version)
 }
 
-// shareGroupTargetAssignmentMemberValueSlabs allocates the slices inside array elements, many at once.
+// NewShareGroupTargetAssignmentMemberValueTopicPartition returns a
+// ShareGroupTargetAssignmentMemberValueTopicPartition with all fields set to
+// their defaults.
+func NewShareGroupTargetAssignmentMemberValueTopicPartition() *ShareGroupTargetAssignmentMemberValueTopicPartition {
+	return new(ShareGroupTargetAssignmentMemberValueTopicPartition)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareGroupTargetAssignmentMemberValueTopicPartition) SetDefaults() {
+	*m = ShareGroupTargetAssignmentMemberValueTopicPartition{}
+}
+
+// shareGroupTargetAssignmentMemberValueSlabs batches the allocations of nested slices.
 type shareGroupTargetAssignmentMemberValueSlabs struct {
 	int32s codec.Slab[int32]
 }
@@ -103,6 +132,8 @@ func (m *ShareGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []byt
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "TopicPartitions")
 	if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
 		m.TopicPartitions = make([]ShareGroupTargetAssignmentMemberValueTopicPartition, n)
+	} else if n > len(m.TopicPartitions) {
+		clear(m.TopicPartitions[len(m.TopicPartitions):n])
 	}
 	m.TopicPartitions = m.TopicPartitions[:n]
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
@@ -120,33 +151,4 @@ func (m *ShareGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []byt
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ShareGroupTargetAssignmentMemberValueTopicPartition is an element of
-// ShareGroupTargetAssignmentMemberValue.TopicPartitions.
-//
-//	field       versions  wire type
-//	TopicId     0+        uuid
-//	Partitions  0+        []int32
-type ShareGroupTargetAssignmentMemberValueTopicPartition struct {
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	TopicId kwire.UUID
-
-	// Numbers of the topic's partitions, counted from 0.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareGroupTargetAssignmentMemberValueTopicPartition returns a
-// ShareGroupTargetAssignmentMemberValueTopicPartition with all fields set to
-// their defaults.
-func NewShareGroupTargetAssignmentMemberValueTopicPartition() *ShareGroupTargetAssignmentMemberValueTopicPartition {
-	return new(ShareGroupTargetAssignmentMemberValueTopicPartition)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareGroupTargetAssignmentMemberValueTopicPartition) SetDefaults() {
-	*m = ShareGroupTargetAssignmentMemberValueTopicPartition{}
 }

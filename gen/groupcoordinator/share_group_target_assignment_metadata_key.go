@@ -49,7 +49,7 @@ func (m *ShareGroupTargetAssignmentMetadataKey) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareGroupTargetAssignmentMetadataKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareGroupTargetAssignmentMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&shareGroupTargetAssignmentMetadataKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -69,7 +69,7 @@ func (m *ShareGroupTargetAssignmentMetadataKey) Decode(src []byte, version int16
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareGroupTargetAssignmentMetadataKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareGroupTargetAssignmentMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupTargetAssignmentMetadataKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -60,7 +60,7 @@ func (m *ShareGroupTargetAssignmentMetadataValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareGroupTargetAssignmentMetadataValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareGroupTargetAssignmentMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&shareGroupTargetAssignmentMetadataValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -80,7 +80,7 @@ func (m *ShareGroupTargetAssignmentMetadataValue) Decode(src []byte, version int
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareGroupTargetAssignmentMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareGroupTargetAssignmentMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupTargetAssignmentMetadataValueInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -54,7 +54,7 @@ func (m *StreamsGroupCurrentMemberAssignmentKey) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupCurrentMemberAssignmentKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&streamsGroupCurrentMemberAssignmentKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&streamsGroupCurrentMemberAssignmentKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -74,7 +74,7 @@ func (m *StreamsGroupCurrentMemberAssignmentKey) Decode(src []byte, version int1
 
 // DecodeWith is like Decode but takes flags.
 func (m *StreamsGroupCurrentMemberAssignmentKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&streamsGroupCurrentMemberAssignmentKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupCurrentMemberAssignmentKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

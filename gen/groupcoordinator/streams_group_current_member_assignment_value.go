@@ -60,6 +60,41 @@ type StreamsGroupCurrentMemberAssignmentValue struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// StreamsGroupCurrentMemberAssignmentValueTaskIds is an element of
+// StreamsGroupCurrentMemberAssignmentValue.ActiveTasks, and an element of
+// StreamsGroupCurrentMemberAssignmentValue.StandbyTasks, and an element of
+// StreamsGroupCurrentMemberAssignmentValue.WarmupTasks, and an element of
+// StreamsGroupCurrentMemberAssignmentValue.ActiveTasksPendingRevocation, and
+// an element of
+// StreamsGroupCurrentMemberAssignmentValue.StandbyTasksPendingRevocation, and
+// an element of
+// StreamsGroupCurrentMemberAssignmentValue.WarmupTasksPendingRevocation.
+//
+// The zero value differs from the defaults in AssignmentEpochs; see
+// [NewStreamsGroupCurrentMemberAssignmentValueTaskIds].
+//
+//	field             versions  wire type
+//	SubtopologyId     0+        string
+//	Partitions        0+        []int32
+//	AssignmentEpochs  0+        []int32, nullable, tag 0
+type StreamsGroupCurrentMemberAssignmentValueTaskIds struct {
+	// ID of the subtopology, the part of the Streams topology that the tasks
+	// run.
+	SubtopologyId string
+
+	// Partition numbers, one for each task of the subtopology.
+	Partitions []int32
+
+	// For active tasks, the epoch in which the member got each entry of
+	// Partitions, in the same order, to detect commits of former owners; null
+	// otherwise.
+	//
+	// Can be null, default empty.
+	AssignmentEpochs []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewStreamsGroupCurrentMemberAssignmentValue returns a
 // StreamsGroupCurrentMemberAssignmentValue with all fields set to their
 // defaults.
@@ -88,7 +123,7 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupCurrentMemberAssignmentValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&streamsGroupCurrentMemberAssignmentValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&streamsGroupCurrentMemberAssignmentValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -108,7 +143,7 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) Decode(src []byte, version in
 
 // DecodeWith is like Decode but takes flags.
 func (m *StreamsGroupCurrentMemberAssignmentValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&streamsGroupCurrentMemberAssignmentValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupCurrentMemberAssignmentValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -118,7 +153,26 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) DecodeWith(src []byte, versio
 	return d.End(src, i, &streamsGroupCurrentMemberAssignmentValueInfo, version)
 }
 
-// streamsGroupCurrentMemberAssignmentValueSlabs allocates the slices inside array elements, many at once.
+// NewStreamsGroupCurrentMemberAssignmentValueTaskIds returns a
+// StreamsGroupCurrentMemberAssignmentValueTaskIds with all fields set to their
+// defaults.
+//
+// By default, AssignmentEpochs is an empty array. To send null, which can mean
+// all instead of none, set it to nil.
+func NewStreamsGroupCurrentMemberAssignmentValueTaskIds() *StreamsGroupCurrentMemberAssignmentValueTaskIds {
+	m := new(StreamsGroupCurrentMemberAssignmentValueTaskIds)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupCurrentMemberAssignmentValueTaskIds) SetDefaults() {
+	*m = StreamsGroupCurrentMemberAssignmentValueTaskIds{
+		AssignmentEpochs: []int32{},
+	}
+}
+
+// streamsGroupCurrentMemberAssignmentValueSlabs batches the allocations of nested slices.
 type streamsGroupCurrentMemberAssignmentValueSlabs struct {
 	int32s codec.Slab[int32]
 }
@@ -175,6 +229,8 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks")
 	if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
 		m.ActiveTasks = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
+	} else if n > len(m.ActiveTasks) {
+		clear(m.ActiveTasks[len(m.ActiveTasks):n])
 	}
 	m.ActiveTasks = m.ActiveTasks[:n]
 	for j := range m.ActiveTasks {
@@ -185,6 +241,8 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks")
 	if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
 		m.StandbyTasks = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
+	} else if n > len(m.StandbyTasks) {
+		clear(m.StandbyTasks[len(m.StandbyTasks):n])
 	}
 	m.StandbyTasks = m.StandbyTasks[:n]
 	for j := range m.StandbyTasks {
@@ -195,6 +253,8 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks")
 	if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
 		m.WarmupTasks = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
+	} else if n > len(m.WarmupTasks) {
+		clear(m.WarmupTasks[len(m.WarmupTasks):n])
 	}
 	m.WarmupTasks = m.WarmupTasks[:n]
 	for j := range m.WarmupTasks {
@@ -205,6 +265,8 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasksPendingRevocation")
 	if n > cap(m.ActiveTasksPendingRevocation) || m.ActiveTasksPendingRevocation == nil {
 		m.ActiveTasksPendingRevocation = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
+	} else if n > len(m.ActiveTasksPendingRevocation) {
+		clear(m.ActiveTasksPendingRevocation[len(m.ActiveTasksPendingRevocation):n])
 	}
 	m.ActiveTasksPendingRevocation = m.ActiveTasksPendingRevocation[:n]
 	for j := range m.ActiveTasksPendingRevocation {
@@ -215,6 +277,8 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasksPendingRevocation")
 	if n > cap(m.StandbyTasksPendingRevocation) || m.StandbyTasksPendingRevocation == nil {
 		m.StandbyTasksPendingRevocation = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
+	} else if n > len(m.StandbyTasksPendingRevocation) {
+		clear(m.StandbyTasksPendingRevocation[len(m.StandbyTasksPendingRevocation):n])
 	}
 	m.StandbyTasksPendingRevocation = m.StandbyTasksPendingRevocation[:n]
 	for j := range m.StandbyTasksPendingRevocation {
@@ -225,6 +289,8 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasksPendingRevocation")
 	if n > cap(m.WarmupTasksPendingRevocation) || m.WarmupTasksPendingRevocation == nil {
 		m.WarmupTasksPendingRevocation = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
+	} else if n > len(m.WarmupTasksPendingRevocation) {
+		clear(m.WarmupTasksPendingRevocation[len(m.WarmupTasksPendingRevocation):n])
 	}
 	m.WarmupTasksPendingRevocation = m.WarmupTasksPendingRevocation[:n]
 	for j := range m.WarmupTasksPendingRevocation {
@@ -233,57 +299,6 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// StreamsGroupCurrentMemberAssignmentValueTaskIds is an element of
-// StreamsGroupCurrentMemberAssignmentValue.ActiveTasks, and an element of
-// StreamsGroupCurrentMemberAssignmentValue.StandbyTasks, and an element of
-// StreamsGroupCurrentMemberAssignmentValue.WarmupTasks, and an element of
-// StreamsGroupCurrentMemberAssignmentValue.ActiveTasksPendingRevocation, and
-// an element of
-// StreamsGroupCurrentMemberAssignmentValue.StandbyTasksPendingRevocation, and
-// an element of
-// StreamsGroupCurrentMemberAssignmentValue.WarmupTasksPendingRevocation.
-//
-//	field             versions  wire type
-//	SubtopologyId     0+        string
-//	Partitions        0+        []int32
-//	AssignmentEpochs  0+        []int32, nullable, tag 0
-type StreamsGroupCurrentMemberAssignmentValueTaskIds struct {
-	// ID of the subtopology, the part of the Streams topology that the tasks
-	// run.
-	SubtopologyId string
-
-	// Partition numbers, one for each task of the subtopology.
-	Partitions []int32
-
-	// For active tasks, the epoch in which the member got each entry of
-	// Partitions, in the same order, to detect commits of former owners; null
-	// otherwise.
-	//
-	// Can be null, default empty.
-	AssignmentEpochs []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupCurrentMemberAssignmentValueTaskIds returns a
-// StreamsGroupCurrentMemberAssignmentValueTaskIds with all fields set to their
-// defaults.
-//
-// By default, AssignmentEpochs is an empty array. To send null, which can mean
-// all instead of none, set it to nil.
-func NewStreamsGroupCurrentMemberAssignmentValueTaskIds() *StreamsGroupCurrentMemberAssignmentValueTaskIds {
-	m := new(StreamsGroupCurrentMemberAssignmentValueTaskIds)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupCurrentMemberAssignmentValueTaskIds) SetDefaults() {
-	*m = StreamsGroupCurrentMemberAssignmentValueTaskIds{
-		AssignmentEpochs: []int32{},
-	}
 }
 
 func (m *StreamsGroupCurrentMemberAssignmentValueTaskIds) encode(e *codec.Encoder, b []byte, version int16) []byte {

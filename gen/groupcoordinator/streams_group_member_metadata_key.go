@@ -49,7 +49,7 @@ func (m *StreamsGroupMemberMetadataKey) SetDefaults() { *m = StreamsGroupMemberM
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupMemberMetadataKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&streamsGroupMemberMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&streamsGroupMemberMetadataKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -69,7 +69,7 @@ func (m *StreamsGroupMemberMetadataKey) Decode(src []byte, version int16) error 
 
 // DecodeWith is like Decode but takes flags.
 func (m *StreamsGroupMemberMetadataKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&streamsGroupMemberMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupMemberMetadataKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

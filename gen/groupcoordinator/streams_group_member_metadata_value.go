@@ -15,6 +15,9 @@ import (
 // Holds the metadata of a member of a Streams group: its client, its process
 // and its endpoint (KIP-1071).
 //
+// The zero value differs from the defaults in InstanceId, RackId and
+// RebalanceTimeoutMs; see [NewStreamsGroupMemberMetadataValue].
+//
 //	field               versions  wire type
 //	InstanceId          0+        string, nullable
 //	RackId              0+        string, nullable
@@ -69,6 +72,38 @@ type StreamsGroupMemberMetadataValue struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// StreamsGroupMemberMetadataValueEndpoint is the type of
+// StreamsGroupMemberMetadataValue.UserEndpoint.
+//
+//	field  versions  wire type
+//	Host   0+        string
+//	Port   0+        uint16
+type StreamsGroupMemberMetadataValueEndpoint struct {
+	// Host name or IP address at which the instance answers queries.
+	Host string
+
+	// TCP port at which the instance answers queries.
+	Port uint16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupMemberMetadataValueKeyValue is an element of
+// StreamsGroupMemberMetadataValue.ClientTags.
+//
+//	field  versions  wire type
+//	Key    0+        string
+//	Value  0+        string
+type StreamsGroupMemberMetadataValueKeyValue struct {
+	// Tag name, for instance zone or cluster.
+	Key string
+
+	// Value of the tag, for instance the name of a zone.
+	Value string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewStreamsGroupMemberMetadataValue returns a StreamsGroupMemberMetadataValue
 // with all fields set to their defaults.
 func NewStreamsGroupMemberMetadataValue() *StreamsGroupMemberMetadataValue {
@@ -109,7 +144,7 @@ func (m *StreamsGroupMemberMetadataValue) GetUserEndpoint() (s StreamsGroupMembe
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupMemberMetadataValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&streamsGroupMemberMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&streamsGroupMemberMetadataValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -129,13 +164,37 @@ func (m *StreamsGroupMemberMetadataValue) Decode(src []byte, version int16) erro
 
 // DecodeWith is like Decode but takes flags.
 func (m *StreamsGroupMemberMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&streamsGroupMemberMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupMemberMetadataValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &streamsGroupMemberMetadataValueInfo, version)
+}
+
+// NewStreamsGroupMemberMetadataValueEndpoint returns a
+// StreamsGroupMemberMetadataValueEndpoint with all fields set to their
+// defaults.
+func NewStreamsGroupMemberMetadataValueEndpoint() *StreamsGroupMemberMetadataValueEndpoint {
+	return new(StreamsGroupMemberMetadataValueEndpoint)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupMemberMetadataValueEndpoint) SetDefaults() {
+	*m = StreamsGroupMemberMetadataValueEndpoint{}
+}
+
+// NewStreamsGroupMemberMetadataValueKeyValue returns a
+// StreamsGroupMemberMetadataValueKeyValue with all fields set to their
+// defaults.
+func NewStreamsGroupMemberMetadataValueKeyValue() *StreamsGroupMemberMetadataValueKeyValue {
+	return new(StreamsGroupMemberMetadataValueKeyValue)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupMemberMetadataValueKeyValue) SetDefaults() {
+	*m = StreamsGroupMemberMetadataValueKeyValue{}
 }
 
 func (m *StreamsGroupMemberMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -204,34 +263,6 @@ func (m *StreamsGroupMemberMetadataValue) decode(d *codec.Decoder, b []byte, i i
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// StreamsGroupMemberMetadataValueEndpoint is the type of
-// StreamsGroupMemberMetadataValue.UserEndpoint.
-//
-//	field  versions  wire type
-//	Host   0+        string
-//	Port   0+        uint16
-type StreamsGroupMemberMetadataValueEndpoint struct {
-	// Host name or IP address at which the instance answers queries.
-	Host string
-
-	// TCP port at which the instance answers queries.
-	Port uint16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupMemberMetadataValueEndpoint returns a
-// StreamsGroupMemberMetadataValueEndpoint with all fields set to their
-// defaults.
-func NewStreamsGroupMemberMetadataValueEndpoint() *StreamsGroupMemberMetadataValueEndpoint {
-	return new(StreamsGroupMemberMetadataValueEndpoint)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupMemberMetadataValueEndpoint) SetDefaults() {
-	*m = StreamsGroupMemberMetadataValueEndpoint{}
-}
-
 func (m *StreamsGroupMemberMetadataValueEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.String(b, codec.Compact, m.Host, "Host")
 	b = binary.BigEndian.AppendUint16(b, m.Port)
@@ -242,32 +273,4 @@ func (m *StreamsGroupMemberMetadataValueEndpoint) decode(d *codec.Decoder, b []b
 	i = d.CompactString(b, i, &m.Host, "Host")
 	m.Port, i = d.Uint16(b, i, "Port")
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// StreamsGroupMemberMetadataValueKeyValue is an element of
-// StreamsGroupMemberMetadataValue.ClientTags.
-//
-//	field  versions  wire type
-//	Key    0+        string
-//	Value  0+        string
-type StreamsGroupMemberMetadataValueKeyValue struct {
-	// Tag name, for instance zone or cluster.
-	Key string
-
-	// Value of the tag, for instance the name of a zone.
-	Value string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupMemberMetadataValueKeyValue returns a
-// StreamsGroupMemberMetadataValueKeyValue with all fields set to their
-// defaults.
-func NewStreamsGroupMemberMetadataValueKeyValue() *StreamsGroupMemberMetadataValueKeyValue {
-	return new(StreamsGroupMemberMetadataValueKeyValue)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupMemberMetadataValueKeyValue) SetDefaults() {
-	*m = StreamsGroupMemberMetadataValueKeyValue{}
 }

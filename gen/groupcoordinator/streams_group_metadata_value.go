@@ -15,6 +15,10 @@ import (
 // Holds the epoch of a Streams group and the coordinator's progress with its
 // topology (KIP-1071).
 //
+// The zero value differs from the defaults in ValidatedTopologyEpoch,
+// LastAssignmentConfigs, StoredDescriptionTopologyEpoch and
+// FailedDescriptionTopologyEpoch; see [NewStreamsGroupMetadataValue].
+//
 //	field                           versions  wire type
 //	Epoch                           0+        int32
 //	MetadataHash                    0+        int64
@@ -59,6 +63,22 @@ type StreamsGroupMetadataValue struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// StreamsGroupMetadataValueLastAssignmentConfig is an element of
+// StreamsGroupMetadataValue.LastAssignmentConfigs.
+//
+//	field  versions  wire type
+//	Key    0+        string
+//	Value  0+        string
+type StreamsGroupMetadataValueLastAssignmentConfig struct {
+	// Name of the setting, for instance num.standby.replicas.
+	Key string
+
+	// Value of the setting at the last assignment, as text.
+	Value string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewStreamsGroupMetadataValue returns a StreamsGroupMetadataValue with all
 // fields set to their defaults.
 //
@@ -94,7 +114,7 @@ func (m *StreamsGroupMetadataValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupMetadataValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&streamsGroupMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&streamsGroupMetadataValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -114,13 +134,25 @@ func (m *StreamsGroupMetadataValue) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *StreamsGroupMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&streamsGroupMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupMetadataValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &streamsGroupMetadataValueInfo, version)
+}
+
+// NewStreamsGroupMetadataValueLastAssignmentConfig returns a
+// StreamsGroupMetadataValueLastAssignmentConfig with all fields set to their
+// defaults.
+func NewStreamsGroupMetadataValueLastAssignmentConfig() *StreamsGroupMetadataValueLastAssignmentConfig {
+	return new(StreamsGroupMetadataValueLastAssignmentConfig)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupMetadataValueLastAssignmentConfig) SetDefaults() {
+	*m = StreamsGroupMetadataValueLastAssignmentConfig{}
 }
 
 func (m *StreamsGroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -248,34 +280,6 @@ func (m *StreamsGroupMetadataValue) decodeTags(d *codec.Decoder, b []byte, i int
 		m.FailedDescriptionTopologyEpoch = -1
 	}
 	return t.End(d)
-}
-
-// StreamsGroupMetadataValueLastAssignmentConfig is an element of
-// StreamsGroupMetadataValue.LastAssignmentConfigs.
-//
-//	field  versions  wire type
-//	Key    0+        string
-//	Value  0+        string
-type StreamsGroupMetadataValueLastAssignmentConfig struct {
-	// Name of the setting, for instance num.standby.replicas.
-	Key string
-
-	// Value of the setting at the last assignment, as text.
-	Value string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupMetadataValueLastAssignmentConfig returns a
-// StreamsGroupMetadataValueLastAssignmentConfig with all fields set to their
-// defaults.
-func NewStreamsGroupMetadataValueLastAssignmentConfig() *StreamsGroupMetadataValueLastAssignmentConfig {
-	return new(StreamsGroupMetadataValueLastAssignmentConfig)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupMetadataValueLastAssignmentConfig) SetDefaults() {
-	*m = StreamsGroupMetadataValueLastAssignmentConfig{}
 }
 
 func (m *StreamsGroupMetadataValueLastAssignmentConfig) encode(e *codec.Encoder, b []byte, version int16) []byte {

@@ -53,7 +53,7 @@ func (m *StreamsGroupTargetAssignmentMemberKey) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupTargetAssignmentMemberKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&streamsGroupTargetAssignmentMemberKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&streamsGroupTargetAssignmentMemberKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -73,7 +73,7 @@ func (m *StreamsGroupTargetAssignmentMemberKey) Decode(src []byte, version int16
 
 // DecodeWith is like Decode but takes flags.
 func (m *StreamsGroupTargetAssignmentMemberKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&streamsGroupTargetAssignmentMemberKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupTargetAssignmentMemberKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -32,6 +32,25 @@ type StreamsGroupTargetAssignmentMemberValue struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// StreamsGroupTargetAssignmentMemberValueTaskIds is an element of
+// StreamsGroupTargetAssignmentMemberValue.ActiveTasks, and an element of
+// StreamsGroupTargetAssignmentMemberValue.StandbyTasks, and an element of
+// StreamsGroupTargetAssignmentMemberValue.WarmupTasks.
+//
+//	field          versions  wire type
+//	SubtopologyId  0+        string
+//	Partitions     0+        []int32
+type StreamsGroupTargetAssignmentMemberValueTaskIds struct {
+	// ID of the subtopology, the part of the Streams topology that the tasks
+	// run.
+	SubtopologyId string
+
+	// Partition numbers, one for each task of the subtopology.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewStreamsGroupTargetAssignmentMemberValue returns a
 // StreamsGroupTargetAssignmentMemberValue with all fields set to their
 // defaults.
@@ -60,7 +79,7 @@ func (m *StreamsGroupTargetAssignmentMemberValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupTargetAssignmentMemberValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&streamsGroupTargetAssignmentMemberValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&streamsGroupTargetAssignmentMemberValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -80,7 +99,7 @@ func (m *StreamsGroupTargetAssignmentMemberValue) Decode(src []byte, version int
 
 // DecodeWith is like Decode but takes flags.
 func (m *StreamsGroupTargetAssignmentMemberValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&streamsGroupTargetAssignmentMemberValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupTargetAssignmentMemberValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -90,7 +109,19 @@ func (m *StreamsGroupTargetAssignmentMemberValue) DecodeWith(src []byte, version
 	return d.End(src, i, &streamsGroupTargetAssignmentMemberValueInfo, version)
 }
 
-// streamsGroupTargetAssignmentMemberValueSlabs allocates the slices inside array elements, many at once.
+// NewStreamsGroupTargetAssignmentMemberValueTaskIds returns a
+// StreamsGroupTargetAssignmentMemberValueTaskIds with all fields set to their
+// defaults.
+func NewStreamsGroupTargetAssignmentMemberValueTaskIds() *StreamsGroupTargetAssignmentMemberValueTaskIds {
+	return new(StreamsGroupTargetAssignmentMemberValueTaskIds)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupTargetAssignmentMemberValueTaskIds) SetDefaults() {
+	*m = StreamsGroupTargetAssignmentMemberValueTaskIds{}
+}
+
+// streamsGroupTargetAssignmentMemberValueSlabs batches the allocations of nested slices.
 type streamsGroupTargetAssignmentMemberValueSlabs struct {
 	int32s codec.Slab[int32]
 }
@@ -121,6 +152,8 @@ func (m *StreamsGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []b
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks")
 	if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
 		m.ActiveTasks = make([]StreamsGroupTargetAssignmentMemberValueTaskIds, n)
+	} else if n > len(m.ActiveTasks) {
+		clear(m.ActiveTasks[len(m.ActiveTasks):n])
 	}
 	m.ActiveTasks = m.ActiveTasks[:n]
 	for j := range m.ActiveTasks {
@@ -131,6 +164,8 @@ func (m *StreamsGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []b
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks")
 	if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
 		m.StandbyTasks = make([]StreamsGroupTargetAssignmentMemberValueTaskIds, n)
+	} else if n > len(m.StandbyTasks) {
+		clear(m.StandbyTasks[len(m.StandbyTasks):n])
 	}
 	m.StandbyTasks = m.StandbyTasks[:n]
 	for j := range m.StandbyTasks {
@@ -141,6 +176,8 @@ func (m *StreamsGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []b
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks")
 	if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
 		m.WarmupTasks = make([]StreamsGroupTargetAssignmentMemberValueTaskIds, n)
+	} else if n > len(m.WarmupTasks) {
+		clear(m.WarmupTasks[len(m.WarmupTasks):n])
 	}
 	m.WarmupTasks = m.WarmupTasks[:n]
 	for j := range m.WarmupTasks {
@@ -149,37 +186,6 @@ func (m *StreamsGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []b
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// StreamsGroupTargetAssignmentMemberValueTaskIds is an element of
-// StreamsGroupTargetAssignmentMemberValue.ActiveTasks, and an element of
-// StreamsGroupTargetAssignmentMemberValue.StandbyTasks, and an element of
-// StreamsGroupTargetAssignmentMemberValue.WarmupTasks.
-//
-//	field          versions  wire type
-//	SubtopologyId  0+        string
-//	Partitions     0+        []int32
-type StreamsGroupTargetAssignmentMemberValueTaskIds struct {
-	// ID of the subtopology, the part of the Streams topology that the tasks
-	// run.
-	SubtopologyId string
-
-	// Partition numbers, one for each task of the subtopology.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupTargetAssignmentMemberValueTaskIds returns a
-// StreamsGroupTargetAssignmentMemberValueTaskIds with all fields set to their
-// defaults.
-func NewStreamsGroupTargetAssignmentMemberValueTaskIds() *StreamsGroupTargetAssignmentMemberValueTaskIds {
-	return new(StreamsGroupTargetAssignmentMemberValueTaskIds)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupTargetAssignmentMemberValueTaskIds) SetDefaults() {
-	*m = StreamsGroupTargetAssignmentMemberValueTaskIds{}
 }
 
 func (m *StreamsGroupTargetAssignmentMemberValueTaskIds) encode(e *codec.Encoder, b []byte, version int16) []byte {

@@ -50,7 +50,7 @@ func (m *StreamsGroupTargetAssignmentMetadataKey) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupTargetAssignmentMetadataKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&streamsGroupTargetAssignmentMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&streamsGroupTargetAssignmentMetadataKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -70,7 +70,7 @@ func (m *StreamsGroupTargetAssignmentMetadataKey) Decode(src []byte, version int
 
 // DecodeWith is like Decode but takes flags.
 func (m *StreamsGroupTargetAssignmentMetadataKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&streamsGroupTargetAssignmentMetadataKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupTargetAssignmentMetadataKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -60,7 +60,7 @@ func (m *StreamsGroupTargetAssignmentMetadataValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupTargetAssignmentMetadataValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&streamsGroupTargetAssignmentMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&streamsGroupTargetAssignmentMetadataValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -80,7 +80,7 @@ func (m *StreamsGroupTargetAssignmentMetadataValue) Decode(src []byte, version i
 
 // DecodeWith is like Decode but takes flags.
 func (m *StreamsGroupTargetAssignmentMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&streamsGroupTargetAssignmentMetadataValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupTargetAssignmentMetadataValueInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -42,7 +42,7 @@ func (m *StreamsGroupTopologyKey) SetDefaults() { *m = StreamsGroupTopologyKey{}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupTopologyKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&streamsGroupTopologyKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&streamsGroupTopologyKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -62,7 +62,7 @@ func (m *StreamsGroupTopologyKey) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *StreamsGroupTopologyKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&streamsGroupTopologyKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupTopologyKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -29,92 +29,6 @@ type StreamsGroupTopologyValue struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewStreamsGroupTopologyValue returns a StreamsGroupTopologyValue with all
-// fields set to their defaults.
-func NewStreamsGroupTopologyValue() *StreamsGroupTopologyValue { return new(StreamsGroupTopologyValue) }
-
-var streamsGroupTopologyValueInfo = kwire.Info{
-	Name:          "StreamsGroupTopologyValue",
-	Kind:          kwire.KindCoordinatorValue,
-	APIKey:        23,
-	Lowest:        0,
-	Highest:       0,
-	FirstFlexible: 0,
-}
-
-// Info returns the name, API key and versions of the message.
-func (*StreamsGroupTopologyValue) Info() kwire.Info { return streamsGroupTopologyValueInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupTopologyValue) SetDefaults() { *m = StreamsGroupTopologyValue{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *StreamsGroupTopologyValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&streamsGroupTopologyValueInfo, version) {
-		return dst, codec.Unsupported(&streamsGroupTopologyValueInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &streamsGroupTopologyValueInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *StreamsGroupTopologyValue) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *StreamsGroupTopologyValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *StreamsGroupTopologyValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&streamsGroupTopologyValueInfo, version) {
-		return codec.Unsupported(&streamsGroupTopologyValueInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs streamsGroupTopologyValueSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &streamsGroupTopologyValueInfo, version)
-}
-
-// streamsGroupTopologyValueSlabs allocates the slices inside array elements, many at once.
-type streamsGroupTopologyValueSlabs struct {
-	int16s                                        codec.Slab[int16]
-	streamsGroupTopologyValueCopartitionGroupList codec.Slab[StreamsGroupTopologyValueCopartitionGroup]
-	streamsGroupTopologyValueTopicConfigList      codec.Slab[StreamsGroupTopologyValueTopicConfig]
-	streamsGroupTopologyValueTopicInfoList        codec.Slab[StreamsGroupTopologyValueTopicInfo]
-	strings                                       codec.Slab[string]
-}
-
-func (m *StreamsGroupTopologyValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.Epoch))
-	b = codec.AppendCompactLen(b, len(m.Subtopologies))
-	for j := range m.Subtopologies {
-		if b = m.Subtopologies[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Subtopologies", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *StreamsGroupTopologyValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyValueSlabs) int {
-	m.Epoch, i = d.Int32(b, i, "Epoch")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Subtopologies")
-	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
-		m.Subtopologies = make([]StreamsGroupTopologyValueSubtopology, n)
-	}
-	m.Subtopologies = m.Subtopologies[:n]
-	for j := range m.Subtopologies {
-		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, len(m.Subtopologies)-j); i < 0 {
-			return d.InElement(i, "Subtopologies", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // StreamsGroupTopologyValueSubtopology is an element of
 // StreamsGroupTopologyValue.Subtopologies.
 //
@@ -154,6 +68,123 @@ type StreamsGroupTopologyValueSubtopology struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// StreamsGroupTopologyValueCopartitionGroup is an element of
+// StreamsGroupTopologyValueSubtopology.CopartitionGroups.
+//
+//	field                    versions  wire type
+//	SourceTopics             0+        []int16
+//	SourceTopicRegex         0+        []int16
+//	RepartitionSourceTopics  0+        []int16
+type StreamsGroupTopologyValueCopartitionGroup struct {
+	// Topics of the set, as positions in SourceTopics of the subtopology,
+	// counted from 0.
+	SourceTopics []int16
+
+	// Patterns of the set, as positions in SourceTopicRegex of the subtopology,
+	// counted from 0.
+	SourceTopicRegex []int16
+
+	// Topics of the set, as positions in RepartitionSourceTopics of the
+	// subtopology, counted from 0.
+	RepartitionSourceTopics []int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupTopologyValueTopicConfig is an element of
+// StreamsGroupTopologyValueTopicInfo.TopicConfigs.
+//
+//	field  versions  wire type
+//	key    0+        string
+//	value  0+        string
+type StreamsGroupTopologyValueTopicConfig struct {
+	// Name of the topic setting, for instance cleanup.policy.
+	Key string
+
+	// Value of the setting for the new topic, as text.
+	Value string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupTopologyValueTopicInfo is an element of
+// StreamsGroupTopologyValueSubtopology.StateChangelogTopics, and an element of
+// StreamsGroupTopologyValueSubtopology.RepartitionSourceTopics.
+//
+//	field              versions  wire type
+//	Name               0+        string
+//	Partitions         0+        int32
+//	ReplicationFactor  0+        int16
+//	TopicConfigs       0+        []TopicConfig
+type StreamsGroupTopologyValueTopicInfo struct {
+	// Name of the internal topic, which the coordinator creates when it is
+	// missing.
+	Name string
+
+	// Number of partitions that the topic must have; 0 when the coordinator
+	// determines it, as it always does for changelog topics.
+	Partitions int32
+
+	// Number of replicas for each partition; 0 means the default of the broker.
+	ReplicationFactor int16
+
+	// Settings for the new topic that differ from the defaults.
+	TopicConfigs []StreamsGroupTopologyValueTopicConfig
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewStreamsGroupTopologyValue returns a StreamsGroupTopologyValue with all
+// fields set to their defaults.
+func NewStreamsGroupTopologyValue() *StreamsGroupTopologyValue { return new(StreamsGroupTopologyValue) }
+
+var streamsGroupTopologyValueInfo = kwire.Info{
+	Name:          "StreamsGroupTopologyValue",
+	Kind:          kwire.KindCoordinatorValue,
+	APIKey:        23,
+	Lowest:        0,
+	Highest:       0,
+	FirstFlexible: 0,
+}
+
+// Info returns the name, API key and versions of the message.
+func (*StreamsGroupTopologyValue) Info() kwire.Info { return streamsGroupTopologyValueInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupTopologyValue) SetDefaults() { *m = StreamsGroupTopologyValue{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *StreamsGroupTopologyValue) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version != 0 {
+		return dst, codec.Unsupported(&streamsGroupTopologyValueInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &streamsGroupTopologyValueInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *StreamsGroupTopologyValue) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *StreamsGroupTopologyValue) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *StreamsGroupTopologyValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version != 0 {
+		return codec.Unsupported(&streamsGroupTopologyValueInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs streamsGroupTopologyValueSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &streamsGroupTopologyValueInfo, version)
+}
+
 // NewStreamsGroupTopologyValueSubtopology returns a
 // StreamsGroupTopologyValueSubtopology with all fields set to their defaults.
 func NewStreamsGroupTopologyValueSubtopology() *StreamsGroupTopologyValueSubtopology {
@@ -163,6 +194,75 @@ func NewStreamsGroupTopologyValueSubtopology() *StreamsGroupTopologyValueSubtopo
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupTopologyValueSubtopology) SetDefaults() {
 	*m = StreamsGroupTopologyValueSubtopology{}
+}
+
+// NewStreamsGroupTopologyValueCopartitionGroup returns a
+// StreamsGroupTopologyValueCopartitionGroup with all fields set to their
+// defaults.
+func NewStreamsGroupTopologyValueCopartitionGroup() *StreamsGroupTopologyValueCopartitionGroup {
+	return new(StreamsGroupTopologyValueCopartitionGroup)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupTopologyValueCopartitionGroup) SetDefaults() {
+	*m = StreamsGroupTopologyValueCopartitionGroup{}
+}
+
+// NewStreamsGroupTopologyValueTopicConfig returns a
+// StreamsGroupTopologyValueTopicConfig with all fields set to their defaults.
+func NewStreamsGroupTopologyValueTopicConfig() *StreamsGroupTopologyValueTopicConfig {
+	return new(StreamsGroupTopologyValueTopicConfig)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupTopologyValueTopicConfig) SetDefaults() {
+	*m = StreamsGroupTopologyValueTopicConfig{}
+}
+
+// NewStreamsGroupTopologyValueTopicInfo returns a
+// StreamsGroupTopologyValueTopicInfo with all fields set to their defaults.
+func NewStreamsGroupTopologyValueTopicInfo() *StreamsGroupTopologyValueTopicInfo {
+	return new(StreamsGroupTopologyValueTopicInfo)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupTopologyValueTopicInfo) SetDefaults() { *m = StreamsGroupTopologyValueTopicInfo{} }
+
+// streamsGroupTopologyValueSlabs batches the allocations of nested slices.
+type streamsGroupTopologyValueSlabs struct {
+	int16s                                        codec.Slab[int16]
+	streamsGroupTopologyValueCopartitionGroupList codec.Slab[StreamsGroupTopologyValueCopartitionGroup]
+	streamsGroupTopologyValueTopicConfigList      codec.Slab[StreamsGroupTopologyValueTopicConfig]
+	streamsGroupTopologyValueTopicInfoList        codec.Slab[StreamsGroupTopologyValueTopicInfo]
+	strings                                       codec.Slab[string]
+}
+
+func (m *StreamsGroupTopologyValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint32(b, uint32(m.Epoch))
+	b = codec.AppendCompactLen(b, len(m.Subtopologies))
+	for j := range m.Subtopologies {
+		if b = m.Subtopologies[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Subtopologies", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *StreamsGroupTopologyValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyValueSlabs) int {
+	m.Epoch, i = d.Int32(b, i, "Epoch")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Subtopologies")
+	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
+		m.Subtopologies = make([]StreamsGroupTopologyValueSubtopology, n)
+	} else if n > len(m.Subtopologies) {
+		clear(m.Subtopologies[len(m.Subtopologies):n])
+	}
+	m.Subtopologies = m.Subtopologies[:n]
+	for j := range m.Subtopologies {
+		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, len(m.Subtopologies)-j); i < 0 {
+			return d.InElement(i, "Subtopologies", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *StreamsGroupTopologyValueSubtopology) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -210,6 +310,8 @@ func (m *StreamsGroupTopologyValueSubtopology) decode(d *codec.Decoder, b []byte
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics")
 	if n > cap(m.StateChangelogTopics) || m.StateChangelogTopics == nil {
 		m.StateChangelogTopics = slabs.streamsGroupTopologyValueTopicInfoList.Make(n, 2*groups, (len(b)-i)/9)
+	} else if n > len(m.StateChangelogTopics) {
+		clear(m.StateChangelogTopics[len(m.StateChangelogTopics):n])
 	}
 	m.StateChangelogTopics = m.StateChangelogTopics[:n]
 	stateChangelogTopicsLeft := codec.Groups(groups, len(m.StateChangelogTopics))
@@ -222,6 +324,8 @@ func (m *StreamsGroupTopologyValueSubtopology) decode(d *codec.Decoder, b []byte
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics")
 	if n > cap(m.RepartitionSourceTopics) || m.RepartitionSourceTopics == nil {
 		m.RepartitionSourceTopics = slabs.streamsGroupTopologyValueTopicInfoList.Make(n, 2*groups, (len(b)-i)/9)
+	} else if n > len(m.RepartitionSourceTopics) {
+		clear(m.RepartitionSourceTopics[len(m.RepartitionSourceTopics):n])
 	}
 	m.RepartitionSourceTopics = m.RepartitionSourceTopics[:n]
 	repartitionSourceTopicsLeft := codec.Groups(groups, len(m.RepartitionSourceTopics))
@@ -233,6 +337,8 @@ func (m *StreamsGroupTopologyValueSubtopology) decode(d *codec.Decoder, b []byte
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 4, "CopartitionGroups")
 	if n > cap(m.CopartitionGroups) || m.CopartitionGroups == nil {
 		m.CopartitionGroups = slabs.streamsGroupTopologyValueCopartitionGroupList.Make(n, groups, (len(b)-i)/4)
+	} else if n > len(m.CopartitionGroups) {
+		clear(m.CopartitionGroups[len(m.CopartitionGroups):n])
 	}
 	m.CopartitionGroups = m.CopartitionGroups[:n]
 	copartitionGroupsLeft := codec.Groups(groups, len(m.CopartitionGroups))
@@ -249,104 +355,6 @@ func (m *StreamsGroupTopologyValueSubtopology) decode(d *codec.Decoder, b []byte
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// StreamsGroupTopologyValueCopartitionGroup is an element of
-// StreamsGroupTopologyValueSubtopology.CopartitionGroups.
-//
-//	field                    versions  wire type
-//	SourceTopics             0+        []int16
-//	SourceTopicRegex         0+        []int16
-//	RepartitionSourceTopics  0+        []int16
-type StreamsGroupTopologyValueCopartitionGroup struct {
-	// Topics of the set, as positions in SourceTopics of the subtopology,
-	// counted from 0.
-	SourceTopics []int16
-
-	// Patterns of the set, as positions in SourceTopicRegex of the subtopology,
-	// counted from 0.
-	SourceTopicRegex []int16
-
-	// Topics of the set, as positions in RepartitionSourceTopics of the
-	// subtopology, counted from 0.
-	RepartitionSourceTopics []int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupTopologyValueCopartitionGroup returns a
-// StreamsGroupTopologyValueCopartitionGroup with all fields set to their
-// defaults.
-func NewStreamsGroupTopologyValueCopartitionGroup() *StreamsGroupTopologyValueCopartitionGroup {
-	return new(StreamsGroupTopologyValueCopartitionGroup)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupTopologyValueCopartitionGroup) SetDefaults() {
-	*m = StreamsGroupTopologyValueCopartitionGroup{}
-}
-
-// StreamsGroupTopologyValueTopicConfig is an element of
-// StreamsGroupTopologyValueTopicInfo.TopicConfigs.
-//
-//	field  versions  wire type
-//	key    0+        string
-//	value  0+        string
-type StreamsGroupTopologyValueTopicConfig struct {
-	// Name of the topic setting, for instance cleanup.policy.
-	Key string
-
-	// Value of the setting for the new topic, as text.
-	Value string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupTopologyValueTopicConfig returns a
-// StreamsGroupTopologyValueTopicConfig with all fields set to their defaults.
-func NewStreamsGroupTopologyValueTopicConfig() *StreamsGroupTopologyValueTopicConfig {
-	return new(StreamsGroupTopologyValueTopicConfig)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupTopologyValueTopicConfig) SetDefaults() {
-	*m = StreamsGroupTopologyValueTopicConfig{}
-}
-
-// StreamsGroupTopologyValueTopicInfo is an element of
-// StreamsGroupTopologyValueSubtopology.StateChangelogTopics, and an element of
-// StreamsGroupTopologyValueSubtopology.RepartitionSourceTopics.
-//
-//	field              versions  wire type
-//	Name               0+        string
-//	Partitions         0+        int32
-//	ReplicationFactor  0+        int16
-//	TopicConfigs       0+        []TopicConfig
-type StreamsGroupTopologyValueTopicInfo struct {
-	// Name of the internal topic, which the coordinator creates when it is
-	// missing.
-	Name string
-
-	// Number of partitions that the topic must have; 0 when the coordinator
-	// determines it, as it always does for changelog topics.
-	Partitions int32
-
-	// Number of replicas for each partition; 0 means the default of the broker.
-	ReplicationFactor int16
-
-	// Settings for the new topic that differ from the defaults.
-	TopicConfigs []StreamsGroupTopologyValueTopicConfig
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupTopologyValueTopicInfo returns a
-// StreamsGroupTopologyValueTopicInfo with all fields set to their defaults.
-func NewStreamsGroupTopologyValueTopicInfo() *StreamsGroupTopologyValueTopicInfo {
-	return new(StreamsGroupTopologyValueTopicInfo)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupTopologyValueTopicInfo) SetDefaults() { *m = StreamsGroupTopologyValueTopicInfo{} }
 
 func (m *StreamsGroupTopologyValueTopicInfo) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)

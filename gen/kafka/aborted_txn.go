@@ -59,7 +59,7 @@ func (m *AbortedTxn) SetDefaults() { *m = AbortedTxn{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AbortedTxn) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&abortedTxnInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&abortedTxnInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -75,7 +75,7 @@ func (m *AbortedTxn) Decode(src []byte, version int16) error { return m.DecodeWi
 
 // DecodeWith is like Decode but takes flags.
 func (m *AbortedTxn) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&abortedTxnInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&abortedTxnInfo, version, m == nil)
 	}
 	var d codec.Decoder

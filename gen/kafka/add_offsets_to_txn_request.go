@@ -62,7 +62,7 @@ var addOffsetsToTxnRequestInfo = kwire.Info{
 	Highest:        4,
 	FirstFlexible:  3,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x02", // header v1, then v2 from version 3
 }
 
 // Info returns the name, API key and versions of the message.
@@ -73,7 +73,7 @@ func (m *AddOffsetsToTxnRequest) SetDefaults() { *m = AddOffsetsToTxnRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AddOffsetsToTxnRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&addOffsetsToTxnRequestInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return dst, codec.Unsupported(&addOffsetsToTxnRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -93,7 +93,7 @@ func (m *AddOffsetsToTxnRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AddOffsetsToTxnRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&addOffsetsToTxnRequestInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&addOffsetsToTxnRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

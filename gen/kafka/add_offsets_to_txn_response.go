@@ -50,7 +50,7 @@ var addOffsetsToTxnResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        4,
 	FirstFlexible:  3,
-	HeaderVersions: "\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x01", // header v0, then v1 from version 3
 }
 
 // Info returns the name, API key and versions of the message.
@@ -61,7 +61,7 @@ func (m *AddOffsetsToTxnResponse) SetDefaults() { *m = AddOffsetsToTxnResponse{}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AddOffsetsToTxnResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&addOffsetsToTxnResponseInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return dst, codec.Unsupported(&addOffsetsToTxnResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -81,7 +81,7 @@ func (m *AddOffsetsToTxnResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AddOffsetsToTxnResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&addOffsetsToTxnResponseInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&addOffsetsToTxnResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -57,6 +57,66 @@ type AddPartitionsToTxnResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AddPartitionsToTxnResponseResult is an element of
+// AddPartitionsToTxnResponse.ResultsByTransaction.
+//
+//	field            versions  wire type
+//	TransactionalId  4+        string
+//	TopicResults     4+        []AddPartitionsToTxnTopicResult
+type AddPartitionsToTxnResponseResult struct {
+	// Transactional ID of the producer (transactional.id), which names its
+	// transactions across restarts.
+	//
+	// Versions 4+, key of the element.
+	TransactionalId string
+
+	// Outcome for this transaction's partitions, grouped by topic.
+	//
+	// Versions 4+.
+	TopicResults []AddPartitionsToTxnResponseTopicResult
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AddPartitionsToTxnResponseTopicResult is an element of
+// AddPartitionsToTxnResponse.ResultsByTopicV3AndBelow, and an element of
+// AddPartitionsToTxnResponseResult.TopicResults.
+//
+//	field               versions  wire type
+//	Name                0+        string
+//	ResultsByPartition  0+        []AddPartitionsToTxnPartitionResult
+type AddPartitionsToTxnResponseTopicResult struct {
+	// Name of the topic that this entry describes.
+	//
+	// Key of the element.
+	Name string
+
+	// Outcome for each partition of this topic.
+	ResultsByPartition []AddPartitionsToTxnResponsePartitionResult
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AddPartitionsToTxnResponsePartitionResult is an element of
+// AddPartitionsToTxnResponseTopicResult.ResultsByPartition.
+//
+//	field               versions  wire type
+//	PartitionIndex      0+        int32
+//	PartitionErrorCode  0+        int16
+type AddPartitionsToTxnResponsePartitionResult struct {
+	// Partition number within the topic, counted from 0.
+	//
+	// Key of the element.
+	PartitionIndex int32
+
+	// Error code for this partition; 0 means that it is part of the
+	// transaction. When partitions are added and one is rejected, the others
+	// fail with OPERATION_NOT_ATTEMPTED.
+	PartitionErrorCode kerror.Code
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewAddPartitionsToTxnResponse returns an AddPartitionsToTxnResponse with all
 // fields set to their defaults.
 func NewAddPartitionsToTxnResponse() *AddPartitionsToTxnResponse {
@@ -70,7 +130,7 @@ var addPartitionsToTxnResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        5,
 	FirstFlexible:  3,
-	HeaderVersions: "\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x01", // header v0, then v1 from version 3
 }
 
 // Info returns the name, API key and versions of the message.
@@ -81,7 +141,7 @@ func (m *AddPartitionsToTxnResponse) SetDefaults() { *m = AddPartitionsToTxnResp
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AddPartitionsToTxnResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&addPartitionsToTxnResponseInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return dst, codec.Unsupported(&addPartitionsToTxnResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -101,7 +161,7 @@ func (m *AddPartitionsToTxnResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AddPartitionsToTxnResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&addPartitionsToTxnResponseInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&addPartitionsToTxnResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -111,7 +171,39 @@ func (m *AddPartitionsToTxnResponse) DecodeWith(src []byte, version int16, flags
 	return d.End(src, i, &addPartitionsToTxnResponseInfo, version)
 }
 
-// addPartitionsToTxnResponseSlabs allocates the slices inside array elements, many at once.
+// NewAddPartitionsToTxnResponseResult returns an
+// AddPartitionsToTxnResponseResult with all fields set to their defaults.
+func NewAddPartitionsToTxnResponseResult() *AddPartitionsToTxnResponseResult {
+	return new(AddPartitionsToTxnResponseResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AddPartitionsToTxnResponseResult) SetDefaults() { *m = AddPartitionsToTxnResponseResult{} }
+
+// NewAddPartitionsToTxnResponseTopicResult returns an
+// AddPartitionsToTxnResponseTopicResult with all fields set to their defaults.
+func NewAddPartitionsToTxnResponseTopicResult() *AddPartitionsToTxnResponseTopicResult {
+	return new(AddPartitionsToTxnResponseTopicResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AddPartitionsToTxnResponseTopicResult) SetDefaults() {
+	*m = AddPartitionsToTxnResponseTopicResult{}
+}
+
+// NewAddPartitionsToTxnResponsePartitionResult returns an
+// AddPartitionsToTxnResponsePartitionResult with all fields set to their
+// defaults.
+func NewAddPartitionsToTxnResponsePartitionResult() *AddPartitionsToTxnResponsePartitionResult {
+	return new(AddPartitionsToTxnResponsePartitionResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AddPartitionsToTxnResponsePartitionResult) SetDefaults() {
+	*m = AddPartitionsToTxnResponsePartitionResult{}
+}
+
+// addPartitionsToTxnResponseSlabs batches the allocations of nested slices.
 type addPartitionsToTxnResponseSlabs struct {
 	addPartitionsToTxnResponsePartitionResultList codec.Slab[AddPartitionsToTxnResponsePartitionResult]
 	addPartitionsToTxnResponseTopicResultList     codec.Slab[AddPartitionsToTxnResponseTopicResult]
@@ -161,6 +253,8 @@ func (m *AddPartitionsToTxnResponse) decode(d *codec.Decoder, b []byte, i int, v
 		n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "ResultsByTransaction")
 		if n > cap(m.ResultsByTransaction) || m.ResultsByTransaction == nil {
 			m.ResultsByTransaction = make([]AddPartitionsToTxnResponseResult, n)
+		} else if n > len(m.ResultsByTransaction) {
+			clear(m.ResultsByTransaction[len(m.ResultsByTransaction):n])
 		}
 		m.ResultsByTransaction = m.ResultsByTransaction[:n]
 		for j := range m.ResultsByTransaction {
@@ -175,6 +269,8 @@ func (m *AddPartitionsToTxnResponse) decode(d *codec.Decoder, b []byte, i int, v
 		n, i = d.ArrayLen(b, i, form, 3, "ResultsByTopicV3AndBelow")
 		if n > cap(m.ResultsByTopicV3AndBelow) || m.ResultsByTopicV3AndBelow == nil {
 			m.ResultsByTopicV3AndBelow = make([]AddPartitionsToTxnResponseTopicResult, n)
+		} else if n > len(m.ResultsByTopicV3AndBelow) {
+			clear(m.ResultsByTopicV3AndBelow[len(m.ResultsByTopicV3AndBelow):n])
 		}
 		m.ResultsByTopicV3AndBelow = m.ResultsByTopicV3AndBelow[:n]
 		if version <= 2 {
@@ -193,36 +289,6 @@ func (m *AddPartitionsToTxnResponse) decode(d *codec.Decoder, b []byte, i int, v
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
-
-// AddPartitionsToTxnResponseResult is an element of
-// AddPartitionsToTxnResponse.ResultsByTransaction.
-//
-//	field            versions  wire type
-//	TransactionalId  4+        string
-//	TopicResults     4+        []AddPartitionsToTxnTopicResult
-type AddPartitionsToTxnResponseResult struct {
-	// Transactional ID of the producer (transactional.id), which names its
-	// transactions across restarts.
-	//
-	// Versions 4+, key of the element.
-	TransactionalId string
-
-	// Outcome for this transaction's partitions, grouped by topic.
-	//
-	// Versions 4+.
-	TopicResults []AddPartitionsToTxnResponseTopicResult
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAddPartitionsToTxnResponseResult returns an
-// AddPartitionsToTxnResponseResult with all fields set to their defaults.
-func NewAddPartitionsToTxnResponseResult() *AddPartitionsToTxnResponseResult {
-	return new(AddPartitionsToTxnResponseResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AddPartitionsToTxnResponseResult) SetDefaults() { *m = AddPartitionsToTxnResponseResult{} }
 
 func (m *AddPartitionsToTxnResponseResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
@@ -243,6 +309,8 @@ func (m *AddPartitionsToTxnResponseResult) decode(d *codec.Decoder, b []byte, i 
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicResults")
 	if n > cap(m.TopicResults) || m.TopicResults == nil {
 		m.TopicResults = slabs.addPartitionsToTxnResponseTopicResultList.Make(n, groups, (len(b)-i)/3)
+	} else if n > len(m.TopicResults) {
+		clear(m.TopicResults[len(m.TopicResults):n])
 	}
 	m.TopicResults = m.TopicResults[:n]
 	topicResultsLeft := codec.Groups(groups, len(m.TopicResults))
@@ -252,36 +320,6 @@ func (m *AddPartitionsToTxnResponseResult) decode(d *codec.Decoder, b []byte, i 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AddPartitionsToTxnResponseTopicResult is an element of
-// AddPartitionsToTxnResponse.ResultsByTopicV3AndBelow, and an element of
-// AddPartitionsToTxnResponseResult.TopicResults.
-//
-//	field               versions  wire type
-//	Name                0+        string
-//	ResultsByPartition  0+        []AddPartitionsToTxnPartitionResult
-type AddPartitionsToTxnResponseTopicResult struct {
-	// Name of the topic that this entry describes.
-	//
-	// Key of the element.
-	Name string
-
-	// Outcome for each partition of this topic.
-	ResultsByPartition []AddPartitionsToTxnResponsePartitionResult
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAddPartitionsToTxnResponseTopicResult returns an
-// AddPartitionsToTxnResponseTopicResult with all fields set to their defaults.
-func NewAddPartitionsToTxnResponseTopicResult() *AddPartitionsToTxnResponseTopicResult {
-	return new(AddPartitionsToTxnResponseTopicResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AddPartitionsToTxnResponseTopicResult) SetDefaults() {
-	*m = AddPartitionsToTxnResponseTopicResult{}
 }
 
 func (m *AddPartitionsToTxnResponseTopicResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
@@ -370,36 +408,4 @@ func (m *AddPartitionsToTxnResponseTopicResult) decodeFlexible(d *codec.Decoder,
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AddPartitionsToTxnResponsePartitionResult is an element of
-// AddPartitionsToTxnResponseTopicResult.ResultsByPartition.
-//
-//	field               versions  wire type
-//	PartitionIndex      0+        int32
-//	PartitionErrorCode  0+        int16
-type AddPartitionsToTxnResponsePartitionResult struct {
-	// Partition number within the topic, counted from 0.
-	//
-	// Key of the element.
-	PartitionIndex int32
-
-	// Error code for this partition; 0 means that it is part of the
-	// transaction. When partitions are added and one is rejected, the others
-	// fail with OPERATION_NOT_ATTEMPTED.
-	PartitionErrorCode kerror.Code
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAddPartitionsToTxnResponsePartitionResult returns an
-// AddPartitionsToTxnResponsePartitionResult with all fields set to their
-// defaults.
-func NewAddPartitionsToTxnResponsePartitionResult() *AddPartitionsToTxnResponsePartitionResult {
-	return new(AddPartitionsToTxnResponsePartitionResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AddPartitionsToTxnResponsePartitionResult) SetDefaults() {
-	*m = AddPartitionsToTxnResponsePartitionResult{}
 }

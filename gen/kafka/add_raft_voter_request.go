@@ -16,6 +16,9 @@ import (
 // Version 1 adds AckWhenCommitted, so that a controller that joins by itself
 // does not have to wait (KIP-1186).
 //
+// The zero value differs from the defaults in ClusterId and AckWhenCommitted;
+// see [NewAddRaftVoterRequest].
+//
 //	field             versions  wire type
 //	ClusterId         0+        string, nullable
 //	TimeoutMs         0+        int32
@@ -54,6 +57,27 @@ type AddRaftVoterRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AddRaftVoterRequestListener is an element of AddRaftVoterRequest.Listeners.
+//
+//	field  versions  wire type
+//	Name   0+        string
+//	Host   0+        string
+//	Port   0+        uint16
+type AddRaftVoterRequestListener struct {
+	// Listener name as configured on the node, such as PLAINTEXT or CONTROLLER.
+	//
+	// Key of the element.
+	Name string
+
+	// Host name or IP address that the node advertises for this listener.
+	Host string
+
+	// TCP port that the node advertises for this listener.
+	Port uint16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewAddRaftVoterRequest returns an AddRaftVoterRequest with all fields set to
 // their defaults.
 func NewAddRaftVoterRequest() *AddRaftVoterRequest {
@@ -70,7 +94,7 @@ var addRaftVoterRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  0,
 	Listeners:      "controller,broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -86,7 +110,7 @@ func (m *AddRaftVoterRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AddRaftVoterRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&addRaftVoterRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&addRaftVoterRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -106,7 +130,7 @@ func (m *AddRaftVoterRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AddRaftVoterRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&addRaftVoterRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&addRaftVoterRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -114,6 +138,15 @@ func (m *AddRaftVoterRequest) DecodeWith(src []byte, version int16, flags kwire.
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &addRaftVoterRequestInfo, version)
 }
+
+// NewAddRaftVoterRequestListener returns an AddRaftVoterRequestListener with
+// all fields set to their defaults.
+func NewAddRaftVoterRequestListener() *AddRaftVoterRequestListener {
+	return new(AddRaftVoterRequestListener)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AddRaftVoterRequestListener) SetDefaults() { *m = AddRaftVoterRequestListener{} }
 
 func (m *AddRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.NullString(b, codec.Compact, m.ClusterId, "ClusterId")
@@ -176,33 +209,3 @@ func (m *AddRaftVoterRequest) decode(d *codec.Decoder, b []byte, i int, version 
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// AddRaftVoterRequestListener is an element of AddRaftVoterRequest.Listeners.
-//
-//	field  versions  wire type
-//	Name   0+        string
-//	Host   0+        string
-//	Port   0+        uint16
-type AddRaftVoterRequestListener struct {
-	// Listener name as configured on the node, such as PLAINTEXT or CONTROLLER.
-	//
-	// Key of the element.
-	Name string
-
-	// Host name or IP address that the node advertises for this listener.
-	Host string
-
-	// TCP port that the node advertises for this listener.
-	Port uint16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAddRaftVoterRequestListener returns an AddRaftVoterRequestListener with
-// all fields set to their defaults.
-func NewAddRaftVoterRequestListener() *AddRaftVoterRequestListener {
-	return new(AddRaftVoterRequestListener)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AddRaftVoterRequestListener) SetDefaults() { *m = AddRaftVoterRequestListener{} }

@@ -17,6 +17,9 @@ import (
 //
 // Version 1 has the layout of version 0 (KIP-1186).
 //
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewAddRaftVoterResponse].
+//
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
@@ -53,7 +56,7 @@ var addRaftVoterResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -68,7 +71,7 @@ func (m *AddRaftVoterResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AddRaftVoterResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&addRaftVoterResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&addRaftVoterResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -88,7 +91,7 @@ func (m *AddRaftVoterResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AddRaftVoterResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&addRaftVoterResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&addRaftVoterResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

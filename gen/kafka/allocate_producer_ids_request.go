@@ -15,6 +15,9 @@ import (
 // Lets a broker obtain a block of producer IDs from the controller, to hand
 // them out to producers (KIP-730).
 //
+// The zero value differs from the defaults in BrokerEpoch; see
+// [NewAllocateProducerIdsRequest].
+//
 //	field        versions  wire type
 //	BrokerId     0+        int32
 //	BrokerEpoch  0+        int64
@@ -47,7 +50,7 @@ var allocateProducerIdsRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -62,7 +65,7 @@ func (m *AllocateProducerIdsRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AllocateProducerIdsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&allocateProducerIdsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&allocateProducerIdsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -82,7 +85,7 @@ func (m *AllocateProducerIdsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AllocateProducerIdsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&allocateProducerIdsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&allocateProducerIdsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -51,7 +51,7 @@ var allocateProducerIdsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -62,7 +62,7 @@ func (m *AllocateProducerIdsResponse) SetDefaults() { *m = AllocateProducerIdsRe
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AllocateProducerIdsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&allocateProducerIdsResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&allocateProducerIdsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -82,7 +82,7 @@ func (m *AllocateProducerIdsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AllocateProducerIdsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&allocateProducerIdsResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&allocateProducerIdsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

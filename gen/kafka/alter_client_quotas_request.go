@@ -30,6 +30,67 @@ type AlterClientQuotasRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AlterClientQuotasRequestEntryData is an element of
+// AlterClientQuotasRequest.Entries.
+//
+//	field   versions  wire type
+//	Entity  0+        []EntityData
+//	Ops     0+        []OpData
+type AlterClientQuotasRequestEntryData struct {
+	// Parts that together identify the entity, for instance a user and one of
+	// the user's client IDs.
+	Entity []AlterClientQuotasRequestEntityData
+
+	// Quotas of this entity to set or remove.
+	Ops []AlterClientQuotasRequestOpData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AlterClientQuotasRequestEntityData is an element of
+// AlterClientQuotasRequestEntryData.Entity.
+//
+// The zero value differs from the defaults in EntityName; see
+// [NewAlterClientQuotasRequestEntityData].
+//
+//	field       versions  wire type
+//	EntityType  0+        string
+//	EntityName  0+        string, nullable
+type AlterClientQuotasRequestEntityData struct {
+	// Kind of entity: user, client-id or ip.
+	EntityType string
+
+	// Name of the user, client ID or IP address; null for the default, which
+	// applies to names without their own quota.
+	//
+	// Can be null, default "".
+	EntityName kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AlterClientQuotasRequestOpData is an element of
+// AlterClientQuotasRequestEntryData.Ops.
+//
+//	field   versions  wire type
+//	Key     0+        string
+//	Value   0+        float64
+//	Remove  0+        bool
+type AlterClientQuotasRequestOpData struct {
+	// Quota to change, such as producer_byte_rate, consumer_byte_rate or
+	// request_percentage.
+	Key string
+
+	// New limit, in the unit of the quota, for instance bytes per second;
+	// unused when Remove is true.
+	Value float64
+
+	// True to remove the quota; false to set it to Value.
+	Remove bool
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewAlterClientQuotasRequest returns an AlterClientQuotasRequest with all
 // fields set to their defaults.
 func NewAlterClientQuotasRequest() *AlterClientQuotasRequest { return new(AlterClientQuotasRequest) }
@@ -42,7 +103,7 @@ var alterClientQuotasRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  1,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x02",
+	HeaderVersions: "\x01\x02", // header v1, then v2 from version 1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -53,7 +114,7 @@ func (m *AlterClientQuotasRequest) SetDefaults() { *m = AlterClientQuotasRequest
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterClientQuotasRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&alterClientQuotasRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&alterClientQuotasRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -73,7 +134,7 @@ func (m *AlterClientQuotasRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AlterClientQuotasRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&alterClientQuotasRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&alterClientQuotasRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -83,7 +144,40 @@ func (m *AlterClientQuotasRequest) DecodeWith(src []byte, version int16, flags k
 	return d.End(src, i, &alterClientQuotasRequestInfo, version)
 }
 
-// alterClientQuotasRequestSlabs allocates the slices inside array elements, many at once.
+// NewAlterClientQuotasRequestEntryData returns an
+// AlterClientQuotasRequestEntryData with all fields set to their defaults.
+func NewAlterClientQuotasRequestEntryData() *AlterClientQuotasRequestEntryData {
+	return new(AlterClientQuotasRequestEntryData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterClientQuotasRequestEntryData) SetDefaults() { *m = AlterClientQuotasRequestEntryData{} }
+
+// NewAlterClientQuotasRequestEntityData returns an
+// AlterClientQuotasRequestEntityData with all fields set to their defaults.
+func NewAlterClientQuotasRequestEntityData() *AlterClientQuotasRequestEntityData {
+	m := new(AlterClientQuotasRequestEntityData)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterClientQuotasRequestEntityData) SetDefaults() {
+	*m = AlterClientQuotasRequestEntityData{
+		EntityName: kwire.StringOf(""),
+	}
+}
+
+// NewAlterClientQuotasRequestOpData returns an AlterClientQuotasRequestOpData
+// with all fields set to their defaults.
+func NewAlterClientQuotasRequestOpData() *AlterClientQuotasRequestOpData {
+	return new(AlterClientQuotasRequestOpData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterClientQuotasRequestOpData) SetDefaults() { *m = AlterClientQuotasRequestOpData{} }
+
+// alterClientQuotasRequestSlabs batches the allocations of nested slices.
 type alterClientQuotasRequestSlabs struct {
 	alterClientQuotasRequestEntityDataList codec.Slab[AlterClientQuotasRequestEntityData]
 	alterClientQuotasRequestOpDataList     codec.Slab[AlterClientQuotasRequestOpData]
@@ -114,6 +208,8 @@ func (m *AlterClientQuotasRequest) decode(d *codec.Decoder, b []byte, i int, ver
 	n, i := d.ArrayLen(b, i, form, 3, "Entries")
 	if n > cap(m.Entries) || m.Entries == nil {
 		m.Entries = make([]AlterClientQuotasRequestEntryData, n)
+	} else if n > len(m.Entries) {
+		clear(m.Entries[len(m.Entries):n])
 	}
 	m.Entries = m.Entries[:n]
 	if version == 0 {
@@ -133,38 +229,12 @@ func (m *AlterClientQuotasRequest) decode(d *codec.Decoder, b []byte, i int, ver
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
-// AlterClientQuotasRequestEntryData is an element of
-// AlterClientQuotasRequest.Entries.
-//
-//	field   versions  wire type
-//	Entity  0+        []EntityData
-//	Ops     0+        []OpData
-type AlterClientQuotasRequestEntryData struct {
-	// Parts that together identify the entity, for instance a user and one of
-	// the user's client IDs.
-	Entity []AlterClientQuotasRequestEntityData
-
-	// Quotas of this entity to set or remove.
-	Ops []AlterClientQuotasRequestOpData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterClientQuotasRequestEntryData returns an
-// AlterClientQuotasRequestEntryData with all fields set to their defaults.
-func NewAlterClientQuotasRequestEntryData() *AlterClientQuotasRequestEntryData {
-	return new(AlterClientQuotasRequestEntryData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterClientQuotasRequestEntryData) SetDefaults() { *m = AlterClientQuotasRequestEntryData{} }
-
 func (m *AlterClientQuotasRequestEntryData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendClassicLen(b, len(m.Entity))
 	for j, list := 0, m.Entity; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.ClassicStringLen(b, len(elem.EntityType), "EntityType"), elem.EntityType...)
-		b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.EntityName), "EntityName"), elem.EntityName.Value...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.EntityName), "EntityName"), elem.EntityName)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Entity", j)
 		}
@@ -232,7 +302,7 @@ func (m *AlterClientQuotasRequestEntryData) encodeFlexible(e *codec.Encoder, b [
 	for j, list := 0, m.Entity; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.EntityType), "EntityType"), elem.EntityType...)
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.EntityName), "EntityName"), elem.EntityName.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.EntityName), "EntityName"), elem.EntityName)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Entity", j)
@@ -293,68 +363,3 @@ func (m *AlterClientQuotasRequestEntryData) decodeFlexible(d *codec.Decoder, b [
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// AlterClientQuotasRequestEntityData is an element of
-// AlterClientQuotasRequestEntryData.Entity.
-//
-//	field       versions  wire type
-//	EntityType  0+        string
-//	EntityName  0+        string, nullable
-type AlterClientQuotasRequestEntityData struct {
-	// Kind of entity: user, client-id or ip.
-	EntityType string
-
-	// Name of the user, client ID or IP address; null for the default, which
-	// applies to names without their own quota.
-	//
-	// Can be null, default "".
-	EntityName kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterClientQuotasRequestEntityData returns an
-// AlterClientQuotasRequestEntityData with all fields set to their defaults.
-func NewAlterClientQuotasRequestEntityData() *AlterClientQuotasRequestEntityData {
-	m := new(AlterClientQuotasRequestEntityData)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterClientQuotasRequestEntityData) SetDefaults() {
-	*m = AlterClientQuotasRequestEntityData{
-		EntityName: kwire.StringOf(""),
-	}
-}
-
-// AlterClientQuotasRequestOpData is an element of
-// AlterClientQuotasRequestEntryData.Ops.
-//
-//	field   versions  wire type
-//	Key     0+        string
-//	Value   0+        float64
-//	Remove  0+        bool
-type AlterClientQuotasRequestOpData struct {
-	// Quota to change, such as producer_byte_rate, consumer_byte_rate or
-	// request_percentage.
-	Key string
-
-	// New limit, in the unit of the quota, for instance bytes per second;
-	// unused when Remove is true.
-	Value float64
-
-	// True to remove the quota; false to set it to Value.
-	Remove bool
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterClientQuotasRequestOpData returns an AlterClientQuotasRequestOpData
-// with all fields set to their defaults.
-func NewAlterClientQuotasRequestOpData() *AlterClientQuotasRequestOpData {
-	return new(AlterClientQuotasRequestOpData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterClientQuotasRequestOpData) SetDefaults() { *m = AlterClientQuotasRequestOpData{} }

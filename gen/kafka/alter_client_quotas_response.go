@@ -31,6 +31,54 @@ type AlterClientQuotasResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AlterClientQuotasResponseEntryData is an element of
+// AlterClientQuotasResponse.Entries.
+//
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewAlterClientQuotasResponseEntryData].
+//
+//	field         versions  wire type
+//	ErrorCode     0+        int16
+//	ErrorMessage  0+        string, nullable
+//	Entity        0+        []EntityData
+type AlterClientQuotasResponseEntryData struct {
+	// Error code for this entity; 0 means that its quotas are changed.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Can be null, default "".
+	ErrorMessage kwire.NullString
+
+	// Parts that together identify the entity, copied from the request.
+	Entity []AlterClientQuotasResponseEntityData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AlterClientQuotasResponseEntityData is an element of
+// AlterClientQuotasResponseEntryData.Entity.
+//
+// The zero value differs from the defaults in EntityName; see
+// [NewAlterClientQuotasResponseEntityData].
+//
+//	field       versions  wire type
+//	EntityType  0+        string
+//	EntityName  0+        string, nullable
+type AlterClientQuotasResponseEntityData struct {
+	// Kind of entity: user, client-id or ip.
+	EntityType string
+
+	// Name of the user, client ID or IP address; null for the default, which
+	// applies to names without their own quota.
+	//
+	// Can be null, default "".
+	EntityName kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewAlterClientQuotasResponse returns an AlterClientQuotasResponse with all
 // fields set to their defaults.
 func NewAlterClientQuotasResponse() *AlterClientQuotasResponse { return new(AlterClientQuotasResponse) }
@@ -42,7 +90,7 @@ var alterClientQuotasResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  1,
-	HeaderVersions: "\x00\x01",
+	HeaderVersions: "\x00\x01", // header v0, then v1 from version 1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -53,7 +101,7 @@ func (m *AlterClientQuotasResponse) SetDefaults() { *m = AlterClientQuotasRespon
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterClientQuotasResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&alterClientQuotasResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&alterClientQuotasResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -73,7 +121,7 @@ func (m *AlterClientQuotasResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AlterClientQuotasResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&alterClientQuotasResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&alterClientQuotasResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -83,7 +131,37 @@ func (m *AlterClientQuotasResponse) DecodeWith(src []byte, version int16, flags 
 	return d.End(src, i, &alterClientQuotasResponseInfo, version)
 }
 
-// alterClientQuotasResponseSlabs allocates the slices inside array elements, many at once.
+// NewAlterClientQuotasResponseEntryData returns an
+// AlterClientQuotasResponseEntryData with all fields set to their defaults.
+func NewAlterClientQuotasResponseEntryData() *AlterClientQuotasResponseEntryData {
+	m := new(AlterClientQuotasResponseEntryData)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterClientQuotasResponseEntryData) SetDefaults() {
+	*m = AlterClientQuotasResponseEntryData{
+		ErrorMessage: kwire.StringOf(""),
+	}
+}
+
+// NewAlterClientQuotasResponseEntityData returns an
+// AlterClientQuotasResponseEntityData with all fields set to their defaults.
+func NewAlterClientQuotasResponseEntityData() *AlterClientQuotasResponseEntityData {
+	m := new(AlterClientQuotasResponseEntityData)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterClientQuotasResponseEntityData) SetDefaults() {
+	*m = AlterClientQuotasResponseEntityData{
+		EntityName: kwire.StringOf(""),
+	}
+}
+
+// alterClientQuotasResponseSlabs batches the allocations of nested slices.
 type alterClientQuotasResponseSlabs struct {
 	alterClientQuotasResponseEntityDataList codec.Slab[AlterClientQuotasResponseEntityData]
 }
@@ -114,6 +192,8 @@ func (m *AlterClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int, ve
 	n, i := d.ArrayLen(b, i, form, 5, "Entries")
 	if n > cap(m.Entries) || m.Entries == nil {
 		m.Entries = make([]AlterClientQuotasResponseEntryData, n)
+	} else if n > len(m.Entries) {
+		clear(m.Entries[len(m.Entries):n])
 	}
 	m.Entries = m.Entries[:n]
 	if version == 0 {
@@ -132,47 +212,9 @@ func (m *AlterClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int, ve
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
-// AlterClientQuotasResponseEntryData is an element of
-// AlterClientQuotasResponse.Entries.
-//
-//	field         versions  wire type
-//	ErrorCode     0+        int16
-//	ErrorMessage  0+        string, nullable
-//	Entity        0+        []EntityData
-type AlterClientQuotasResponseEntryData struct {
-	// Error code for this entity; 0 means that its quotas are changed.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Can be null, default "".
-	ErrorMessage kwire.NullString
-
-	// Parts that together identify the entity, copied from the request.
-	Entity []AlterClientQuotasResponseEntityData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterClientQuotasResponseEntryData returns an
-// AlterClientQuotasResponseEntryData with all fields set to their defaults.
-func NewAlterClientQuotasResponseEntryData() *AlterClientQuotasResponseEntryData {
-	m := new(AlterClientQuotasResponseEntryData)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterClientQuotasResponseEntryData) SetDefaults() {
-	*m = AlterClientQuotasResponseEntryData{
-		ErrorMessage: kwire.StringOf(""),
-	}
-}
-
 func (m *AlterClientQuotasResponseEntryData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = append(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
+	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	b = codec.AppendClassicLen(b, len(m.Entity))
 	if e.Failed() {
 		return b
@@ -180,7 +222,7 @@ func (m *AlterClientQuotasResponseEntryData) encodeClassic(e *codec.Encoder, b [
 	for j, list := 0, m.Entity; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.ClassicStringLen(b, len(elem.EntityType), "EntityType"), elem.EntityType...)
-		b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.EntityName), "EntityName"), elem.EntityName.Value...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.EntityName), "EntityName"), elem.EntityName)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Entity", j)
 		}
@@ -219,7 +261,7 @@ func (m *AlterClientQuotasResponseEntryData) decodeClassic(d *codec.Decoder, b [
 
 func (m *AlterClientQuotasResponseEntryData) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	b = codec.AppendCompactLen(b, len(m.Entity))
 	if e.Failed() {
 		return b
@@ -227,7 +269,7 @@ func (m *AlterClientQuotasResponseEntryData) encodeFlexible(e *codec.Encoder, b 
 	for j, list := 0, m.Entity; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.EntityType), "EntityType"), elem.EntityType...)
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.EntityName), "EntityName"), elem.EntityName.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.EntityName), "EntityName"), elem.EntityName)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Entity", j)
@@ -259,38 +301,4 @@ func (m *AlterClientQuotasResponseEntryData) decodeFlexible(d *codec.Decoder, b 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AlterClientQuotasResponseEntityData is an element of
-// AlterClientQuotasResponseEntryData.Entity.
-//
-//	field       versions  wire type
-//	EntityType  0+        string
-//	EntityName  0+        string, nullable
-type AlterClientQuotasResponseEntityData struct {
-	// Kind of entity: user, client-id or ip.
-	EntityType string
-
-	// Name of the user, client ID or IP address; null for the default, which
-	// applies to names without their own quota.
-	//
-	// Can be null, default "".
-	EntityName kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterClientQuotasResponseEntityData returns an
-// AlterClientQuotasResponseEntityData with all fields set to their defaults.
-func NewAlterClientQuotasResponseEntityData() *AlterClientQuotasResponseEntityData {
-	m := new(AlterClientQuotasResponseEntityData)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterClientQuotasResponseEntityData) SetDefaults() {
-	*m = AlterClientQuotasResponseEntityData{
-		EntityName: kwire.StringOf(""),
-	}
 }

@@ -31,6 +31,55 @@ type AlterConfigsRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AlterConfigsRequestResource is an element of AlterConfigsRequest.Resources.
+//
+//	field         versions  wire type
+//	ResourceType  0+        int8
+//	ResourceName  0+        string
+//	Configs       0+        []AlterableConfig
+type AlterConfigsRequestResource struct {
+	// Kind of resource: 2 topic, 4 broker, 16 client metrics, 32 group. Broker
+	// loggers (8) are rejected; use IncrementalAlterConfigs for them.
+	//
+	// See kenum.ConfigResourceType for the values, key of the element.
+	ResourceType int8
+
+	// Name of the resource: of a topic, group or metrics subscription, or a
+	// node ID in decimal digits; empty for the cluster-wide default of brokers.
+	//
+	// Key of the element.
+	ResourceName string
+
+	// All settings of the resource that should differ from the defaults. All
+	// other settings are reset.
+	Configs []AlterConfigsRequestAlterableConfig
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AlterConfigsRequestAlterableConfig is an element of
+// AlterConfigsRequestResource.Configs.
+//
+// The zero value differs from the defaults in Value; see
+// [NewAlterConfigsRequestAlterableConfig].
+//
+//	field  versions  wire type
+//	Name   0+        string
+//	Value  0+        string, nullable
+type AlterConfigsRequestAlterableConfig struct {
+	// Key of the setting, such as retention.ms.
+	//
+	// Key of the element.
+	Name string
+
+	// New value as text. To reset a setting, omit it instead of sending null.
+	//
+	// Can be null, default "".
+	Value kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewAlterConfigsRequest returns an AlterConfigsRequest with all fields set to
 // their defaults.
 func NewAlterConfigsRequest() *AlterConfigsRequest { return new(AlterConfigsRequest) }
@@ -43,7 +92,7 @@ var alterConfigsRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -54,7 +103,7 @@ func (m *AlterConfigsRequest) SetDefaults() { *m = AlterConfigsRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterConfigsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&alterConfigsRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&alterConfigsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -74,7 +123,7 @@ func (m *AlterConfigsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AlterConfigsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&alterConfigsRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&alterConfigsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -84,7 +133,31 @@ func (m *AlterConfigsRequest) DecodeWith(src []byte, version int16, flags kwire.
 	return d.End(src, i, &alterConfigsRequestInfo, version)
 }
 
-// alterConfigsRequestSlabs allocates the slices inside array elements, many at once.
+// NewAlterConfigsRequestResource returns an AlterConfigsRequestResource with
+// all fields set to their defaults.
+func NewAlterConfigsRequestResource() *AlterConfigsRequestResource {
+	return new(AlterConfigsRequestResource)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterConfigsRequestResource) SetDefaults() { *m = AlterConfigsRequestResource{} }
+
+// NewAlterConfigsRequestAlterableConfig returns an
+// AlterConfigsRequestAlterableConfig with all fields set to their defaults.
+func NewAlterConfigsRequestAlterableConfig() *AlterConfigsRequestAlterableConfig {
+	m := new(AlterConfigsRequestAlterableConfig)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterConfigsRequestAlterableConfig) SetDefaults() {
+	*m = AlterConfigsRequestAlterableConfig{
+		Value: kwire.StringOf(""),
+	}
+}
+
+// alterConfigsRequestSlabs batches the allocations of nested slices.
 type alterConfigsRequestSlabs struct {
 	alterConfigsRequestAlterableConfigList codec.Slab[AlterConfigsRequestAlterableConfig]
 }
@@ -114,6 +187,8 @@ func (m *AlterConfigsRequest) decode(d *codec.Decoder, b []byte, i int, version 
 	n, i := d.ArrayLen(b, i, form, 4, "Resources")
 	if n > cap(m.Resources) || m.Resources == nil {
 		m.Resources = make([]AlterConfigsRequestResource, n)
+	} else if n > len(m.Resources) {
+		clear(m.Resources[len(m.Resources):n])
 	}
 	m.Resources = m.Resources[:n]
 	if version <= 1 {
@@ -133,41 +208,6 @@ func (m *AlterConfigsRequest) decode(d *codec.Decoder, b []byte, i int, version 
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
-// AlterConfigsRequestResource is an element of AlterConfigsRequest.Resources.
-//
-//	field         versions  wire type
-//	ResourceType  0+        int8
-//	ResourceName  0+        string
-//	Configs       0+        []AlterableConfig
-type AlterConfigsRequestResource struct {
-	// Kind of resource: 2 topic, 4 broker, 16 client metrics, 32 group. Broker
-	// loggers (8) are rejected; use IncrementalAlterConfigs for them.
-	//
-	// Key of the element.
-	ResourceType int8
-
-	// Name of the resource: of a topic, group or metrics subscription, or a
-	// node ID in decimal digits; empty for the cluster-wide default of brokers.
-	//
-	// Key of the element.
-	ResourceName string
-
-	// All settings of the resource that should differ from the defaults. All
-	// other settings are reset.
-	Configs []AlterConfigsRequestAlterableConfig
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterConfigsRequestResource returns an AlterConfigsRequestResource with
-// all fields set to their defaults.
-func NewAlterConfigsRequestResource() *AlterConfigsRequestResource {
-	return new(AlterConfigsRequestResource)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterConfigsRequestResource) SetDefaults() { *m = AlterConfigsRequestResource{} }
-
 func (m *AlterConfigsRequestResource) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, byte(m.ResourceType))
 	b = append(e.ClassicStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
@@ -178,7 +218,7 @@ func (m *AlterConfigsRequestResource) encodeClassic(e *codec.Encoder, b []byte, 
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
-		b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value.Value...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Configs", j)
 		}
@@ -225,7 +265,7 @@ func (m *AlterConfigsRequestResource) encodeFlexible(e *codec.Encoder, b []byte,
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Configs", j)
@@ -257,39 +297,4 @@ func (m *AlterConfigsRequestResource) decodeFlexible(d *codec.Decoder, b []byte,
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AlterConfigsRequestAlterableConfig is an element of
-// AlterConfigsRequestResource.Configs.
-//
-//	field  versions  wire type
-//	Name   0+        string
-//	Value  0+        string, nullable
-type AlterConfigsRequestAlterableConfig struct {
-	// Key of the setting, such as retention.ms.
-	//
-	// Key of the element.
-	Name string
-
-	// New value as text. To reset a setting, omit it instead of sending null.
-	//
-	// Can be null, default "".
-	Value kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterConfigsRequestAlterableConfig returns an
-// AlterConfigsRequestAlterableConfig with all fields set to their defaults.
-func NewAlterConfigsRequestAlterableConfig() *AlterConfigsRequestAlterableConfig {
-	m := new(AlterConfigsRequestAlterableConfig)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterConfigsRequestAlterableConfig) SetDefaults() {
-	*m = AlterConfigsRequestAlterableConfig{
-		Value: kwire.StringOf(""),
-	}
 }

@@ -34,6 +34,37 @@ type AlterConfigsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AlterConfigsResponseResourceResponse is an element of
+// AlterConfigsResponse.Responses.
+//
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewAlterConfigsResponseResourceResponse].
+//
+//	field         versions  wire type
+//	ErrorCode     0+        int16
+//	ErrorMessage  0+        string, nullable
+//	ResourceType  0+        int8
+//	ResourceName  0+        string
+type AlterConfigsResponseResourceResponse struct {
+	// Error code for this resource; 0 means that its overrides are replaced.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Can be null, default "".
+	ErrorMessage kwire.NullString
+
+	// Kind of resource, as in the request: 2 topic, 4 broker, 16 client
+	// metrics, 32 group.
+	ResourceType int8
+
+	// Resource name copied from the request.
+	ResourceName string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewAlterConfigsResponse returns an AlterConfigsResponse with all fields set
 // to their defaults.
 func NewAlterConfigsResponse() *AlterConfigsResponse { return new(AlterConfigsResponse) }
@@ -45,7 +76,7 @@ var alterConfigsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        2,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -56,7 +87,7 @@ func (m *AlterConfigsResponse) SetDefaults() { *m = AlterConfigsResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterConfigsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&alterConfigsResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&alterConfigsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -76,13 +107,28 @@ func (m *AlterConfigsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AlterConfigsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&alterConfigsResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&alterConfigsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &alterConfigsResponseInfo, version)
+}
+
+// NewAlterConfigsResponseResourceResponse returns an
+// AlterConfigsResponseResourceResponse with all fields set to their defaults.
+func NewAlterConfigsResponseResourceResponse() *AlterConfigsResponseResourceResponse {
+	m := new(AlterConfigsResponseResourceResponse)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterConfigsResponseResourceResponse) SetDefaults() {
+	*m = AlterConfigsResponseResourceResponse{
+		ErrorMessage: kwire.StringOf(""),
+	}
 }
 
 func (m *AlterConfigsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -93,7 +139,7 @@ func (m *AlterConfigsResponse) encode(e *codec.Encoder, b []byte, version int16)
 		for j, list := 0, m.Responses; j < len(list); j++ {
 			elem := &list[j]
 			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-			b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 			b = append(b, byte(elem.ResourceType))
 			b = append(e.ClassicStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
 			if !elem.UnknownTags.IsEmpty() {
@@ -107,7 +153,7 @@ func (m *AlterConfigsResponse) encode(e *codec.Encoder, b []byte, version int16)
 		for j, list := 0, m.Responses; j < len(list); j++ {
 			elem := &list[j]
 			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-			b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 			b = append(b, byte(elem.ResourceType))
 			b = append(e.CompactStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
 			b = e.UnknownTags(b, elem.UnknownTags)
@@ -170,47 +216,4 @@ func (m *AlterConfigsResponse) decode(d *codec.Decoder, b []byte, i int, version
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// AlterConfigsResponseResourceResponse is an element of
-// AlterConfigsResponse.Responses.
-//
-//	field         versions  wire type
-//	ErrorCode     0+        int16
-//	ErrorMessage  0+        string, nullable
-//	ResourceType  0+        int8
-//	ResourceName  0+        string
-type AlterConfigsResponseResourceResponse struct {
-	// Error code for this resource; 0 means that its overrides are replaced.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Can be null, default "".
-	ErrorMessage kwire.NullString
-
-	// Kind of resource, as in the request: 2 topic, 4 broker, 16 client
-	// metrics, 32 group.
-	ResourceType int8
-
-	// Resource name copied from the request.
-	ResourceName string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterConfigsResponseResourceResponse returns an
-// AlterConfigsResponseResourceResponse with all fields set to their defaults.
-func NewAlterConfigsResponseResourceResponse() *AlterConfigsResponseResourceResponse {
-	m := new(AlterConfigsResponseResourceResponse)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterConfigsResponseResourceResponse) SetDefaults() {
-	*m = AlterConfigsResponseResourceResponse{
-		ErrorMessage: kwire.StringOf(""),
-	}
 }

@@ -17,6 +17,9 @@ import (
 // Version 1 lets the caller forbid moves that change the number of replicas
 // (KIP-860).
 //
+// The zero value differs from the defaults in TimeoutMs and
+// AllowReplicationFactorChange; see [NewAlterPartitionReassignmentsRequest].
+//
 //	field                         versions  wire type
 //	TimeoutMs                     0+        int32
 //	AllowReplicationFactorChange  1+        bool
@@ -40,6 +43,41 @@ type AlterPartitionReassignmentsRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AlterPartitionReassignmentsRequestReassignableTopic is an element of
+// AlterPartitionReassignmentsRequest.Topics.
+//
+//	field       versions  wire type
+//	Name        0+        string
+//	Partitions  0+        []ReassignablePartition
+type AlterPartitionReassignmentsRequestReassignableTopic struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// Partitions of the topic to move, each with its future replicas.
+	Partitions []AlterPartitionReassignmentsRequestReassignablePartition
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AlterPartitionReassignmentsRequestReassignablePartition is an element of
+// AlterPartitionReassignmentsRequestReassignableTopic.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  0+        int32
+//	Replicas        0+        []int32, nullable
+type AlterPartitionReassignmentsRequestReassignablePartition struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Node IDs of the brokers that should hold the replicas, preferred leader
+	// first; null cancels the current move.
+	//
+	// Can be null, default null.
+	Replicas []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewAlterPartitionReassignmentsRequest returns an
 // AlterPartitionReassignmentsRequest with all fields set to their defaults.
 func NewAlterPartitionReassignmentsRequest() *AlterPartitionReassignmentsRequest {
@@ -56,7 +94,7 @@ var alterPartitionReassignmentsRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  0,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -74,7 +112,7 @@ func (m *AlterPartitionReassignmentsRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterPartitionReassignmentsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&alterPartitionReassignmentsRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&alterPartitionReassignmentsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -94,7 +132,7 @@ func (m *AlterPartitionReassignmentsRequest) Decode(src []byte, version int16) e
 
 // DecodeWith is like Decode but takes flags.
 func (m *AlterPartitionReassignmentsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&alterPartitionReassignmentsRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&alterPartitionReassignmentsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -104,7 +142,31 @@ func (m *AlterPartitionReassignmentsRequest) DecodeWith(src []byte, version int1
 	return d.End(src, i, &alterPartitionReassignmentsRequestInfo, version)
 }
 
-// alterPartitionReassignmentsRequestSlabs allocates the slices inside array elements, many at once.
+// NewAlterPartitionReassignmentsRequestReassignableTopic returns an
+// AlterPartitionReassignmentsRequestReassignableTopic with all fields set to
+// their defaults.
+func NewAlterPartitionReassignmentsRequestReassignableTopic() *AlterPartitionReassignmentsRequestReassignableTopic {
+	return new(AlterPartitionReassignmentsRequestReassignableTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterPartitionReassignmentsRequestReassignableTopic) SetDefaults() {
+	*m = AlterPartitionReassignmentsRequestReassignableTopic{}
+}
+
+// NewAlterPartitionReassignmentsRequestReassignablePartition returns an
+// AlterPartitionReassignmentsRequestReassignablePartition with all fields set
+// to their defaults.
+func NewAlterPartitionReassignmentsRequestReassignablePartition() *AlterPartitionReassignmentsRequestReassignablePartition {
+	return new(AlterPartitionReassignmentsRequestReassignablePartition)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterPartitionReassignmentsRequestReassignablePartition) SetDefaults() {
+	*m = AlterPartitionReassignmentsRequestReassignablePartition{}
+}
+
+// alterPartitionReassignmentsRequestSlabs batches the allocations of nested slices.
 type alterPartitionReassignmentsRequestSlabs struct {
 	alterPartitionReassignmentsRequestReassignablePartitionList codec.Slab[AlterPartitionReassignmentsRequestReassignablePartition]
 	int32s                                                      codec.Slab[int32]
@@ -139,6 +201,8 @@ func (m *AlterPartitionReassignmentsRequest) decode(d *codec.Decoder, b []byte, 
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]AlterPartitionReassignmentsRequestReassignableTopic, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -147,34 +211,6 @@ func (m *AlterPartitionReassignmentsRequest) decode(d *codec.Decoder, b []byte, 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AlterPartitionReassignmentsRequestReassignableTopic is an element of
-// AlterPartitionReassignmentsRequest.Topics.
-//
-//	field       versions  wire type
-//	Name        0+        string
-//	Partitions  0+        []ReassignablePartition
-type AlterPartitionReassignmentsRequestReassignableTopic struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// Partitions of the topic to move, each with its future replicas.
-	Partitions []AlterPartitionReassignmentsRequestReassignablePartition
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterPartitionReassignmentsRequestReassignableTopic returns an
-// AlterPartitionReassignmentsRequestReassignableTopic with all fields set to
-// their defaults.
-func NewAlterPartitionReassignmentsRequestReassignableTopic() *AlterPartitionReassignmentsRequestReassignableTopic {
-	return new(AlterPartitionReassignmentsRequestReassignableTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterPartitionReassignmentsRequestReassignableTopic) SetDefaults() {
-	*m = AlterPartitionReassignmentsRequestReassignableTopic{}
 }
 
 func (m *AlterPartitionReassignmentsRequestReassignableTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -201,6 +237,8 @@ func (m *AlterPartitionReassignmentsRequestReassignableTopic) decode(d *codec.De
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions")
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.alterPartitionReassignmentsRequestReassignablePartitionList.Make(n, groups, (len(b)-i)/6)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
 	}
 	m.Partitions = m.Partitions[:n]
 	partitionsLeft := codec.Groups(groups, len(m.Partitions))
@@ -219,35 +257,4 @@ func (m *AlterPartitionReassignmentsRequestReassignableTopic) decode(d *codec.De
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AlterPartitionReassignmentsRequestReassignablePartition is an element of
-// AlterPartitionReassignmentsRequestReassignableTopic.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  0+        int32
-//	Replicas        0+        []int32, nullable
-type AlterPartitionReassignmentsRequestReassignablePartition struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Node IDs of the brokers that should hold the replicas, preferred leader
-	// first; null cancels the current move.
-	//
-	// Can be null, default null.
-	Replicas []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterPartitionReassignmentsRequestReassignablePartition returns an
-// AlterPartitionReassignmentsRequestReassignablePartition with all fields set
-// to their defaults.
-func NewAlterPartitionReassignmentsRequestReassignablePartition() *AlterPartitionReassignmentsRequestReassignablePartition {
-	return new(AlterPartitionReassignmentsRequestReassignablePartition)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterPartitionReassignmentsRequestReassignablePartition) SetDefaults() {
-	*m = AlterPartitionReassignmentsRequestReassignablePartition{}
 }

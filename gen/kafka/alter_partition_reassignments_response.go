@@ -17,6 +17,9 @@ import (
 //
 // Version 1 repeats AllowReplicationFactorChange of the request (KIP-860).
 //
+// The zero value differs from the defaults in AllowReplicationFactorChange and
+// ErrorMessage; see [NewAlterPartitionReassignmentsResponse].
+//
 //	field                         versions  wire type
 //	ThrottleTimeMs                0+        int32
 //	AllowReplicationFactorChange  1+        bool
@@ -49,6 +52,50 @@ type AlterPartitionReassignmentsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AlterPartitionReassignmentsResponseReassignableTopicResponse is an element
+// of AlterPartitionReassignmentsResponse.Responses.
+//
+//	field       versions  wire type
+//	Name        0+        string
+//	Partitions  0+        []ReassignablePartitionResponse
+type AlterPartitionReassignmentsResponseReassignableTopicResponse struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// Outcome for each partition of this topic.
+	Partitions []AlterPartitionReassignmentsResponseReassignablePartitionResponse
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AlterPartitionReassignmentsResponseReassignablePartitionResponse is an
+// element of
+// AlterPartitionReassignmentsResponseReassignableTopicResponse.Partitions.
+//
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewAlterPartitionReassignmentsResponseReassignablePartitionResponse].
+//
+//	field           versions  wire type
+//	PartitionIndex  0+        int32
+//	ErrorCode       0+        int16
+//	ErrorMessage    0+        string, nullable
+type AlterPartitionReassignmentsResponseReassignablePartitionResponse struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Error code for this partition; 0 means that the move is started or
+	// canceled as requested.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Can be null, default "".
+	ErrorMessage kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewAlterPartitionReassignmentsResponse returns an
 // AlterPartitionReassignmentsResponse with all fields set to their defaults.
 func NewAlterPartitionReassignmentsResponse() *AlterPartitionReassignmentsResponse {
@@ -64,7 +111,7 @@ var alterPartitionReassignmentsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -82,7 +129,7 @@ func (m *AlterPartitionReassignmentsResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterPartitionReassignmentsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&alterPartitionReassignmentsResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&alterPartitionReassignmentsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -102,7 +149,7 @@ func (m *AlterPartitionReassignmentsResponse) Decode(src []byte, version int16) 
 
 // DecodeWith is like Decode but takes flags.
 func (m *AlterPartitionReassignmentsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&alterPartitionReassignmentsResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&alterPartitionReassignmentsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -112,7 +159,35 @@ func (m *AlterPartitionReassignmentsResponse) DecodeWith(src []byte, version int
 	return d.End(src, i, &alterPartitionReassignmentsResponseInfo, version)
 }
 
-// alterPartitionReassignmentsResponseSlabs allocates the slices inside array elements, many at once.
+// NewAlterPartitionReassignmentsResponseReassignableTopicResponse returns an
+// AlterPartitionReassignmentsResponseReassignableTopicResponse with all fields
+// set to their defaults.
+func NewAlterPartitionReassignmentsResponseReassignableTopicResponse() *AlterPartitionReassignmentsResponseReassignableTopicResponse {
+	return new(AlterPartitionReassignmentsResponseReassignableTopicResponse)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterPartitionReassignmentsResponseReassignableTopicResponse) SetDefaults() {
+	*m = AlterPartitionReassignmentsResponseReassignableTopicResponse{}
+}
+
+// NewAlterPartitionReassignmentsResponseReassignablePartitionResponse returns
+// an AlterPartitionReassignmentsResponseReassignablePartitionResponse with all
+// fields set to their defaults.
+func NewAlterPartitionReassignmentsResponseReassignablePartitionResponse() *AlterPartitionReassignmentsResponseReassignablePartitionResponse {
+	m := new(AlterPartitionReassignmentsResponseReassignablePartitionResponse)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterPartitionReassignmentsResponseReassignablePartitionResponse) SetDefaults() {
+	*m = AlterPartitionReassignmentsResponseReassignablePartitionResponse{
+		ErrorMessage: kwire.StringOf(""),
+	}
+}
+
+// alterPartitionReassignmentsResponseSlabs batches the allocations of nested slices.
 type alterPartitionReassignmentsResponseSlabs struct {
 	alterPartitionReassignmentsResponseReassignablePartitionResponseList codec.Slab[AlterPartitionReassignmentsResponseReassignablePartitionResponse]
 }
@@ -148,6 +223,8 @@ func (m *AlterPartitionReassignmentsResponse) decode(d *codec.Decoder, b []byte,
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Responses")
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = make([]AlterPartitionReassignmentsResponseReassignableTopicResponse, n)
+	} else if n > len(m.Responses) {
+		clear(m.Responses[len(m.Responses):n])
 	}
 	m.Responses = m.Responses[:n]
 	for j := range m.Responses {
@@ -156,34 +233,6 @@ func (m *AlterPartitionReassignmentsResponse) decode(d *codec.Decoder, b []byte,
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AlterPartitionReassignmentsResponseReassignableTopicResponse is an element
-// of AlterPartitionReassignmentsResponse.Responses.
-//
-//	field       versions  wire type
-//	Name        0+        string
-//	Partitions  0+        []ReassignablePartitionResponse
-type AlterPartitionReassignmentsResponseReassignableTopicResponse struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// Outcome for each partition of this topic.
-	Partitions []AlterPartitionReassignmentsResponseReassignablePartitionResponse
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterPartitionReassignmentsResponseReassignableTopicResponse returns an
-// AlterPartitionReassignmentsResponseReassignableTopicResponse with all fields
-// set to their defaults.
-func NewAlterPartitionReassignmentsResponseReassignableTopicResponse() *AlterPartitionReassignmentsResponseReassignableTopicResponse {
-	return new(AlterPartitionReassignmentsResponseReassignableTopicResponse)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterPartitionReassignmentsResponseReassignableTopicResponse) SetDefaults() {
-	*m = AlterPartitionReassignmentsResponseReassignableTopicResponse{}
 }
 
 func (m *AlterPartitionReassignmentsResponseReassignableTopicResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -198,7 +247,7 @@ func (m *AlterPartitionReassignmentsResponseReassignableTopicResponse) encode(e 
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
@@ -231,45 +280,4 @@ func (m *AlterPartitionReassignmentsResponseReassignableTopicResponse) decode(d 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AlterPartitionReassignmentsResponseReassignablePartitionResponse is an
-// element of
-// AlterPartitionReassignmentsResponseReassignableTopicResponse.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  0+        int32
-//	ErrorCode       0+        int16
-//	ErrorMessage    0+        string, nullable
-type AlterPartitionReassignmentsResponseReassignablePartitionResponse struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Error code for this partition; 0 means that the move is started or
-	// canceled as requested.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Can be null, default "".
-	ErrorMessage kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterPartitionReassignmentsResponseReassignablePartitionResponse returns
-// an AlterPartitionReassignmentsResponseReassignablePartitionResponse with all
-// fields set to their defaults.
-func NewAlterPartitionReassignmentsResponseReassignablePartitionResponse() *AlterPartitionReassignmentsResponseReassignablePartitionResponse {
-	m := new(AlterPartitionReassignmentsResponseReassignablePartitionResponse)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterPartitionReassignmentsResponseReassignablePartitionResponse) SetDefaults() {
-	*m = AlterPartitionReassignmentsResponseReassignablePartitionResponse{
-		ErrorMessage: kwire.StringOf(""),
-	}
 }

@@ -23,6 +23,9 @@ import (
 // Version 3 replaces NewIsr by NewIsrWithEpochs, so that a broker that has
 // restarted in the meantime is not added again by mistake (KIP-903).
 //
+// The zero value differs from the defaults in BrokerEpoch; see
+// [NewAlterPartitionRequest].
+//
 //	field        versions  wire type
 //	BrokerId     2+        int32
 //	BrokerEpoch  2+        int64
@@ -43,104 +46,6 @@ type AlterPartitionRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewAlterPartitionRequest returns an AlterPartitionRequest with all fields
-// set to their defaults.
-func NewAlterPartitionRequest() *AlterPartitionRequest {
-	m := new(AlterPartitionRequest)
-	m.SetDefaults()
-	return m
-}
-
-var alterPartitionRequestInfo = kwire.Info{
-	Name:           "AlterPartitionRequest",
-	Kind:           kwire.KindRequest,
-	APIKey:         56,
-	Lowest:         2,
-	Highest:        3,
-	FirstFlexible:  2,
-	Listeners:      "controller",
-	HeaderVersions: "\x02",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*AlterPartitionRequest) Info() kwire.Info { return alterPartitionRequestInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterPartitionRequest) SetDefaults() {
-	*m = AlterPartitionRequest{
-		BrokerEpoch: -1,
-	}
-}
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *AlterPartitionRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&alterPartitionRequestInfo, version) {
-		return dst, codec.Unsupported(&alterPartitionRequestInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &alterPartitionRequestInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *AlterPartitionRequest) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *AlterPartitionRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *AlterPartitionRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&alterPartitionRequestInfo, version) {
-		return codec.Unsupported(&alterPartitionRequestInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs alterPartitionRequestSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &alterPartitionRequestInfo, version)
-}
-
-// alterPartitionRequestSlabs allocates the slices inside array elements, many at once.
-type alterPartitionRequestSlabs struct {
-	alterPartitionRequestBrokerStateList   codec.Slab[AlterPartitionRequestBrokerState]
-	alterPartitionRequestPartitionDataList codec.Slab[AlterPartitionRequestPartitionData]
-	int32s                                 codec.Slab[int32]
-}
-
-func (m *AlterPartitionRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.BrokerEpoch))
-	b = codec.AppendCompactLen(b, len(m.Topics))
-	for j := range m.Topics {
-		if b = m.Topics[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Topics", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *AlterPartitionRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionRequestSlabs) int {
-	m.BrokerId, i = d.Int32(b, i, "BrokerId")
-	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]AlterPartitionRequestTopicData, n)
-	}
-	m.Topics = m.Topics[:n]
-	for j := range m.Topics {
-		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-			return d.InElement(i, "Topics", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // AlterPartitionRequestTopicData is an element of
 // AlterPartitionRequest.Topics.
 //
@@ -156,46 +61,6 @@ type AlterPartitionRequestTopicData struct {
 	Partitions []AlterPartitionRequestPartitionData
 
 	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterPartitionRequestTopicData returns an AlterPartitionRequestTopicData
-// with all fields set to their defaults.
-func NewAlterPartitionRequestTopicData() *AlterPartitionRequestTopicData {
-	return new(AlterPartitionRequestTopicData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterPartitionRequestTopicData) SetDefaults() { *m = AlterPartitionRequestTopicData{} }
-
-func (m *AlterPartitionRequestTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
-	b = codec.AppendCompactLen(b, len(m.Partitions))
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Partitions", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *AlterPartitionRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionRequestSlabs, groups int) int {
-	if len(b)-i < 16 {
-		return d.ShortRun(b, i, "TopicId:16")
-	}
-	m.TopicId = kwire.UUID(b[i:])
-	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 14, "Partitions")
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterPartitionRequestPartitionDataList.Make(n, groups, (len(b)-i)/14)
-	}
-	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
-			return d.InElement(i, "Partitions", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 // AlterPartitionRequestPartitionData is an element of
@@ -239,6 +104,100 @@ type AlterPartitionRequestPartitionData struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AlterPartitionRequestBrokerState is an element of
+// AlterPartitionRequestPartitionData.NewIsrWithEpochs.
+//
+// The zero value differs from the defaults in BrokerEpoch; see
+// [NewAlterPartitionRequestBrokerState].
+//
+//	field        versions  wire type
+//	BrokerId     3+        int32
+//	BrokerEpoch  3+        int64
+type AlterPartitionRequestBrokerState struct {
+	// Node ID of a broker that should be in sync.
+	//
+	// Versions 3+.
+	BrokerId int32
+
+	// Broker epoch from the fetch requests of this replica, which the
+	// controller compares with its own data; -1 when there is none.
+	//
+	// Versions 3+, default -1.
+	BrokerEpoch int64
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewAlterPartitionRequest returns an AlterPartitionRequest with all fields
+// set to their defaults.
+func NewAlterPartitionRequest() *AlterPartitionRequest {
+	m := new(AlterPartitionRequest)
+	m.SetDefaults()
+	return m
+}
+
+var alterPartitionRequestInfo = kwire.Info{
+	Name:           "AlterPartitionRequest",
+	Kind:           kwire.KindRequest,
+	APIKey:         56,
+	Lowest:         2,
+	Highest:        3,
+	FirstFlexible:  2,
+	Listeners:      "controller",
+	HeaderVersions: "\x02", // header v2
+}
+
+// Info returns the name, API key and versions of the message.
+func (*AlterPartitionRequest) Info() kwire.Info { return alterPartitionRequestInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterPartitionRequest) SetDefaults() {
+	*m = AlterPartitionRequest{
+		BrokerEpoch: -1,
+	}
+}
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *AlterPartitionRequest) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 2 || version > 3 {
+		return dst, codec.Unsupported(&alterPartitionRequestInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &alterPartitionRequestInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *AlterPartitionRequest) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *AlterPartitionRequest) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *AlterPartitionRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 2 || version > 3 {
+		return codec.Unsupported(&alterPartitionRequestInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs alterPartitionRequestSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &alterPartitionRequestInfo, version)
+}
+
+// NewAlterPartitionRequestTopicData returns an AlterPartitionRequestTopicData
+// with all fields set to their defaults.
+func NewAlterPartitionRequestTopicData() *AlterPartitionRequestTopicData {
+	return new(AlterPartitionRequestTopicData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterPartitionRequestTopicData) SetDefaults() { *m = AlterPartitionRequestTopicData{} }
+
 // NewAlterPartitionRequestPartitionData returns an
 // AlterPartitionRequestPartitionData with all fields set to their defaults.
 func NewAlterPartitionRequestPartitionData() *AlterPartitionRequestPartitionData {
@@ -247,6 +206,93 @@ func NewAlterPartitionRequestPartitionData() *AlterPartitionRequestPartitionData
 
 // SetDefaults sets all fields to their defaults.
 func (m *AlterPartitionRequestPartitionData) SetDefaults() { *m = AlterPartitionRequestPartitionData{} }
+
+// NewAlterPartitionRequestBrokerState returns an
+// AlterPartitionRequestBrokerState with all fields set to their defaults.
+func NewAlterPartitionRequestBrokerState() *AlterPartitionRequestBrokerState {
+	m := new(AlterPartitionRequestBrokerState)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterPartitionRequestBrokerState) SetDefaults() {
+	*m = AlterPartitionRequestBrokerState{
+		BrokerEpoch: -1,
+	}
+}
+
+// alterPartitionRequestSlabs batches the allocations of nested slices.
+type alterPartitionRequestSlabs struct {
+	alterPartitionRequestBrokerStateList   codec.Slab[AlterPartitionRequestBrokerState]
+	alterPartitionRequestPartitionDataList codec.Slab[AlterPartitionRequestPartitionData]
+	int32s                                 codec.Slab[int32]
+}
+
+func (m *AlterPartitionRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = codec.Extend(b, 12)
+	p := b[len(b)-12:]
+	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
+	binary.BigEndian.PutUint64(p[4:], uint64(m.BrokerEpoch))
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	for j := range m.Topics {
+		if b = m.Topics[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *AlterPartitionRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionRequestSlabs) int {
+	m.BrokerId, i = d.Int32(b, i, "BrokerId")
+	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+	if n > cap(m.Topics) || m.Topics == nil {
+		m.Topics = make([]AlterPartitionRequestTopicData, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
+	}
+	m.Topics = m.Topics[:n]
+	for j := range m.Topics {
+		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+			return d.InElement(i, "Topics", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+func (m *AlterPartitionRequestTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = append(b, m.TopicId[:]...)
+	b = codec.AppendCompactLen(b, len(m.Partitions))
+	for j := range m.Partitions {
+		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Partitions", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *AlterPartitionRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionRequestSlabs, groups int) int {
+	if len(b)-i < 16 {
+		return d.ShortRun(b, i, "TopicId:16")
+	}
+	m.TopicId = kwire.UUID(b[i:])
+	i += 16
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 14, "Partitions")
+	if n > cap(m.Partitions) || m.Partitions == nil {
+		m.Partitions = slabs.alterPartitionRequestPartitionDataList.Make(n, groups, (len(b)-i)/14)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
+	}
+	m.Partitions = m.Partitions[:n]
+	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	for j := range m.Partitions {
+		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
 
 func (m *AlterPartitionRequestPartitionData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 8)
@@ -325,40 +371,4 @@ func (m *AlterPartitionRequestPartitionData) decode(d *codec.Decoder, b []byte, 
 	m.PartitionEpoch = int32(binary.BigEndian.Uint32(p[1:]))
 	i += 5
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AlterPartitionRequestBrokerState is an element of
-// AlterPartitionRequestPartitionData.NewIsrWithEpochs.
-//
-//	field        versions  wire type
-//	BrokerId     3+        int32
-//	BrokerEpoch  3+        int64
-type AlterPartitionRequestBrokerState struct {
-	// Node ID of a broker that should be in sync.
-	//
-	// Versions 3+.
-	BrokerId int32
-
-	// Broker epoch from the fetch requests of this replica, which the
-	// controller compares with its own data; -1 when there is none.
-	//
-	// Versions 3+, default -1.
-	BrokerEpoch int64
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterPartitionRequestBrokerState returns an
-// AlterPartitionRequestBrokerState with all fields set to their defaults.
-func NewAlterPartitionRequestBrokerState() *AlterPartitionRequestBrokerState {
-	m := new(AlterPartitionRequestBrokerState)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterPartitionRequestBrokerState) SetDefaults() {
-	*m = AlterPartitionRequestBrokerState{
-		BrokerEpoch: -1,
-	}
 }

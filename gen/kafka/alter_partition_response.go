@@ -42,94 +42,6 @@ type AlterPartitionResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewAlterPartitionResponse returns an AlterPartitionResponse with all fields
-// set to their defaults.
-func NewAlterPartitionResponse() *AlterPartitionResponse { return new(AlterPartitionResponse) }
-
-var alterPartitionResponseInfo = kwire.Info{
-	Name:           "AlterPartitionResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         56,
-	Lowest:         2,
-	Highest:        3,
-	FirstFlexible:  2,
-	HeaderVersions: "\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*AlterPartitionResponse) Info() kwire.Info { return alterPartitionResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterPartitionResponse) SetDefaults() { *m = AlterPartitionResponse{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *AlterPartitionResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&alterPartitionResponseInfo, version) {
-		return dst, codec.Unsupported(&alterPartitionResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &alterPartitionResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *AlterPartitionResponse) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *AlterPartitionResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *AlterPartitionResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&alterPartitionResponseInfo, version) {
-		return codec.Unsupported(&alterPartitionResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs alterPartitionResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &alterPartitionResponseInfo, version)
-}
-
-// alterPartitionResponseSlabs allocates the slices inside array elements, many at once.
-type alterPartitionResponseSlabs struct {
-	alterPartitionResponsePartitionDataList codec.Slab[AlterPartitionResponsePartitionData]
-	int32s                                  codec.Slab[int32]
-}
-
-func (m *AlterPartitionResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = codec.AppendCompactLen(b, len(m.Topics))
-	for j := range m.Topics {
-		if b = m.Topics[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Topics", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *AlterPartitionResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionResponseSlabs) int {
-	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]AlterPartitionResponseTopicData, n)
-	}
-	m.Topics = m.Topics[:n]
-	for j := range m.Topics {
-		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-			return d.InElement(i, "Topics", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // AlterPartitionResponseTopicData is an element of
 // AlterPartitionResponse.Topics.
 //
@@ -145,80 +57,6 @@ type AlterPartitionResponseTopicData struct {
 	Partitions []AlterPartitionResponsePartitionData
 
 	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterPartitionResponseTopicData returns an
-// AlterPartitionResponseTopicData with all fields set to their defaults.
-func NewAlterPartitionResponseTopicData() *AlterPartitionResponseTopicData {
-	return new(AlterPartitionResponseTopicData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterPartitionResponseTopicData) SetDefaults() { *m = AlterPartitionResponseTopicData{} }
-
-func (m *AlterPartitionResponseTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
-	b = codec.AppendCompactLen(b, len(m.Partitions))
-	for j, list := 0, m.Partitions; j < len(list); j++ {
-		elem := &list[j]
-		b = codec.Extend(b, 14)
-		p := b[len(b)-14:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
-		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
-		b = codec.AppendCompactInt32s(b, elem.Isr)
-		b = codec.Extend(b, 5)
-		p = b[len(b)-5:]
-		p[0] = byte(elem.LeaderRecoveryState)
-		binary.BigEndian.PutUint32(p[1:], uint32(elem.PartitionEpoch))
-		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
-		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
-			return e.InElement(b, "Partitions", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *AlterPartitionResponseTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionResponseSlabs, groups int) int {
-	if len(b)-i < 16 {
-		return d.ShortRun(b, i, "TopicId:16")
-	}
-	m.TopicId = kwire.UUID(b[i:])
-	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Partitions")
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterPartitionResponsePartitionDataList.Make(n, groups, (len(b)-i)/21)
-	}
-	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
-	for j, list := 0, m.Partitions; j < len(list); j++ {
-		elem := &list[j]
-		if len(b)-i < 14 {
-			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 LeaderId:4 LeaderEpoch:4"), "Partitions", j)
-		}
-		p := b[i : i+14]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
-		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
-		i += 14
-		i = d.CompactInt32s(b, i, &elem.Isr, &slabs.int32s, partitionsLeft-j, "Isr")
-		if i < 0 || len(b)-i < 5 {
-			return d.InElement(d.ShortRun(b, i, "LeaderRecoveryState:1 PartitionEpoch:4"), "Partitions", j)
-		}
-		p = b[i : i+5]
-		elem.LeaderRecoveryState = int8(p[0])
-		elem.PartitionEpoch = int32(binary.BigEndian.Uint32(p[1:]))
-		i += 5
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
-		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
-			return d.InElement(i, "Partitions", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 // AlterPartitionResponsePartitionData is an element of
@@ -258,6 +96,67 @@ type AlterPartitionResponsePartitionData struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// NewAlterPartitionResponse returns an AlterPartitionResponse with all fields
+// set to their defaults.
+func NewAlterPartitionResponse() *AlterPartitionResponse { return new(AlterPartitionResponse) }
+
+var alterPartitionResponseInfo = kwire.Info{
+	Name:           "AlterPartitionResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         56,
+	Lowest:         2,
+	Highest:        3,
+	FirstFlexible:  2,
+	HeaderVersions: "\x01", // header v1
+}
+
+// Info returns the name, API key and versions of the message.
+func (*AlterPartitionResponse) Info() kwire.Info { return alterPartitionResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterPartitionResponse) SetDefaults() { *m = AlterPartitionResponse{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *AlterPartitionResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 2 || version > 3 {
+		return dst, codec.Unsupported(&alterPartitionResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &alterPartitionResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *AlterPartitionResponse) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *AlterPartitionResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *AlterPartitionResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 2 || version > 3 {
+		return codec.Unsupported(&alterPartitionResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs alterPartitionResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &alterPartitionResponseInfo, version)
+}
+
+// NewAlterPartitionResponseTopicData returns an
+// AlterPartitionResponseTopicData with all fields set to their defaults.
+func NewAlterPartitionResponseTopicData() *AlterPartitionResponseTopicData {
+	return new(AlterPartitionResponseTopicData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterPartitionResponseTopicData) SetDefaults() { *m = AlterPartitionResponseTopicData{} }
+
 // NewAlterPartitionResponsePartitionData returns an
 // AlterPartitionResponsePartitionData with all fields set to their defaults.
 func NewAlterPartitionResponsePartitionData() *AlterPartitionResponsePartitionData {
@@ -267,4 +166,109 @@ func NewAlterPartitionResponsePartitionData() *AlterPartitionResponsePartitionDa
 // SetDefaults sets all fields to their defaults.
 func (m *AlterPartitionResponsePartitionData) SetDefaults() {
 	*m = AlterPartitionResponsePartitionData{}
+}
+
+// alterPartitionResponseSlabs batches the allocations of nested slices.
+type alterPartitionResponseSlabs struct {
+	alterPartitionResponsePartitionDataList codec.Slab[AlterPartitionResponsePartitionData]
+	int32s                                  codec.Slab[int32]
+}
+
+func (m *AlterPartitionResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = codec.Extend(b, 6)
+	p := b[len(b)-6:]
+	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
+	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	for j := range m.Topics {
+		if b = m.Topics[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *AlterPartitionResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionResponseSlabs) int {
+	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+	if n > cap(m.Topics) || m.Topics == nil {
+		m.Topics = make([]AlterPartitionResponseTopicData, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
+	}
+	m.Topics = m.Topics[:n]
+	for j := range m.Topics {
+		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+			return d.InElement(i, "Topics", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+func (m *AlterPartitionResponseTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = append(b, m.TopicId[:]...)
+	b = codec.AppendCompactLen(b, len(m.Partitions))
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 14)
+		p := b[len(b)-14:]
+		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
+		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
+		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
+		b = codec.AppendCompactInt32s(b, elem.Isr)
+		b = codec.Extend(b, 5)
+		p = b[len(b)-5:]
+		p[0] = byte(elem.LeaderRecoveryState)
+		binary.BigEndian.PutUint32(p[1:], uint32(elem.PartitionEpoch))
+		if elem.UnknownTags.IsEmpty() {
+			b = append(b, 0)
+		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
+			return e.InElement(b, "Partitions", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *AlterPartitionResponseTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionResponseSlabs, groups int) int {
+	if len(b)-i < 16 {
+		return d.ShortRun(b, i, "TopicId:16")
+	}
+	m.TopicId = kwire.UUID(b[i:])
+	i += 16
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Partitions")
+	if n > cap(m.Partitions) || m.Partitions == nil {
+		m.Partitions = slabs.alterPartitionResponsePartitionDataList.Make(n, groups, (len(b)-i)/21)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
+	}
+	m.Partitions = m.Partitions[:n]
+	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 14 {
+			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 LeaderId:4 LeaderEpoch:4"), "Partitions", j)
+		}
+		p := b[i : i+14]
+		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
+		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
+		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
+		i += 14
+		i = d.CompactInt32s(b, i, &elem.Isr, &slabs.int32s, partitionsLeft-j, "Isr")
+		if i < 0 || len(b)-i < 5 {
+			return d.InElement(d.ShortRun(b, i, "LeaderRecoveryState:1 PartitionEpoch:4"), "Partitions", j)
+		}
+		p = b[i : i+5]
+		elem.LeaderRecoveryState = int8(p[0])
+		elem.PartitionEpoch = int32(binary.BigEndian.Uint32(p[1:]))
+		i += 5
+		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			i++
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -28,6 +28,42 @@ type AlterReplicaLogDirsRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AlterReplicaLogDirsRequestAlterReplicaLogDir is an element of
+// AlterReplicaLogDirsRequest.Dirs.
+//
+//	field   versions  wire type
+//	Path    1+        string
+//	Topics  1+        []AlterReplicaLogDirTopic
+type AlterReplicaLogDirsRequestAlterReplicaLogDir struct {
+	// Absolute path of the log directory on the broker, one of its log.dirs.
+	//
+	// Key of the element.
+	Path string
+
+	// Replicas to move to this directory, grouped by topic.
+	Topics []AlterReplicaLogDirsRequestAlterReplicaLogDirTopic
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AlterReplicaLogDirsRequestAlterReplicaLogDirTopic is an element of
+// AlterReplicaLogDirsRequestAlterReplicaLogDir.Topics.
+//
+//	field       versions  wire type
+//	Name        1+        string
+//	Partitions  1+        []int32
+type AlterReplicaLogDirsRequestAlterReplicaLogDirTopic struct {
+	// Name of the topic that this entry describes.
+	//
+	// Key of the element.
+	Name string
+
+	// Numbers of the partitions whose replica should move there.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewAlterReplicaLogDirsRequest returns an AlterReplicaLogDirsRequest with all
 // fields set to their defaults.
 func NewAlterReplicaLogDirsRequest() *AlterReplicaLogDirsRequest {
@@ -42,7 +78,7 @@ var alterReplicaLogDirsRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  2,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -53,7 +89,7 @@ func (m *AlterReplicaLogDirsRequest) SetDefaults() { *m = AlterReplicaLogDirsReq
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterReplicaLogDirsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&alterReplicaLogDirsRequestInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return dst, codec.Unsupported(&alterReplicaLogDirsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -73,7 +109,7 @@ func (m *AlterReplicaLogDirsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AlterReplicaLogDirsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&alterReplicaLogDirsRequestInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&alterReplicaLogDirsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -83,7 +119,31 @@ func (m *AlterReplicaLogDirsRequest) DecodeWith(src []byte, version int16, flags
 	return d.End(src, i, &alterReplicaLogDirsRequestInfo, version)
 }
 
-// alterReplicaLogDirsRequestSlabs allocates the slices inside array elements, many at once.
+// NewAlterReplicaLogDirsRequestAlterReplicaLogDir returns an
+// AlterReplicaLogDirsRequestAlterReplicaLogDir with all fields set to their
+// defaults.
+func NewAlterReplicaLogDirsRequestAlterReplicaLogDir() *AlterReplicaLogDirsRequestAlterReplicaLogDir {
+	return new(AlterReplicaLogDirsRequestAlterReplicaLogDir)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) SetDefaults() {
+	*m = AlterReplicaLogDirsRequestAlterReplicaLogDir{}
+}
+
+// NewAlterReplicaLogDirsRequestAlterReplicaLogDirTopic returns an
+// AlterReplicaLogDirsRequestAlterReplicaLogDirTopic with all fields set to
+// their defaults.
+func NewAlterReplicaLogDirsRequestAlterReplicaLogDirTopic() *AlterReplicaLogDirsRequestAlterReplicaLogDirTopic {
+	return new(AlterReplicaLogDirsRequestAlterReplicaLogDirTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterReplicaLogDirsRequestAlterReplicaLogDirTopic) SetDefaults() {
+	*m = AlterReplicaLogDirsRequestAlterReplicaLogDirTopic{}
+}
+
+// alterReplicaLogDirsRequestSlabs batches the allocations of nested slices.
 type alterReplicaLogDirsRequestSlabs struct {
 	alterReplicaLogDirsRequestAlterReplicaLogDirTopicList codec.Slab[AlterReplicaLogDirsRequestAlterReplicaLogDirTopic]
 	int32s                                                codec.Slab[int32]
@@ -113,6 +173,8 @@ func (m *AlterReplicaLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, v
 	n, i := d.ArrayLen(b, i, form, 3, "Dirs")
 	if n > cap(m.Dirs) || m.Dirs == nil {
 		m.Dirs = make([]AlterReplicaLogDirsRequestAlterReplicaLogDir, n)
+	} else if n > len(m.Dirs) {
+		clear(m.Dirs[len(m.Dirs):n])
 	}
 	m.Dirs = m.Dirs[:n]
 	if version <= 1 {
@@ -129,36 +191,6 @@ func (m *AlterReplicaLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, v
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// AlterReplicaLogDirsRequestAlterReplicaLogDir is an element of
-// AlterReplicaLogDirsRequest.Dirs.
-//
-//	field   versions  wire type
-//	Path    1+        string
-//	Topics  1+        []AlterReplicaLogDirTopic
-type AlterReplicaLogDirsRequestAlterReplicaLogDir struct {
-	// Absolute path of the log directory on the broker, one of its log.dirs.
-	//
-	// Key of the element.
-	Path string
-
-	// Replicas to move to this directory, grouped by topic.
-	Topics []AlterReplicaLogDirsRequestAlterReplicaLogDirTopic
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterReplicaLogDirsRequestAlterReplicaLogDir returns an
-// AlterReplicaLogDirsRequestAlterReplicaLogDir with all fields set to their
-// defaults.
-func NewAlterReplicaLogDirsRequestAlterReplicaLogDir() *AlterReplicaLogDirsRequestAlterReplicaLogDir {
-	return new(AlterReplicaLogDirsRequestAlterReplicaLogDir)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) SetDefaults() {
-	*m = AlterReplicaLogDirsRequestAlterReplicaLogDir{}
 }
 
 func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
@@ -187,6 +219,8 @@ func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) decodeClassic(d *codec.De
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.alterReplicaLogDirsRequestAlterReplicaLogDirTopicList.Make(n, groups, (len(b)-i)/6)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	topicsLeft := codec.Groups(groups, len(m.Topics))
@@ -226,6 +260,8 @@ func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) decodeFlexible(d *codec.D
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.alterReplicaLogDirsRequestAlterReplicaLogDirTopicList.Make(n, groups, (len(b)-i)/3)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	topicsLeft := codec.Groups(groups, len(m.Topics))
@@ -240,34 +276,4 @@ func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) decodeFlexible(d *codec.D
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AlterReplicaLogDirsRequestAlterReplicaLogDirTopic is an element of
-// AlterReplicaLogDirsRequestAlterReplicaLogDir.Topics.
-//
-//	field       versions  wire type
-//	Name        1+        string
-//	Partitions  1+        []int32
-type AlterReplicaLogDirsRequestAlterReplicaLogDirTopic struct {
-	// Name of the topic that this entry describes.
-	//
-	// Key of the element.
-	Name string
-
-	// Numbers of the partitions whose replica should move there.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterReplicaLogDirsRequestAlterReplicaLogDirTopic returns an
-// AlterReplicaLogDirsRequestAlterReplicaLogDirTopic with all fields set to
-// their defaults.
-func NewAlterReplicaLogDirsRequestAlterReplicaLogDirTopic() *AlterReplicaLogDirsRequestAlterReplicaLogDirTopic {
-	return new(AlterReplicaLogDirsRequestAlterReplicaLogDirTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterReplicaLogDirsRequestAlterReplicaLogDirTopic) SetDefaults() {
-	*m = AlterReplicaLogDirsRequestAlterReplicaLogDirTopic{}
 }

@@ -37,6 +37,38 @@ type AlterReplicaLogDirsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult is an element of
+// AlterReplicaLogDirsResponse.Results.
+//
+//	field       versions  wire type
+//	TopicName   1+        string
+//	Partitions  1+        []AlterReplicaLogDirPartitionResult
+type AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult struct {
+	// Name of the topic that this entry describes.
+	TopicName string
+
+	// Outcome for each partition of this topic.
+	Partitions []AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult is an element
+// of AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  1+        int32
+//	ErrorCode       1+        int16
+type AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewAlterReplicaLogDirsResponse returns an AlterReplicaLogDirsResponse with
 // all fields set to their defaults.
 func NewAlterReplicaLogDirsResponse() *AlterReplicaLogDirsResponse {
@@ -50,7 +82,7 @@ var alterReplicaLogDirsResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        2,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -61,7 +93,7 @@ func (m *AlterReplicaLogDirsResponse) SetDefaults() { *m = AlterReplicaLogDirsRe
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterReplicaLogDirsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&alterReplicaLogDirsResponseInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return dst, codec.Unsupported(&alterReplicaLogDirsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -81,7 +113,7 @@ func (m *AlterReplicaLogDirsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AlterReplicaLogDirsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&alterReplicaLogDirsResponseInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&alterReplicaLogDirsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -91,7 +123,31 @@ func (m *AlterReplicaLogDirsResponse) DecodeWith(src []byte, version int16, flag
 	return d.End(src, i, &alterReplicaLogDirsResponseInfo, version)
 }
 
-// alterReplicaLogDirsResponseSlabs allocates the slices inside array elements, many at once.
+// NewAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult returns an
+// AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult with all fields set
+// to their defaults.
+func NewAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult() *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult {
+	return new(AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) SetDefaults() {
+	*m = AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult{}
+}
+
+// NewAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult returns an
+// AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult with all fields
+// set to their defaults.
+func NewAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult() *AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult {
+	return new(AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult) SetDefaults() {
+	*m = AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult{}
+}
+
+// alterReplicaLogDirsResponseSlabs batches the allocations of nested slices.
 type alterReplicaLogDirsResponseSlabs struct {
 	alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList codec.Slab[AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult]
 }
@@ -122,6 +178,8 @@ func (m *AlterReplicaLogDirsResponse) decode(d *codec.Decoder, b []byte, i int, 
 	n, i := d.ArrayLen(b, i, form, 3, "Results")
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = make([]AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult, n)
+	} else if n > len(m.Results) {
+		clear(m.Results[len(m.Results):n])
 	}
 	m.Results = m.Results[:n]
 	if version <= 1 {
@@ -138,34 +196,6 @@ func (m *AlterReplicaLogDirsResponse) decode(d *codec.Decoder, b []byte, i int, 
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult is an element of
-// AlterReplicaLogDirsResponse.Results.
-//
-//	field       versions  wire type
-//	TopicName   1+        string
-//	Partitions  1+        []AlterReplicaLogDirPartitionResult
-type AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult struct {
-	// Name of the topic that this entry describes.
-	TopicName string
-
-	// Outcome for each partition of this topic.
-	Partitions []AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult returns an
-// AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult with all fields set
-// to their defaults.
-func NewAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult() *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult {
-	return new(AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) SetDefaults() {
-	*m = AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult{}
 }
 
 func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
@@ -254,32 +284,4 @@ func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) decodeFlexibl
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult is an element
-// of AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  1+        int32
-//	ErrorCode       1+        int16
-type AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult returns an
-// AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult with all fields
-// set to their defaults.
-func NewAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult() *AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult {
-	return new(AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult) SetDefaults() {
-	*m = AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult{}
 }

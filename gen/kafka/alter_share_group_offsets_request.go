@@ -28,6 +28,40 @@ type AlterShareGroupOffsetsRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AlterShareGroupOffsetsRequestTopic is an element of
+// AlterShareGroupOffsetsRequest.Topics.
+//
+//	field       versions  wire type
+//	TopicName   0+        string
+//	Partitions  0+        []AlterShareGroupOffsetsRequestPartition
+type AlterShareGroupOffsetsRequestTopic struct {
+	// Name of the topic that this entry describes.
+	//
+	// Key of the element.
+	TopicName string
+
+	// Partitions of this topic with the offset to set for each.
+	Partitions []AlterShareGroupOffsetsRequestPartition
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AlterShareGroupOffsetsRequestPartition is an element of
+// AlterShareGroupOffsetsRequestTopic.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  0+        int32
+//	StartOffset     0+        int64
+type AlterShareGroupOffsetsRequestPartition struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Offset at which the group should start to read this partition.
+	StartOffset int64
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewAlterShareGroupOffsetsRequest returns an AlterShareGroupOffsetsRequest
 // with all fields set to their defaults.
 func NewAlterShareGroupOffsetsRequest() *AlterShareGroupOffsetsRequest {
@@ -42,7 +76,7 @@ var alterShareGroupOffsetsRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -53,7 +87,7 @@ func (m *AlterShareGroupOffsetsRequest) SetDefaults() { *m = AlterShareGroupOffs
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterShareGroupOffsetsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&alterShareGroupOffsetsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&alterShareGroupOffsetsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -73,7 +107,7 @@ func (m *AlterShareGroupOffsetsRequest) Decode(src []byte, version int16) error 
 
 // DecodeWith is like Decode but takes flags.
 func (m *AlterShareGroupOffsetsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&alterShareGroupOffsetsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&alterShareGroupOffsetsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -83,7 +117,28 @@ func (m *AlterShareGroupOffsetsRequest) DecodeWith(src []byte, version int16, fl
 	return d.End(src, i, &alterShareGroupOffsetsRequestInfo, version)
 }
 
-// alterShareGroupOffsetsRequestSlabs allocates the slices inside array elements, many at once.
+// NewAlterShareGroupOffsetsRequestTopic returns an
+// AlterShareGroupOffsetsRequestTopic with all fields set to their defaults.
+func NewAlterShareGroupOffsetsRequestTopic() *AlterShareGroupOffsetsRequestTopic {
+	return new(AlterShareGroupOffsetsRequestTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterShareGroupOffsetsRequestTopic) SetDefaults() { *m = AlterShareGroupOffsetsRequestTopic{} }
+
+// NewAlterShareGroupOffsetsRequestPartition returns an
+// AlterShareGroupOffsetsRequestPartition with all fields set to their
+// defaults.
+func NewAlterShareGroupOffsetsRequestPartition() *AlterShareGroupOffsetsRequestPartition {
+	return new(AlterShareGroupOffsetsRequestPartition)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterShareGroupOffsetsRequestPartition) SetDefaults() {
+	*m = AlterShareGroupOffsetsRequestPartition{}
+}
+
+// alterShareGroupOffsetsRequestSlabs batches the allocations of nested slices.
 type alterShareGroupOffsetsRequestSlabs struct {
 	alterShareGroupOffsetsRequestPartitionList codec.Slab[AlterShareGroupOffsetsRequestPartition]
 }
@@ -107,6 +162,8 @@ func (m *AlterShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i int
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]AlterShareGroupOffsetsRequestTopic, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -116,33 +173,6 @@ func (m *AlterShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i int
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// AlterShareGroupOffsetsRequestTopic is an element of
-// AlterShareGroupOffsetsRequest.Topics.
-//
-//	field       versions  wire type
-//	TopicName   0+        string
-//	Partitions  0+        []AlterShareGroupOffsetsRequestPartition
-type AlterShareGroupOffsetsRequestTopic struct {
-	// Name of the topic that this entry describes.
-	//
-	// Key of the element.
-	TopicName string
-
-	// Partitions of this topic with the offset to set for each.
-	Partitions []AlterShareGroupOffsetsRequestPartition
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterShareGroupOffsetsRequestTopic returns an
-// AlterShareGroupOffsetsRequestTopic with all fields set to their defaults.
-func NewAlterShareGroupOffsetsRequestTopic() *AlterShareGroupOffsetsRequestTopic {
-	return new(AlterShareGroupOffsetsRequestTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterShareGroupOffsetsRequestTopic) SetDefaults() { *m = AlterShareGroupOffsetsRequestTopic{} }
 
 func (m *AlterShareGroupOffsetsRequestTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
@@ -188,32 +218,4 @@ func (m *AlterShareGroupOffsetsRequestTopic) decode(d *codec.Decoder, b []byte, 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AlterShareGroupOffsetsRequestPartition is an element of
-// AlterShareGroupOffsetsRequestTopic.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  0+        int32
-//	StartOffset     0+        int64
-type AlterShareGroupOffsetsRequestPartition struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Offset at which the group should start to read this partition.
-	StartOffset int64
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterShareGroupOffsetsRequestPartition returns an
-// AlterShareGroupOffsetsRequestPartition with all fields set to their
-// defaults.
-func NewAlterShareGroupOffsetsRequestPartition() *AlterShareGroupOffsetsRequestPartition {
-	return new(AlterShareGroupOffsetsRequestPartition)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterShareGroupOffsetsRequestPartition) SetDefaults() {
-	*m = AlterShareGroupOffsetsRequestPartition{}
 }

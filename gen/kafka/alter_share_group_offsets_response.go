@@ -44,6 +44,52 @@ type AlterShareGroupOffsetsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AlterShareGroupOffsetsResponseTopic is an element of
+// AlterShareGroupOffsetsResponse.Responses.
+//
+//	field       versions  wire type
+//	TopicName   0+        string
+//	TopicId     0+        uuid
+//	Partitions  0+        []AlterShareGroupOffsetsResponsePartition
+type AlterShareGroupOffsetsResponseTopic struct {
+	// Name of the topic that this entry describes.
+	//
+	// Key of the element.
+	TopicName string
+
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	TopicId kwire.UUID
+
+	// Outcome for each partition of this topic.
+	Partitions []AlterShareGroupOffsetsResponsePartition
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AlterShareGroupOffsetsResponsePartition is an element of
+// AlterShareGroupOffsetsResponseTopic.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  0+        int32
+//	ErrorCode       0+        int16
+//	ErrorMessage    0+        string, nullable
+type AlterShareGroupOffsetsResponsePartition struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Can be null, default null.
+	ErrorMessage kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewAlterShareGroupOffsetsResponse returns an AlterShareGroupOffsetsResponse
 // with all fields set to their defaults.
 func NewAlterShareGroupOffsetsResponse() *AlterShareGroupOffsetsResponse {
@@ -57,7 +103,7 @@ var alterShareGroupOffsetsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -68,7 +114,7 @@ func (m *AlterShareGroupOffsetsResponse) SetDefaults() { *m = AlterShareGroupOff
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterShareGroupOffsetsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&alterShareGroupOffsetsResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&alterShareGroupOffsetsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -88,7 +134,7 @@ func (m *AlterShareGroupOffsetsResponse) Decode(src []byte, version int16) error
 
 // DecodeWith is like Decode but takes flags.
 func (m *AlterShareGroupOffsetsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&alterShareGroupOffsetsResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&alterShareGroupOffsetsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -98,7 +144,30 @@ func (m *AlterShareGroupOffsetsResponse) DecodeWith(src []byte, version int16, f
 	return d.End(src, i, &alterShareGroupOffsetsResponseInfo, version)
 }
 
-// alterShareGroupOffsetsResponseSlabs allocates the slices inside array elements, many at once.
+// NewAlterShareGroupOffsetsResponseTopic returns an
+// AlterShareGroupOffsetsResponseTopic with all fields set to their defaults.
+func NewAlterShareGroupOffsetsResponseTopic() *AlterShareGroupOffsetsResponseTopic {
+	return new(AlterShareGroupOffsetsResponseTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterShareGroupOffsetsResponseTopic) SetDefaults() {
+	*m = AlterShareGroupOffsetsResponseTopic{}
+}
+
+// NewAlterShareGroupOffsetsResponsePartition returns an
+// AlterShareGroupOffsetsResponsePartition with all fields set to their
+// defaults.
+func NewAlterShareGroupOffsetsResponsePartition() *AlterShareGroupOffsetsResponsePartition {
+	return new(AlterShareGroupOffsetsResponsePartition)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterShareGroupOffsetsResponsePartition) SetDefaults() {
+	*m = AlterShareGroupOffsetsResponsePartition{}
+}
+
+// alterShareGroupOffsetsResponseSlabs batches the allocations of nested slices.
 type alterShareGroupOffsetsResponseSlabs struct {
 	alterShareGroupOffsetsResponsePartitionList codec.Slab[AlterShareGroupOffsetsResponsePartition]
 }
@@ -128,6 +197,8 @@ func (m *AlterShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i in
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Responses")
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = make([]AlterShareGroupOffsetsResponseTopic, n)
+	} else if n > len(m.Responses) {
+		clear(m.Responses[len(m.Responses):n])
 	}
 	m.Responses = m.Responses[:n]
 	for j := range m.Responses {
@@ -136,40 +207,6 @@ func (m *AlterShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i in
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AlterShareGroupOffsetsResponseTopic is an element of
-// AlterShareGroupOffsetsResponse.Responses.
-//
-//	field       versions  wire type
-//	TopicName   0+        string
-//	TopicId     0+        uuid
-//	Partitions  0+        []AlterShareGroupOffsetsResponsePartition
-type AlterShareGroupOffsetsResponseTopic struct {
-	// Name of the topic that this entry describes.
-	//
-	// Key of the element.
-	TopicName string
-
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	TopicId kwire.UUID
-
-	// Outcome for each partition of this topic.
-	Partitions []AlterShareGroupOffsetsResponsePartition
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterShareGroupOffsetsResponseTopic returns an
-// AlterShareGroupOffsetsResponseTopic with all fields set to their defaults.
-func NewAlterShareGroupOffsetsResponseTopic() *AlterShareGroupOffsetsResponseTopic {
-	return new(AlterShareGroupOffsetsResponseTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterShareGroupOffsetsResponseTopic) SetDefaults() {
-	*m = AlterShareGroupOffsetsResponseTopic{}
 }
 
 func (m *AlterShareGroupOffsetsResponseTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -185,7 +222,7 @@ func (m *AlterShareGroupOffsetsResponseTopic) encode(e *codec.Encoder, b []byte,
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
@@ -223,39 +260,4 @@ func (m *AlterShareGroupOffsetsResponseTopic) decode(d *codec.Decoder, b []byte,
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AlterShareGroupOffsetsResponsePartition is an element of
-// AlterShareGroupOffsetsResponseTopic.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  0+        int32
-//	ErrorCode       0+        int16
-//	ErrorMessage    0+        string, nullable
-type AlterShareGroupOffsetsResponsePartition struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Can be null, default null.
-	ErrorMessage kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterShareGroupOffsetsResponsePartition returns an
-// AlterShareGroupOffsetsResponsePartition with all fields set to their
-// defaults.
-func NewAlterShareGroupOffsetsResponsePartition() *AlterShareGroupOffsetsResponsePartition {
-	return new(AlterShareGroupOffsetsResponsePartition)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterShareGroupOffsetsResponsePartition) SetDefaults() {
-	*m = AlterShareGroupOffsetsResponsePartition{}
 }

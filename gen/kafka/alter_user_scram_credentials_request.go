@@ -29,6 +29,53 @@ type AlterUserScramCredentialsRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AlterUserScramCredentialsRequestScramCredentialDeletion is an element of
+// AlterUserScramCredentialsRequest.Deletions.
+//
+//	field      versions  wire type
+//	Name       0+        string
+//	Mechanism  0+        int8
+type AlterUserScramCredentialsRequestScramCredentialDeletion struct {
+	// Name of the user whose credential is removed.
+	Name string
+
+	// SCRAM mechanism: 1 SCRAM-SHA-256, 2 SCRAM-SHA-512; 0 is unknown.
+	Mechanism int8
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AlterUserScramCredentialsRequestScramCredentialUpsertion is an element of
+// AlterUserScramCredentialsRequest.Upsertions.
+//
+//	field           versions  wire type
+//	Name            0+        string
+//	Mechanism       0+        int8
+//	Iterations      0+        int32
+//	Salt            0+        bytes
+//	SaltedPassword  0+        bytes
+type AlterUserScramCredentialsRequestScramCredentialUpsertion struct {
+	// Name of the user who gets the credential.
+	Name string
+
+	// SCRAM mechanism: 1 SCRAM-SHA-256, 2 SCRAM-SHA-512; 0 is unknown.
+	//
+	// See kenum.ScramMechanism for the values.
+	Mechanism int8
+
+	// Number of hashing rounds for SaltedPassword; brokers accept 4096 to
+	// 16384.
+	Iterations int32
+
+	// Random bytes that the client mixed into SaltedPassword.
+	Salt []byte
+
+	// Password hashed with Salt and Iterations, the SaltedPassword of RFC 5802.
+	SaltedPassword []byte
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewAlterUserScramCredentialsRequest returns an
 // AlterUserScramCredentialsRequest with all fields set to their defaults.
 func NewAlterUserScramCredentialsRequest() *AlterUserScramCredentialsRequest {
@@ -43,7 +90,7 @@ var alterUserScramCredentialsRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -56,7 +103,7 @@ func (m *AlterUserScramCredentialsRequest) SetDefaults() { *m = AlterUserScramCr
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterUserScramCredentialsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&alterUserScramCredentialsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&alterUserScramCredentialsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -71,10 +118,9 @@ func (m *AlterUserScramCredentialsRequest) EncodedSize(version int16) (int, erro
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *AlterUserScramCredentialsRequest) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&alterUserScramCredentialsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return nil, codec.Unsupported(&alterUserScramCredentialsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -89,13 +135,37 @@ func (m *AlterUserScramCredentialsRequest) Decode(src []byte, version int16) err
 
 // DecodeWith is like Decode but takes flags.
 func (m *AlterUserScramCredentialsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&alterUserScramCredentialsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&alterUserScramCredentialsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &alterUserScramCredentialsRequestInfo, version)
+}
+
+// NewAlterUserScramCredentialsRequestScramCredentialDeletion returns an
+// AlterUserScramCredentialsRequestScramCredentialDeletion with all fields set
+// to their defaults.
+func NewAlterUserScramCredentialsRequestScramCredentialDeletion() *AlterUserScramCredentialsRequestScramCredentialDeletion {
+	return new(AlterUserScramCredentialsRequestScramCredentialDeletion)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterUserScramCredentialsRequestScramCredentialDeletion) SetDefaults() {
+	*m = AlterUserScramCredentialsRequestScramCredentialDeletion{}
+}
+
+// NewAlterUserScramCredentialsRequestScramCredentialUpsertion returns an
+// AlterUserScramCredentialsRequestScramCredentialUpsertion with all fields set
+// to their defaults.
+func NewAlterUserScramCredentialsRequestScramCredentialUpsertion() *AlterUserScramCredentialsRequestScramCredentialUpsertion {
+	return new(AlterUserScramCredentialsRequestScramCredentialUpsertion)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterUserScramCredentialsRequestScramCredentialUpsertion) SetDefaults() {
+	*m = AlterUserScramCredentialsRequestScramCredentialUpsertion{}
 }
 
 func (m *AlterUserScramCredentialsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -173,73 +243,4 @@ func (m *AlterUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte, i 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AlterUserScramCredentialsRequestScramCredentialDeletion is an element of
-// AlterUserScramCredentialsRequest.Deletions.
-//
-//	field      versions  wire type
-//	Name       0+        string
-//	Mechanism  0+        int8
-type AlterUserScramCredentialsRequestScramCredentialDeletion struct {
-	// Name of the user whose credential is removed.
-	Name string
-
-	// SCRAM mechanism: 1 SCRAM-SHA-256, 2 SCRAM-SHA-512; 0 is unknown.
-	Mechanism int8
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterUserScramCredentialsRequestScramCredentialDeletion returns an
-// AlterUserScramCredentialsRequestScramCredentialDeletion with all fields set
-// to their defaults.
-func NewAlterUserScramCredentialsRequestScramCredentialDeletion() *AlterUserScramCredentialsRequestScramCredentialDeletion {
-	return new(AlterUserScramCredentialsRequestScramCredentialDeletion)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterUserScramCredentialsRequestScramCredentialDeletion) SetDefaults() {
-	*m = AlterUserScramCredentialsRequestScramCredentialDeletion{}
-}
-
-// AlterUserScramCredentialsRequestScramCredentialUpsertion is an element of
-// AlterUserScramCredentialsRequest.Upsertions.
-//
-//	field           versions  wire type
-//	Name            0+        string
-//	Mechanism       0+        int8
-//	Iterations      0+        int32
-//	Salt            0+        bytes
-//	SaltedPassword  0+        bytes
-type AlterUserScramCredentialsRequestScramCredentialUpsertion struct {
-	// Name of the user who gets the credential.
-	Name string
-
-	// SCRAM mechanism: 1 SCRAM-SHA-256, 2 SCRAM-SHA-512; 0 is unknown.
-	Mechanism int8
-
-	// Number of hashing rounds for SaltedPassword; brokers accept 4096 to
-	// 16384.
-	Iterations int32
-
-	// Random bytes that the client mixed into SaltedPassword.
-	Salt []byte
-
-	// Password hashed with Salt and Iterations, the SaltedPassword of RFC 5802.
-	SaltedPassword []byte
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterUserScramCredentialsRequestScramCredentialUpsertion returns an
-// AlterUserScramCredentialsRequestScramCredentialUpsertion with all fields set
-// to their defaults.
-func NewAlterUserScramCredentialsRequestScramCredentialUpsertion() *AlterUserScramCredentialsRequestScramCredentialUpsertion {
-	return new(AlterUserScramCredentialsRequestScramCredentialUpsertion)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterUserScramCredentialsRequestScramCredentialUpsertion) SetDefaults() {
-	*m = AlterUserScramCredentialsRequestScramCredentialUpsertion{}
 }

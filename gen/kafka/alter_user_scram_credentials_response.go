@@ -29,6 +29,32 @@ type AlterUserScramCredentialsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AlterUserScramCredentialsResponseResult is an element of
+// AlterUserScramCredentialsResponse.Results.
+//
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewAlterUserScramCredentialsResponseResult].
+//
+//	field         versions  wire type
+//	User          0+        string
+//	ErrorCode     0+        int16
+//	ErrorMessage  0+        string, nullable
+type AlterUserScramCredentialsResponseResult struct {
+	// Name of the user that this entry is about.
+	User string
+
+	// Error code for this user; 0 means that all changes to the user were made.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Can be null, default "".
+	ErrorMessage kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewAlterUserScramCredentialsResponse returns an
 // AlterUserScramCredentialsResponse with all fields set to their defaults.
 func NewAlterUserScramCredentialsResponse() *AlterUserScramCredentialsResponse {
@@ -42,7 +68,7 @@ var alterUserScramCredentialsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -55,7 +81,7 @@ func (m *AlterUserScramCredentialsResponse) SetDefaults() { *m = AlterUserScramC
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterUserScramCredentialsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&alterUserScramCredentialsResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&alterUserScramCredentialsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -75,13 +101,29 @@ func (m *AlterUserScramCredentialsResponse) Decode(src []byte, version int16) er
 
 // DecodeWith is like Decode but takes flags.
 func (m *AlterUserScramCredentialsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&alterUserScramCredentialsResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&alterUserScramCredentialsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &alterUserScramCredentialsResponseInfo, version)
+}
+
+// NewAlterUserScramCredentialsResponseResult returns an
+// AlterUserScramCredentialsResponseResult with all fields set to their
+// defaults.
+func NewAlterUserScramCredentialsResponseResult() *AlterUserScramCredentialsResponseResult {
+	m := new(AlterUserScramCredentialsResponseResult)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AlterUserScramCredentialsResponseResult) SetDefaults() {
+	*m = AlterUserScramCredentialsResponseResult{
+		ErrorMessage: kwire.StringOf(""),
+	}
 }
 
 func (m *AlterUserScramCredentialsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -91,7 +133,7 @@ func (m *AlterUserScramCredentialsResponse) encode(e *codec.Encoder, b []byte, v
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.User), "User"), elem.User...)
 		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Results", j)
@@ -123,43 +165,4 @@ func (m *AlterUserScramCredentialsResponse) decode(d *codec.Decoder, b []byte, i
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AlterUserScramCredentialsResponseResult is an element of
-// AlterUserScramCredentialsResponse.Results.
-//
-//	field         versions  wire type
-//	User          0+        string
-//	ErrorCode     0+        int16
-//	ErrorMessage  0+        string, nullable
-type AlterUserScramCredentialsResponseResult struct {
-	// Name of the user that this entry is about.
-	User string
-
-	// Error code for this user; 0 means that all changes to the user were made.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Can be null, default "".
-	ErrorMessage kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAlterUserScramCredentialsResponseResult returns an
-// AlterUserScramCredentialsResponseResult with all fields set to their
-// defaults.
-func NewAlterUserScramCredentialsResponseResult() *AlterUserScramCredentialsResponseResult {
-	m := new(AlterUserScramCredentialsResponseResult)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AlterUserScramCredentialsResponseResult) SetDefaults() {
-	*m = AlterUserScramCredentialsResponseResult{
-		ErrorMessage: kwire.StringOf(""),
-	}
 }

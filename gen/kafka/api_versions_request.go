@@ -26,6 +26,9 @@ import (
 // Version 5 adds ClusterId and NodeId, so that the server can tell a client
 // that reached the wrong node to bootstrap again (KIP-1242).
 //
+// The zero value differs from the defaults in NodeId; see
+// [NewApiVersionsRequest].
+//
 //	field                  versions  wire type
 //	ClientSoftwareName     3+        string
 //	ClientSoftwareVersion  3+        string
@@ -79,7 +82,7 @@ var apiVersionsRequestInfo = kwire.Info{
 	Highest:        5,
 	FirstFlexible:  3,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x02", // header v1, then v2 from version 3
 }
 
 // Info returns the name, API key and versions of the message.
@@ -94,7 +97,7 @@ func (m *ApiVersionsRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ApiVersionsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&apiVersionsRequestInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return dst, codec.Unsupported(&apiVersionsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -114,7 +117,7 @@ func (m *ApiVersionsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ApiVersionsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&apiVersionsRequestInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&apiVersionsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -38,6 +38,9 @@ import (
 // Version 5 can carry the error REBOOTSTRAP_REQUIRED, when the client reached
 // a different cluster or node than expected (KIP-1242).
 //
+// The zero value differs from the defaults in FinalizedFeaturesEpoch; see
+// [NewApiVersionsResponse].
+//
 //	field                   versions  wire type
 //	ErrorCode               0+        int16
 //	ApiKeys                 0+        []ApiVersion
@@ -88,6 +91,80 @@ type ApiVersionsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ApiVersionsResponseApiVersion is an element of ApiVersionsResponse.ApiKeys.
+//
+//	field       versions  wire type
+//	ApiKey      0+        int16
+//	MinVersion  0+        int16
+//	MaxVersion  0+        int16
+type ApiVersionsResponseApiVersion struct {
+	// API key, the number that names the API in request headers.
+	//
+	// Key of the element.
+	ApiKey int16
+
+	// Oldest version of the API that the server supports.
+	MinVersion int16
+
+	// Newest version of the API that the server supports.
+	MaxVersion int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ApiVersionsResponseSupportedFeatureKey is an element of
+// ApiVersionsResponse.SupportedFeatures.
+//
+//	field       versions  wire type
+//	Name        3+        string
+//	MinVersion  3+        int16
+//	MaxVersion  3+        int16
+type ApiVersionsResponseSupportedFeatureKey struct {
+	// Feature name, such as metadata.version or group.version.
+	//
+	// Versions 3+, key of the element.
+	Name string
+
+	// Lowest level of the feature that this server supports.
+	//
+	// Versions 3+.
+	MinVersion int16
+
+	// Highest level of the feature that this server supports.
+	//
+	// Versions 3+.
+	MaxVersion int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ApiVersionsResponseFinalizedFeatureKey is an element of
+// ApiVersionsResponse.FinalizedFeatures.
+//
+//	field            versions  wire type
+//	Name             3+        string
+//	MaxVersionLevel  3+        int16
+//	MinVersionLevel  3+        int16
+type ApiVersionsResponseFinalizedFeatureKey struct {
+	// Feature name, such as metadata.version or group.version.
+	//
+	// Versions 3+, key of the element.
+	Name string
+
+	// Highest level at which the cluster uses the feature.
+	//
+	// Versions 3+.
+	MaxVersionLevel int16
+
+	// Lowest level at which the cluster uses the feature; since Kafka 4.0
+	// always the same as MaxVersionLevel.
+	//
+	// Versions 3+.
+	MinVersionLevel int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewApiVersionsResponse returns an ApiVersionsResponse with all fields set to
 // their defaults.
 func NewApiVersionsResponse() *ApiVersionsResponse {
@@ -103,7 +180,7 @@ var apiVersionsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        5,
 	FirstFlexible:  3,
-	HeaderVersions: "\x00",
+	HeaderVersions: "\x00", // header v0
 }
 
 // Info returns the name, API key and versions of the message.
@@ -118,7 +195,7 @@ func (m *ApiVersionsResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ApiVersionsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&apiVersionsResponseInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return dst, codec.Unsupported(&apiVersionsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -138,13 +215,46 @@ func (m *ApiVersionsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ApiVersionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&apiVersionsResponseInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&apiVersionsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &apiVersionsResponseInfo, version)
+}
+
+// NewApiVersionsResponseApiVersion returns an ApiVersionsResponseApiVersion
+// with all fields set to their defaults.
+func NewApiVersionsResponseApiVersion() *ApiVersionsResponseApiVersion {
+	return new(ApiVersionsResponseApiVersion)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ApiVersionsResponseApiVersion) SetDefaults() { *m = ApiVersionsResponseApiVersion{} }
+
+// NewApiVersionsResponseSupportedFeatureKey returns an
+// ApiVersionsResponseSupportedFeatureKey with all fields set to their
+// defaults.
+func NewApiVersionsResponseSupportedFeatureKey() *ApiVersionsResponseSupportedFeatureKey {
+	return new(ApiVersionsResponseSupportedFeatureKey)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ApiVersionsResponseSupportedFeatureKey) SetDefaults() {
+	*m = ApiVersionsResponseSupportedFeatureKey{}
+}
+
+// NewApiVersionsResponseFinalizedFeatureKey returns an
+// ApiVersionsResponseFinalizedFeatureKey with all fields set to their
+// defaults.
+func NewApiVersionsResponseFinalizedFeatureKey() *ApiVersionsResponseFinalizedFeatureKey {
+	return new(ApiVersionsResponseFinalizedFeatureKey)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ApiVersionsResponseFinalizedFeatureKey) SetDefaults() {
+	*m = ApiVersionsResponseFinalizedFeatureKey{}
 }
 
 func (m *ApiVersionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -371,74 +481,6 @@ func (m *ApiVersionsResponse) decodeTags(d *codec.Decoder, b []byte, i int, vers
 	return t.End(d)
 }
 
-// ApiVersionsResponseApiVersion is an element of ApiVersionsResponse.ApiKeys.
-//
-//	field       versions  wire type
-//	ApiKey      0+        int16
-//	MinVersion  0+        int16
-//	MaxVersion  0+        int16
-type ApiVersionsResponseApiVersion struct {
-	// API key, the number that names the API in request headers.
-	//
-	// Key of the element.
-	ApiKey int16
-
-	// Oldest version of the API that the server supports.
-	MinVersion int16
-
-	// Newest version of the API that the server supports.
-	MaxVersion int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewApiVersionsResponseApiVersion returns an ApiVersionsResponseApiVersion
-// with all fields set to their defaults.
-func NewApiVersionsResponseApiVersion() *ApiVersionsResponseApiVersion {
-	return new(ApiVersionsResponseApiVersion)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ApiVersionsResponseApiVersion) SetDefaults() { *m = ApiVersionsResponseApiVersion{} }
-
-// ApiVersionsResponseSupportedFeatureKey is an element of
-// ApiVersionsResponse.SupportedFeatures.
-//
-//	field       versions  wire type
-//	Name        3+        string
-//	MinVersion  3+        int16
-//	MaxVersion  3+        int16
-type ApiVersionsResponseSupportedFeatureKey struct {
-	// Feature name, such as metadata.version or group.version.
-	//
-	// Versions 3+, key of the element.
-	Name string
-
-	// Lowest level of the feature that this server supports.
-	//
-	// Versions 3+.
-	MinVersion int16
-
-	// Highest level of the feature that this server supports.
-	//
-	// Versions 3+.
-	MaxVersion int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewApiVersionsResponseSupportedFeatureKey returns an
-// ApiVersionsResponseSupportedFeatureKey with all fields set to their
-// defaults.
-func NewApiVersionsResponseSupportedFeatureKey() *ApiVersionsResponseSupportedFeatureKey {
-	return new(ApiVersionsResponseSupportedFeatureKey)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ApiVersionsResponseSupportedFeatureKey) SetDefaults() {
-	*m = ApiVersionsResponseSupportedFeatureKey{}
-}
-
 func (m *ApiVersionsResponseSupportedFeatureKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = codec.Extend(b, 4)
@@ -458,45 +500,6 @@ func (m *ApiVersionsResponseSupportedFeatureKey) decode(d *codec.Decoder, b []by
 	m.MaxVersion = int16(binary.BigEndian.Uint16(p[2:]))
 	i += 4
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ApiVersionsResponseFinalizedFeatureKey is an element of
-// ApiVersionsResponse.FinalizedFeatures.
-//
-//	field            versions  wire type
-//	Name             3+        string
-//	MaxVersionLevel  3+        int16
-//	MinVersionLevel  3+        int16
-type ApiVersionsResponseFinalizedFeatureKey struct {
-	// Feature name, such as metadata.version or group.version.
-	//
-	// Versions 3+, key of the element.
-	Name string
-
-	// Highest level at which the cluster uses the feature.
-	//
-	// Versions 3+.
-	MaxVersionLevel int16
-
-	// Lowest level at which the cluster uses the feature; since Kafka 4.0
-	// always the same as MaxVersionLevel.
-	//
-	// Versions 3+.
-	MinVersionLevel int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewApiVersionsResponseFinalizedFeatureKey returns an
-// ApiVersionsResponseFinalizedFeatureKey with all fields set to their
-// defaults.
-func NewApiVersionsResponseFinalizedFeatureKey() *ApiVersionsResponseFinalizedFeatureKey {
-	return new(ApiVersionsResponseFinalizedFeatureKey)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ApiVersionsResponseFinalizedFeatureKey) SetDefaults() {
-	*m = ApiVersionsResponseFinalizedFeatureKey{}
 }
 
 func (m *ApiVersionsResponseFinalizedFeatureKey) encode(e *codec.Encoder, b []byte, version int16) []byte {

@@ -15,6 +15,9 @@ import (
 // Reports to the controller in which log directories a broker keeps its
 // replicas, so that a failed directory is known to affect them (KIP-858).
 //
+// The zero value differs from the defaults in BrokerEpoch; see
+// [NewAssignReplicasToDirsRequest].
+//
 //	field        versions  wire type
 //	BrokerId     0+        int32
 //	BrokerEpoch  0+        int64
@@ -35,6 +38,51 @@ type AssignReplicasToDirsRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AssignReplicasToDirsRequestDirectoryData is an element of
+// AssignReplicasToDirsRequest.Directories.
+//
+//	field   versions  wire type
+//	Id      0+        uuid
+//	Topics  0+        []TopicData
+type AssignReplicasToDirsRequestDirectoryData struct {
+	// UUID of the log directory, from its meta.properties file (KIP-858).
+	Id kwire.UUID
+
+	// Replicas in this directory, grouped by topic.
+	Topics []AssignReplicasToDirsRequestTopicData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AssignReplicasToDirsRequestTopicData is an element of
+// AssignReplicasToDirsRequestDirectoryData.Topics.
+//
+//	field       versions  wire type
+//	TopicId     0+        uuid
+//	Partitions  0+        []PartitionData
+type AssignReplicasToDirsRequestTopicData struct {
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	TopicId kwire.UUID
+
+	// Partitions of this topic whose replica lies in the directory.
+	Partitions []AssignReplicasToDirsRequestPartitionData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AssignReplicasToDirsRequestPartitionData is an element of
+// AssignReplicasToDirsRequestTopicData.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  0+        int32
+type AssignReplicasToDirsRequestPartitionData struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewAssignReplicasToDirsRequest returns an AssignReplicasToDirsRequest with
 // all fields set to their defaults.
 func NewAssignReplicasToDirsRequest() *AssignReplicasToDirsRequest {
@@ -51,7 +99,7 @@ var assignReplicasToDirsRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -66,7 +114,7 @@ func (m *AssignReplicasToDirsRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AssignReplicasToDirsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&assignReplicasToDirsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&assignReplicasToDirsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -86,7 +134,7 @@ func (m *AssignReplicasToDirsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AssignReplicasToDirsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&assignReplicasToDirsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&assignReplicasToDirsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -96,7 +144,42 @@ func (m *AssignReplicasToDirsRequest) DecodeWith(src []byte, version int16, flag
 	return d.End(src, i, &assignReplicasToDirsRequestInfo, version)
 }
 
-// assignReplicasToDirsRequestSlabs allocates the slices inside array elements, many at once.
+// NewAssignReplicasToDirsRequestDirectoryData returns an
+// AssignReplicasToDirsRequestDirectoryData with all fields set to their
+// defaults.
+func NewAssignReplicasToDirsRequestDirectoryData() *AssignReplicasToDirsRequestDirectoryData {
+	return new(AssignReplicasToDirsRequestDirectoryData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AssignReplicasToDirsRequestDirectoryData) SetDefaults() {
+	*m = AssignReplicasToDirsRequestDirectoryData{}
+}
+
+// NewAssignReplicasToDirsRequestTopicData returns an
+// AssignReplicasToDirsRequestTopicData with all fields set to their defaults.
+func NewAssignReplicasToDirsRequestTopicData() *AssignReplicasToDirsRequestTopicData {
+	return new(AssignReplicasToDirsRequestTopicData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AssignReplicasToDirsRequestTopicData) SetDefaults() {
+	*m = AssignReplicasToDirsRequestTopicData{}
+}
+
+// NewAssignReplicasToDirsRequestPartitionData returns an
+// AssignReplicasToDirsRequestPartitionData with all fields set to their
+// defaults.
+func NewAssignReplicasToDirsRequestPartitionData() *AssignReplicasToDirsRequestPartitionData {
+	return new(AssignReplicasToDirsRequestPartitionData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AssignReplicasToDirsRequestPartitionData) SetDefaults() {
+	*m = AssignReplicasToDirsRequestPartitionData{}
+}
+
+// assignReplicasToDirsRequestSlabs batches the allocations of nested slices.
 type assignReplicasToDirsRequestSlabs struct {
 	assignReplicasToDirsRequestPartitionDataList codec.Slab[AssignReplicasToDirsRequestPartitionData]
 	assignReplicasToDirsRequestTopicDataList     codec.Slab[AssignReplicasToDirsRequestTopicData]
@@ -122,6 +205,8 @@ func (m *AssignReplicasToDirsRequest) decode(d *codec.Decoder, b []byte, i int, 
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Directories")
 	if n > cap(m.Directories) || m.Directories == nil {
 		m.Directories = make([]AssignReplicasToDirsRequestDirectoryData, n)
+	} else if n > len(m.Directories) {
+		clear(m.Directories[len(m.Directories):n])
 	}
 	m.Directories = m.Directories[:n]
 	for j := range m.Directories {
@@ -130,34 +215,6 @@ func (m *AssignReplicasToDirsRequest) decode(d *codec.Decoder, b []byte, i int, 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AssignReplicasToDirsRequestDirectoryData is an element of
-// AssignReplicasToDirsRequest.Directories.
-//
-//	field   versions  wire type
-//	Id      0+        uuid
-//	Topics  0+        []TopicData
-type AssignReplicasToDirsRequestDirectoryData struct {
-	// UUID of the log directory, from its meta.properties file (KIP-858).
-	Id kwire.UUID
-
-	// Replicas in this directory, grouped by topic.
-	Topics []AssignReplicasToDirsRequestTopicData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAssignReplicasToDirsRequestDirectoryData returns an
-// AssignReplicasToDirsRequestDirectoryData with all fields set to their
-// defaults.
-func NewAssignReplicasToDirsRequestDirectoryData() *AssignReplicasToDirsRequestDirectoryData {
-	return new(AssignReplicasToDirsRequestDirectoryData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AssignReplicasToDirsRequestDirectoryData) SetDefaults() {
-	*m = AssignReplicasToDirsRequestDirectoryData{}
 }
 
 func (m *AssignReplicasToDirsRequestDirectoryData) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -180,6 +237,8 @@ func (m *AssignReplicasToDirsRequestDirectoryData) decode(d *codec.Decoder, b []
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.assignReplicasToDirsRequestTopicDataList.Make(n, groups, (len(b)-i)/18)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	topicsLeft := codec.Groups(groups, len(m.Topics))
@@ -189,34 +248,6 @@ func (m *AssignReplicasToDirsRequestDirectoryData) decode(d *codec.Decoder, b []
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AssignReplicasToDirsRequestTopicData is an element of
-// AssignReplicasToDirsRequestDirectoryData.Topics.
-//
-//	field       versions  wire type
-//	TopicId     0+        uuid
-//	Partitions  0+        []PartitionData
-type AssignReplicasToDirsRequestTopicData struct {
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	TopicId kwire.UUID
-
-	// Partitions of this topic whose replica lies in the directory.
-	Partitions []AssignReplicasToDirsRequestPartitionData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAssignReplicasToDirsRequestTopicData returns an
-// AssignReplicasToDirsRequestTopicData with all fields set to their defaults.
-func NewAssignReplicasToDirsRequestTopicData() *AssignReplicasToDirsRequestTopicData {
-	return new(AssignReplicasToDirsRequestTopicData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AssignReplicasToDirsRequestTopicData) SetDefaults() {
-	*m = AssignReplicasToDirsRequestTopicData{}
 }
 
 func (m *AssignReplicasToDirsRequestTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -259,28 +290,4 @@ func (m *AssignReplicasToDirsRequestTopicData) decode(d *codec.Decoder, b []byte
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AssignReplicasToDirsRequestPartitionData is an element of
-// AssignReplicasToDirsRequestTopicData.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  0+        int32
-type AssignReplicasToDirsRequestPartitionData struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAssignReplicasToDirsRequestPartitionData returns an
-// AssignReplicasToDirsRequestPartitionData with all fields set to their
-// defaults.
-func NewAssignReplicasToDirsRequestPartitionData() *AssignReplicasToDirsRequestPartitionData {
-	return new(AssignReplicasToDirsRequestPartitionData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AssignReplicasToDirsRequestPartitionData) SetDefaults() {
-	*m = AssignReplicasToDirsRequestPartitionData{}
 }

@@ -34,6 +34,55 @@ type AssignReplicasToDirsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AssignReplicasToDirsResponseDirectoryData is an element of
+// AssignReplicasToDirsResponse.Directories.
+//
+//	field   versions  wire type
+//	Id      0+        uuid
+//	Topics  0+        []TopicData
+type AssignReplicasToDirsResponseDirectoryData struct {
+	// UUID of the log directory, from its meta.properties file (KIP-858).
+	Id kwire.UUID
+
+	// Outcome for the replicas in this directory, grouped by topic.
+	Topics []AssignReplicasToDirsResponseTopicData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AssignReplicasToDirsResponseTopicData is an element of
+// AssignReplicasToDirsResponseDirectoryData.Topics.
+//
+//	field       versions  wire type
+//	TopicId     0+        uuid
+//	Partitions  0+        []PartitionData
+type AssignReplicasToDirsResponseTopicData struct {
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	TopicId kwire.UUID
+
+	// Outcome for each partition of this topic.
+	Partitions []AssignReplicasToDirsResponsePartitionData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AssignReplicasToDirsResponsePartitionData is an element of
+// AssignReplicasToDirsResponseTopicData.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  0+        int32
+//	ErrorCode       0+        int16
+type AssignReplicasToDirsResponsePartitionData struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewAssignReplicasToDirsResponse returns an AssignReplicasToDirsResponse with
 // all fields set to their defaults.
 func NewAssignReplicasToDirsResponse() *AssignReplicasToDirsResponse {
@@ -47,7 +96,7 @@ var assignReplicasToDirsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -58,7 +107,7 @@ func (m *AssignReplicasToDirsResponse) SetDefaults() { *m = AssignReplicasToDirs
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AssignReplicasToDirsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&assignReplicasToDirsResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&assignReplicasToDirsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -78,7 +127,7 @@ func (m *AssignReplicasToDirsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AssignReplicasToDirsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&assignReplicasToDirsResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&assignReplicasToDirsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -88,7 +137,42 @@ func (m *AssignReplicasToDirsResponse) DecodeWith(src []byte, version int16, fla
 	return d.End(src, i, &assignReplicasToDirsResponseInfo, version)
 }
 
-// assignReplicasToDirsResponseSlabs allocates the slices inside array elements, many at once.
+// NewAssignReplicasToDirsResponseDirectoryData returns an
+// AssignReplicasToDirsResponseDirectoryData with all fields set to their
+// defaults.
+func NewAssignReplicasToDirsResponseDirectoryData() *AssignReplicasToDirsResponseDirectoryData {
+	return new(AssignReplicasToDirsResponseDirectoryData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AssignReplicasToDirsResponseDirectoryData) SetDefaults() {
+	*m = AssignReplicasToDirsResponseDirectoryData{}
+}
+
+// NewAssignReplicasToDirsResponseTopicData returns an
+// AssignReplicasToDirsResponseTopicData with all fields set to their defaults.
+func NewAssignReplicasToDirsResponseTopicData() *AssignReplicasToDirsResponseTopicData {
+	return new(AssignReplicasToDirsResponseTopicData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AssignReplicasToDirsResponseTopicData) SetDefaults() {
+	*m = AssignReplicasToDirsResponseTopicData{}
+}
+
+// NewAssignReplicasToDirsResponsePartitionData returns an
+// AssignReplicasToDirsResponsePartitionData with all fields set to their
+// defaults.
+func NewAssignReplicasToDirsResponsePartitionData() *AssignReplicasToDirsResponsePartitionData {
+	return new(AssignReplicasToDirsResponsePartitionData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AssignReplicasToDirsResponsePartitionData) SetDefaults() {
+	*m = AssignReplicasToDirsResponsePartitionData{}
+}
+
+// assignReplicasToDirsResponseSlabs batches the allocations of nested slices.
 type assignReplicasToDirsResponseSlabs struct {
 	assignReplicasToDirsResponsePartitionDataList codec.Slab[AssignReplicasToDirsResponsePartitionData]
 	assignReplicasToDirsResponseTopicDataList     codec.Slab[AssignReplicasToDirsResponseTopicData]
@@ -114,6 +198,8 @@ func (m *AssignReplicasToDirsResponse) decode(d *codec.Decoder, b []byte, i int,
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Directories")
 	if n > cap(m.Directories) || m.Directories == nil {
 		m.Directories = make([]AssignReplicasToDirsResponseDirectoryData, n)
+	} else if n > len(m.Directories) {
+		clear(m.Directories[len(m.Directories):n])
 	}
 	m.Directories = m.Directories[:n]
 	for j := range m.Directories {
@@ -122,34 +208,6 @@ func (m *AssignReplicasToDirsResponse) decode(d *codec.Decoder, b []byte, i int,
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AssignReplicasToDirsResponseDirectoryData is an element of
-// AssignReplicasToDirsResponse.Directories.
-//
-//	field   versions  wire type
-//	Id      0+        uuid
-//	Topics  0+        []TopicData
-type AssignReplicasToDirsResponseDirectoryData struct {
-	// UUID of the log directory, from its meta.properties file (KIP-858).
-	Id kwire.UUID
-
-	// Outcome for the replicas in this directory, grouped by topic.
-	Topics []AssignReplicasToDirsResponseTopicData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAssignReplicasToDirsResponseDirectoryData returns an
-// AssignReplicasToDirsResponseDirectoryData with all fields set to their
-// defaults.
-func NewAssignReplicasToDirsResponseDirectoryData() *AssignReplicasToDirsResponseDirectoryData {
-	return new(AssignReplicasToDirsResponseDirectoryData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AssignReplicasToDirsResponseDirectoryData) SetDefaults() {
-	*m = AssignReplicasToDirsResponseDirectoryData{}
 }
 
 func (m *AssignReplicasToDirsResponseDirectoryData) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -172,6 +230,8 @@ func (m *AssignReplicasToDirsResponseDirectoryData) decode(d *codec.Decoder, b [
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.assignReplicasToDirsResponseTopicDataList.Make(n, groups, (len(b)-i)/18)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	topicsLeft := codec.Groups(groups, len(m.Topics))
@@ -181,34 +241,6 @@ func (m *AssignReplicasToDirsResponseDirectoryData) decode(d *codec.Decoder, b [
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AssignReplicasToDirsResponseTopicData is an element of
-// AssignReplicasToDirsResponseDirectoryData.Topics.
-//
-//	field       versions  wire type
-//	TopicId     0+        uuid
-//	Partitions  0+        []PartitionData
-type AssignReplicasToDirsResponseTopicData struct {
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	TopicId kwire.UUID
-
-	// Outcome for each partition of this topic.
-	Partitions []AssignReplicasToDirsResponsePartitionData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAssignReplicasToDirsResponseTopicData returns an
-// AssignReplicasToDirsResponseTopicData with all fields set to their defaults.
-func NewAssignReplicasToDirsResponseTopicData() *AssignReplicasToDirsResponseTopicData {
-	return new(AssignReplicasToDirsResponseTopicData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AssignReplicasToDirsResponseTopicData) SetDefaults() {
-	*m = AssignReplicasToDirsResponseTopicData{}
 }
 
 func (m *AssignReplicasToDirsResponseTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -256,32 +288,4 @@ func (m *AssignReplicasToDirsResponseTopicData) decode(d *codec.Decoder, b []byt
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// AssignReplicasToDirsResponsePartitionData is an element of
-// AssignReplicasToDirsResponseTopicData.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  0+        int32
-//	ErrorCode       0+        int16
-type AssignReplicasToDirsResponsePartitionData struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAssignReplicasToDirsResponsePartitionData returns an
-// AssignReplicasToDirsResponsePartitionData with all fields set to their
-// defaults.
-func NewAssignReplicasToDirsResponsePartitionData() *AssignReplicasToDirsResponsePartitionData {
-	return new(AssignReplicasToDirsResponsePartitionData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AssignReplicasToDirsResponsePartitionData) SetDefaults() {
-	*m = AssignReplicasToDirsResponsePartitionData{}
 }

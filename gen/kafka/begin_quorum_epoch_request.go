@@ -18,6 +18,9 @@ import (
 // Version 1 switches to flexible encoding (KIP-482) and adds the ID and
 // directory of the receiving voter and the leader's addresses (KIP-853).
 //
+// The zero value differs from the defaults in VoterId; see
+// [NewBeginQuorumEpochRequest].
+//
 //	field            versions  wire type
 //	ClusterId        0+        string, nullable
 //	VoterId          1+        int32
@@ -48,6 +51,76 @@ type BeginQuorumEpochRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// BeginQuorumEpochRequestTopicData is an element of
+// BeginQuorumEpochRequest.Topics.
+//
+//	field       versions  wire type
+//	TopicName   0+        string
+//	Partitions  0+        []PartitionData
+type BeginQuorumEpochRequestTopicData struct {
+	// Name of the topic that this entry describes.
+	TopicName string
+
+	// Partitions of this topic that have a new leader; in practice only
+	// partition 0.
+	Partitions []BeginQuorumEpochRequestPartitionData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// BeginQuorumEpochRequestPartitionData is an element of
+// BeginQuorumEpochRequestTopicData.Partitions.
+//
+//	field             versions  wire type
+//	PartitionIndex    0+        int32
+//	VoterDirectoryId  1+        uuid
+//	LeaderId          0+        int32
+//	LeaderEpoch       0+        int32
+type BeginQuorumEpochRequestPartitionData struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// UUID of the log directory of the voter that the request is meant for;
+	// zero when not given (KIP-853).
+	//
+	// Versions 1+ (omitted in others).
+	VoterDirectoryId kwire.UUID
+
+	// Node ID of the voter that won the election.
+	LeaderId int32
+
+	// Epoch that started with the election; it is higher than all earlier ones.
+	LeaderEpoch int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// BeginQuorumEpochRequestLeaderEndpoint is an element of
+// BeginQuorumEpochRequest.LeaderEndpoints.
+//
+//	field  versions  wire type
+//	Name   1+        string
+//	Host   1+        string
+//	Port   1+        uint16
+type BeginQuorumEpochRequestLeaderEndpoint struct {
+	// Listener name as configured on the node, such as PLAINTEXT or CONTROLLER.
+	//
+	// Versions 1+, key of the element.
+	Name string
+
+	// Host name or IP address that the node advertises for this listener.
+	//
+	// Versions 1+.
+	Host string
+
+	// TCP port that the node advertises for this listener.
+	//
+	// Versions 1+.
+	Port uint16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewBeginQuorumEpochRequest returns a BeginQuorumEpochRequest with all fields
 // set to their defaults.
 func NewBeginQuorumEpochRequest() *BeginQuorumEpochRequest {
@@ -64,7 +137,7 @@ var beginQuorumEpochRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  1,
 	Listeners:      "controller",
-	HeaderVersions: "\x01\x02",
+	HeaderVersions: "\x01\x02", // header v1, then v2 from version 1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -79,7 +152,7 @@ func (m *BeginQuorumEpochRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *BeginQuorumEpochRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&beginQuorumEpochRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&beginQuorumEpochRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -99,7 +172,7 @@ func (m *BeginQuorumEpochRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *BeginQuorumEpochRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&beginQuorumEpochRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&beginQuorumEpochRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -109,7 +182,38 @@ func (m *BeginQuorumEpochRequest) DecodeWith(src []byte, version int16, flags kw
 	return d.End(src, i, &beginQuorumEpochRequestInfo, version)
 }
 
-// beginQuorumEpochRequestSlabs allocates the slices inside array elements, many at once.
+// NewBeginQuorumEpochRequestTopicData returns a
+// BeginQuorumEpochRequestTopicData with all fields set to their defaults.
+func NewBeginQuorumEpochRequestTopicData() *BeginQuorumEpochRequestTopicData {
+	return new(BeginQuorumEpochRequestTopicData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *BeginQuorumEpochRequestTopicData) SetDefaults() { *m = BeginQuorumEpochRequestTopicData{} }
+
+// NewBeginQuorumEpochRequestPartitionData returns a
+// BeginQuorumEpochRequestPartitionData with all fields set to their defaults.
+func NewBeginQuorumEpochRequestPartitionData() *BeginQuorumEpochRequestPartitionData {
+	return new(BeginQuorumEpochRequestPartitionData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *BeginQuorumEpochRequestPartitionData) SetDefaults() {
+	*m = BeginQuorumEpochRequestPartitionData{}
+}
+
+// NewBeginQuorumEpochRequestLeaderEndpoint returns a
+// BeginQuorumEpochRequestLeaderEndpoint with all fields set to their defaults.
+func NewBeginQuorumEpochRequestLeaderEndpoint() *BeginQuorumEpochRequestLeaderEndpoint {
+	return new(BeginQuorumEpochRequestLeaderEndpoint)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *BeginQuorumEpochRequestLeaderEndpoint) SetDefaults() {
+	*m = BeginQuorumEpochRequestLeaderEndpoint{}
+}
+
+// beginQuorumEpochRequestSlabs batches the allocations of nested slices.
 type beginQuorumEpochRequestSlabs struct {
 	beginQuorumEpochRequestPartitionDataList codec.Slab[BeginQuorumEpochRequestPartitionData]
 }
@@ -164,6 +268,8 @@ func (m *BeginQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, vers
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]BeginQuorumEpochRequestTopicData, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	if version == 0 {
@@ -205,32 +311,6 @@ func (m *BeginQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, vers
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
-
-// BeginQuorumEpochRequestTopicData is an element of
-// BeginQuorumEpochRequest.Topics.
-//
-//	field       versions  wire type
-//	TopicName   0+        string
-//	Partitions  0+        []PartitionData
-type BeginQuorumEpochRequestTopicData struct {
-	// Name of the topic that this entry describes.
-	TopicName string
-
-	// Partitions of this topic that have a new leader; in practice only
-	// partition 0.
-	Partitions []BeginQuorumEpochRequestPartitionData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewBeginQuorumEpochRequestTopicData returns a
-// BeginQuorumEpochRequestTopicData with all fields set to their defaults.
-func NewBeginQuorumEpochRequestTopicData() *BeginQuorumEpochRequestTopicData {
-	return new(BeginQuorumEpochRequestTopicData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *BeginQuorumEpochRequestTopicData) SetDefaults() { *m = BeginQuorumEpochRequestTopicData{} }
 
 func (m *BeginQuorumEpochRequestTopicData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
@@ -325,79 +405,4 @@ func (m *BeginQuorumEpochRequestTopicData) decodeFlexible(d *codec.Decoder, b []
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// BeginQuorumEpochRequestPartitionData is an element of
-// BeginQuorumEpochRequestTopicData.Partitions.
-//
-//	field             versions  wire type
-//	PartitionIndex    0+        int32
-//	VoterDirectoryId  1+        uuid
-//	LeaderId          0+        int32
-//	LeaderEpoch       0+        int32
-type BeginQuorumEpochRequestPartitionData struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// UUID of the log directory of the voter that the request is meant for;
-	// zero when not given (KIP-853).
-	//
-	// Versions 1+ (omitted in others).
-	VoterDirectoryId kwire.UUID
-
-	// Node ID of the voter that won the election.
-	LeaderId int32
-
-	// Epoch that started with the election; it is higher than all earlier ones.
-	LeaderEpoch int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewBeginQuorumEpochRequestPartitionData returns a
-// BeginQuorumEpochRequestPartitionData with all fields set to their defaults.
-func NewBeginQuorumEpochRequestPartitionData() *BeginQuorumEpochRequestPartitionData {
-	return new(BeginQuorumEpochRequestPartitionData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *BeginQuorumEpochRequestPartitionData) SetDefaults() {
-	*m = BeginQuorumEpochRequestPartitionData{}
-}
-
-// BeginQuorumEpochRequestLeaderEndpoint is an element of
-// BeginQuorumEpochRequest.LeaderEndpoints.
-//
-//	field  versions  wire type
-//	Name   1+        string
-//	Host   1+        string
-//	Port   1+        uint16
-type BeginQuorumEpochRequestLeaderEndpoint struct {
-	// Listener name as configured on the node, such as PLAINTEXT or CONTROLLER.
-	//
-	// Versions 1+, key of the element.
-	Name string
-
-	// Host name or IP address that the node advertises for this listener.
-	//
-	// Versions 1+.
-	Host string
-
-	// TCP port that the node advertises for this listener.
-	//
-	// Versions 1+.
-	Port uint16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewBeginQuorumEpochRequestLeaderEndpoint returns a
-// BeginQuorumEpochRequestLeaderEndpoint with all fields set to their defaults.
-func NewBeginQuorumEpochRequestLeaderEndpoint() *BeginQuorumEpochRequestLeaderEndpoint {
-	return new(BeginQuorumEpochRequestLeaderEndpoint)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *BeginQuorumEpochRequestLeaderEndpoint) SetDefaults() {
-	*m = BeginQuorumEpochRequestLeaderEndpoint{}
 }

@@ -37,6 +37,72 @@ type BeginQuorumEpochResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// BeginQuorumEpochResponseTopicData is an element of
+// BeginQuorumEpochResponse.Topics.
+//
+//	field       versions  wire type
+//	TopicName   0+        string
+//	Partitions  0+        []PartitionData
+type BeginQuorumEpochResponseTopicData struct {
+	// Name of the topic that this entry describes.
+	TopicName string
+
+	// Answer for each partition of this topic.
+	Partitions []BeginQuorumEpochResponsePartitionData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// BeginQuorumEpochResponsePartitionData is an element of
+// BeginQuorumEpochResponseTopicData.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  0+        int32
+//	ErrorCode       0+        int16
+//	LeaderId        0+        int32
+//	LeaderEpoch     0+        int32
+type BeginQuorumEpochResponsePartitionData struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	// Node ID of the quorum leader that the voter knows; -1 when it knows none.
+	LeaderId int32
+
+	// Highest leader epoch that the voter has seen.
+	LeaderEpoch int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// BeginQuorumEpochResponseNodeEndpoint is an element of
+// BeginQuorumEpochResponse.NodeEndpoints.
+//
+//	field   versions  wire type
+//	NodeId  1+        int32
+//	Host    1+        string
+//	Port    1+        uint16
+type BeginQuorumEpochResponseNodeEndpoint struct {
+	// Node ID of a quorum leader.
+	//
+	// Versions 1+, key of the element.
+	NodeId int32
+
+	// Host name or IP address at which this node is reached.
+	//
+	// Versions 1+.
+	Host string
+
+	// TCP port at which this node is reached.
+	//
+	// Versions 1+.
+	Port uint16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewBeginQuorumEpochResponse returns a BeginQuorumEpochResponse with all
 // fields set to their defaults.
 func NewBeginQuorumEpochResponse() *BeginQuorumEpochResponse { return new(BeginQuorumEpochResponse) }
@@ -48,7 +114,7 @@ var beginQuorumEpochResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  1,
-	HeaderVersions: "\x00\x01",
+	HeaderVersions: "\x00\x01", // header v0, then v1 from version 1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -59,7 +125,7 @@ func (m *BeginQuorumEpochResponse) SetDefaults() { *m = BeginQuorumEpochResponse
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *BeginQuorumEpochResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&beginQuorumEpochResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&beginQuorumEpochResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -79,7 +145,7 @@ func (m *BeginQuorumEpochResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *BeginQuorumEpochResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&beginQuorumEpochResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&beginQuorumEpochResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -89,7 +155,38 @@ func (m *BeginQuorumEpochResponse) DecodeWith(src []byte, version int16, flags k
 	return d.End(src, i, &beginQuorumEpochResponseInfo, version)
 }
 
-// beginQuorumEpochResponseSlabs allocates the slices inside array elements, many at once.
+// NewBeginQuorumEpochResponseTopicData returns a
+// BeginQuorumEpochResponseTopicData with all fields set to their defaults.
+func NewBeginQuorumEpochResponseTopicData() *BeginQuorumEpochResponseTopicData {
+	return new(BeginQuorumEpochResponseTopicData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *BeginQuorumEpochResponseTopicData) SetDefaults() { *m = BeginQuorumEpochResponseTopicData{} }
+
+// NewBeginQuorumEpochResponsePartitionData returns a
+// BeginQuorumEpochResponsePartitionData with all fields set to their defaults.
+func NewBeginQuorumEpochResponsePartitionData() *BeginQuorumEpochResponsePartitionData {
+	return new(BeginQuorumEpochResponsePartitionData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *BeginQuorumEpochResponsePartitionData) SetDefaults() {
+	*m = BeginQuorumEpochResponsePartitionData{}
+}
+
+// NewBeginQuorumEpochResponseNodeEndpoint returns a
+// BeginQuorumEpochResponseNodeEndpoint with all fields set to their defaults.
+func NewBeginQuorumEpochResponseNodeEndpoint() *BeginQuorumEpochResponseNodeEndpoint {
+	return new(BeginQuorumEpochResponseNodeEndpoint)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *BeginQuorumEpochResponseNodeEndpoint) SetDefaults() {
+	*m = BeginQuorumEpochResponseNodeEndpoint{}
+}
+
+// beginQuorumEpochResponseSlabs batches the allocations of nested slices.
 type beginQuorumEpochResponseSlabs struct {
 	beginQuorumEpochResponsePartitionDataList codec.Slab[BeginQuorumEpochResponsePartitionData]
 }
@@ -153,6 +250,8 @@ func (m *BeginQuorumEpochResponse) decode(d *codec.Decoder, b []byte, i int, ver
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]BeginQuorumEpochResponseTopicData, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	if version == 0 {
@@ -212,31 +311,6 @@ func (m *BeginQuorumEpochResponse) decodeTags(d *codec.Decoder, b []byte, i int,
 	}
 	return t.End(d)
 }
-
-// BeginQuorumEpochResponseTopicData is an element of
-// BeginQuorumEpochResponse.Topics.
-//
-//	field       versions  wire type
-//	TopicName   0+        string
-//	Partitions  0+        []PartitionData
-type BeginQuorumEpochResponseTopicData struct {
-	// Name of the topic that this entry describes.
-	TopicName string
-
-	// Answer for each partition of this topic.
-	Partitions []BeginQuorumEpochResponsePartitionData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewBeginQuorumEpochResponseTopicData returns a
-// BeginQuorumEpochResponseTopicData with all fields set to their defaults.
-func NewBeginQuorumEpochResponseTopicData() *BeginQuorumEpochResponseTopicData {
-	return new(BeginQuorumEpochResponseTopicData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *BeginQuorumEpochResponseTopicData) SetDefaults() { *m = BeginQuorumEpochResponseTopicData{} }
 
 func (m *BeginQuorumEpochResponseTopicData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
@@ -332,78 +406,6 @@ func (m *BeginQuorumEpochResponseTopicData) decodeFlexible(d *codec.Decoder, b [
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// BeginQuorumEpochResponsePartitionData is an element of
-// BeginQuorumEpochResponseTopicData.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  0+        int32
-//	ErrorCode       0+        int16
-//	LeaderId        0+        int32
-//	LeaderEpoch     0+        int32
-type BeginQuorumEpochResponsePartitionData struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	// Node ID of the quorum leader that the voter knows; -1 when it knows none.
-	LeaderId int32
-
-	// Highest leader epoch that the voter has seen.
-	LeaderEpoch int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewBeginQuorumEpochResponsePartitionData returns a
-// BeginQuorumEpochResponsePartitionData with all fields set to their defaults.
-func NewBeginQuorumEpochResponsePartitionData() *BeginQuorumEpochResponsePartitionData {
-	return new(BeginQuorumEpochResponsePartitionData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *BeginQuorumEpochResponsePartitionData) SetDefaults() {
-	*m = BeginQuorumEpochResponsePartitionData{}
-}
-
-// BeginQuorumEpochResponseNodeEndpoint is an element of
-// BeginQuorumEpochResponse.NodeEndpoints.
-//
-//	field   versions  wire type
-//	NodeId  1+        int32
-//	Host    1+        string
-//	Port    1+        uint16
-type BeginQuorumEpochResponseNodeEndpoint struct {
-	// Node ID of a quorum leader.
-	//
-	// Versions 1+, key of the element.
-	NodeId int32
-
-	// Host name or IP address at which this node is reached.
-	//
-	// Versions 1+.
-	Host string
-
-	// TCP port at which this node is reached.
-	//
-	// Versions 1+.
-	Port uint16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewBeginQuorumEpochResponseNodeEndpoint returns a
-// BeginQuorumEpochResponseNodeEndpoint with all fields set to their defaults.
-func NewBeginQuorumEpochResponseNodeEndpoint() *BeginQuorumEpochResponseNodeEndpoint {
-	return new(BeginQuorumEpochResponseNodeEndpoint)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *BeginQuorumEpochResponseNodeEndpoint) SetDefaults() {
-	*m = BeginQuorumEpochResponseNodeEndpoint{}
 }
 
 func (m *BeginQuorumEpochResponseNodeEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {

@@ -19,6 +19,9 @@ import (
 //
 // Version 2 adds CordonedLogDirs (KIP-1066).
 //
+// The zero value differs from the defaults in BrokerEpoch; see
+// [NewBrokerHeartbeatRequest].
+//
 //	field                  versions  wire type
 //	BrokerId               0+        int32
 //	BrokerEpoch            0+        int64
@@ -82,7 +85,7 @@ var brokerHeartbeatRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  0,
 	Listeners:      "controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -97,7 +100,7 @@ func (m *BrokerHeartbeatRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *BrokerHeartbeatRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&brokerHeartbeatRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&brokerHeartbeatRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -117,7 +120,7 @@ func (m *BrokerHeartbeatRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *BrokerHeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&brokerHeartbeatRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&brokerHeartbeatRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -17,6 +17,9 @@ import (
 //
 // Versions 1 and 2 keep the layout; only the request grew (KIP-858, KIP-1066).
 //
+// The zero value differs from the defaults in IsFenced; see
+// [NewBrokerHeartbeatResponse].
+//
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
@@ -62,7 +65,7 @@ var brokerHeartbeatResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        2,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -77,7 +80,7 @@ func (m *BrokerHeartbeatResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *BrokerHeartbeatResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&brokerHeartbeatResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&brokerHeartbeatResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -97,7 +100,7 @@ func (m *BrokerHeartbeatResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *BrokerHeartbeatResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&brokerHeartbeatResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&brokerHeartbeatResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -24,6 +24,9 @@ import (
 // Version 4 keeps the layout; MinSupportedVersion may be 0, where earlier
 // versions leave the feature out (KAFKA-17011).
 //
+// The zero value differs from the defaults in Rack and PreviousBrokerEpoch;
+// see [NewBrokerRegistrationRequest].
+//
 //	field                versions  wire type
 //	BrokerId             0+        int32
 //	ClusterId            0+        string
@@ -81,6 +84,55 @@ type BrokerRegistrationRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// BrokerRegistrationRequestListener is an element of
+// BrokerRegistrationRequest.Listeners.
+//
+//	field             versions  wire type
+//	Name              0+        string
+//	Host              0+        string
+//	Port              0+        uint16
+//	SecurityProtocol  0+        int16
+type BrokerRegistrationRequestListener struct {
+	// Listener name as configured on the node, such as PLAINTEXT or CONTROLLER.
+	//
+	// Key of the element.
+	Name string
+
+	// Host name or IP address that the node advertises for this listener.
+	Host string
+
+	// TCP port that the node advertises for this listener.
+	Port uint16
+
+	// Security protocol of the listener: 0 PLAINTEXT, 1 SSL, 2 SASL_PLAINTEXT,
+	// 3 SASL_SSL.
+	SecurityProtocol int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// BrokerRegistrationRequestFeature is an element of
+// BrokerRegistrationRequest.Features.
+//
+//	field                versions  wire type
+//	Name                 0+        string
+//	MinSupportedVersion  0+        int16
+//	MaxSupportedVersion  0+        int16
+type BrokerRegistrationRequestFeature struct {
+	// Feature name, such as metadata.version or group.version.
+	//
+	// Key of the element.
+	Name string
+
+	// Lowest level of the feature that the broker supports.
+	MinSupportedVersion int16
+
+	// Highest level of the feature that the broker supports.
+	MaxSupportedVersion int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewBrokerRegistrationRequest returns a BrokerRegistrationRequest with all
 // fields set to their defaults.
 func NewBrokerRegistrationRequest() *BrokerRegistrationRequest {
@@ -97,7 +149,7 @@ var brokerRegistrationRequestInfo = kwire.Info{
 	Highest:        4,
 	FirstFlexible:  0,
 	Listeners:      "controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -113,7 +165,7 @@ func (m *BrokerRegistrationRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *BrokerRegistrationRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&brokerRegistrationRequestInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return dst, codec.Unsupported(&brokerRegistrationRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -133,7 +185,7 @@ func (m *BrokerRegistrationRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *BrokerRegistrationRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&brokerRegistrationRequestInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&brokerRegistrationRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -141,6 +193,24 @@ func (m *BrokerRegistrationRequest) DecodeWith(src []byte, version int16, flags 
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &brokerRegistrationRequestInfo, version)
 }
+
+// NewBrokerRegistrationRequestListener returns a
+// BrokerRegistrationRequestListener with all fields set to their defaults.
+func NewBrokerRegistrationRequestListener() *BrokerRegistrationRequestListener {
+	return new(BrokerRegistrationRequestListener)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *BrokerRegistrationRequestListener) SetDefaults() { *m = BrokerRegistrationRequestListener{} }
+
+// NewBrokerRegistrationRequestFeature returns a
+// BrokerRegistrationRequestFeature with all fields set to their defaults.
+func NewBrokerRegistrationRequestFeature() *BrokerRegistrationRequestFeature {
+	return new(BrokerRegistrationRequestFeature)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *BrokerRegistrationRequestFeature) SetDefaults() { *m = BrokerRegistrationRequestFeature{} }
 
 func (m *BrokerRegistrationRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.BrokerId))
@@ -256,70 +326,3 @@ func (m *BrokerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int, ve
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// BrokerRegistrationRequestListener is an element of
-// BrokerRegistrationRequest.Listeners.
-//
-//	field             versions  wire type
-//	Name              0+        string
-//	Host              0+        string
-//	Port              0+        uint16
-//	SecurityProtocol  0+        int16
-type BrokerRegistrationRequestListener struct {
-	// Listener name as configured on the node, such as PLAINTEXT or CONTROLLER.
-	//
-	// Key of the element.
-	Name string
-
-	// Host name or IP address that the node advertises for this listener.
-	Host string
-
-	// TCP port that the node advertises for this listener.
-	Port uint16
-
-	// Security protocol of the listener: 0 PLAINTEXT, 1 SSL, 2 SASL_PLAINTEXT,
-	// 3 SASL_SSL.
-	SecurityProtocol int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewBrokerRegistrationRequestListener returns a
-// BrokerRegistrationRequestListener with all fields set to their defaults.
-func NewBrokerRegistrationRequestListener() *BrokerRegistrationRequestListener {
-	return new(BrokerRegistrationRequestListener)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *BrokerRegistrationRequestListener) SetDefaults() { *m = BrokerRegistrationRequestListener{} }
-
-// BrokerRegistrationRequestFeature is an element of
-// BrokerRegistrationRequest.Features.
-//
-//	field                versions  wire type
-//	Name                 0+        string
-//	MinSupportedVersion  0+        int16
-//	MaxSupportedVersion  0+        int16
-type BrokerRegistrationRequestFeature struct {
-	// Feature name, such as metadata.version or group.version.
-	//
-	// Key of the element.
-	Name string
-
-	// Lowest level of the feature that the broker supports.
-	MinSupportedVersion int16
-
-	// Highest level of the feature that the broker supports.
-	MaxSupportedVersion int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewBrokerRegistrationRequestFeature returns a
-// BrokerRegistrationRequestFeature with all fields set to their defaults.
-func NewBrokerRegistrationRequestFeature() *BrokerRegistrationRequestFeature {
-	return new(BrokerRegistrationRequestFeature)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *BrokerRegistrationRequestFeature) SetDefaults() { *m = BrokerRegistrationRequestFeature{} }

@@ -17,6 +17,9 @@ import (
 //
 // Versions 1 to 4 keep the layout; only the request changes.
 //
+// The zero value differs from the defaults in BrokerEpoch; see
+// [NewBrokerRegistrationResponse].
+//
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
@@ -53,7 +56,7 @@ var brokerRegistrationResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        4,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -68,7 +71,7 @@ func (m *BrokerRegistrationResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *BrokerRegistrationResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&brokerRegistrationResponseInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return dst, codec.Unsupported(&brokerRegistrationResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -88,7 +91,7 @@ func (m *BrokerRegistrationResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *BrokerRegistrationResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&brokerRegistrationResponseInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&brokerRegistrationResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

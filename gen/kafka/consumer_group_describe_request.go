@@ -44,7 +44,7 @@ var consumerGroupDescribeRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -55,7 +55,7 @@ func (m *ConsumerGroupDescribeRequest) SetDefaults() { *m = ConsumerGroupDescrib
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupDescribeRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupDescribeRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&consumerGroupDescribeRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -75,7 +75,7 @@ func (m *ConsumerGroupDescribeRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerGroupDescribeRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupDescribeRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&consumerGroupDescribeRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

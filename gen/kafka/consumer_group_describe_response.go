@@ -36,96 +36,11 @@ type ConsumerGroupDescribeResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewConsumerGroupDescribeResponse returns a ConsumerGroupDescribeResponse
-// with all fields set to their defaults.
-func NewConsumerGroupDescribeResponse() *ConsumerGroupDescribeResponse {
-	return new(ConsumerGroupDescribeResponse)
-}
-
-var consumerGroupDescribeResponseInfo = kwire.Info{
-	Name:           "ConsumerGroupDescribeResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         69,
-	Lowest:         0,
-	Highest:        1,
-	FirstFlexible:  0,
-	HeaderVersions: "\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*ConsumerGroupDescribeResponse) Info() kwire.Info { return consumerGroupDescribeResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *ConsumerGroupDescribeResponse) SetDefaults() { *m = ConsumerGroupDescribeResponse{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *ConsumerGroupDescribeResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupDescribeResponseInfo, version) {
-		return dst, codec.Unsupported(&consumerGroupDescribeResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &consumerGroupDescribeResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *ConsumerGroupDescribeResponse) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *ConsumerGroupDescribeResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *ConsumerGroupDescribeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupDescribeResponseInfo, version) {
-		return codec.Unsupported(&consumerGroupDescribeResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs consumerGroupDescribeResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &consumerGroupDescribeResponseInfo, version)
-}
-
-// consumerGroupDescribeResponseSlabs allocates the slices inside array elements, many at once.
-type consumerGroupDescribeResponseSlabs struct {
-	consumerGroupDescribeResponseMemberList          codec.Slab[ConsumerGroupDescribeResponseMember]
-	consumerGroupDescribeResponseTopicPartitionsList codec.Slab[ConsumerGroupDescribeResponseTopicPartitions]
-	int32s                                           codec.Slab[int32]
-	strings                                          codec.Slab[string]
-}
-
-func (m *ConsumerGroupDescribeResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendCompactLen(b, len(m.Groups))
-	for j := range m.Groups {
-		if b = m.Groups[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Groups", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *ConsumerGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupDescribeResponseSlabs) int {
-	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups")
-	if n > cap(m.Groups) || m.Groups == nil {
-		m.Groups = make([]ConsumerGroupDescribeResponseDescribedGroup, n)
-	}
-	m.Groups = m.Groups[:n]
-	for j := range m.Groups {
-		if i = m.Groups[j].decode(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
-			return d.InElement(i, "Groups", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // ConsumerGroupDescribeResponseDescribedGroup is an element of
 // ConsumerGroupDescribeResponse.Groups.
+//
+// The zero value differs from the defaults in AuthorizedOperations; see
+// [NewConsumerGroupDescribeResponseDescribedGroup].
 //
 //	field                 versions  wire type
 //	ErrorCode             0+        int16
@@ -152,6 +67,8 @@ type ConsumerGroupDescribeResponseDescribedGroup struct {
 
 	// State of the group: Empty, Assigning, Reconciling, Stable or Dead; empty
 	// with an error.
+	//
+	// See kenum.GroupState for the values.
 	GroupState string
 
 	// Epoch of the group's members and subscriptions, raised when a change of
@@ -178,83 +95,11 @@ type ConsumerGroupDescribeResponseDescribedGroup struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewConsumerGroupDescribeResponseDescribedGroup returns a
-// ConsumerGroupDescribeResponseDescribedGroup with all fields set to their
-// defaults.
-func NewConsumerGroupDescribeResponseDescribedGroup() *ConsumerGroupDescribeResponseDescribedGroup {
-	m := new(ConsumerGroupDescribeResponseDescribedGroup)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ConsumerGroupDescribeResponseDescribedGroup) SetDefaults() {
-	*m = ConsumerGroupDescribeResponseDescribedGroup{
-		AuthorizedOperations: -2147483648,
-	}
-}
-
-func (m *ConsumerGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
-	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
-	b = append(e.CompactStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)
-	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.GroupEpoch))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.AssignmentEpoch))
-	b = append(e.CompactStringLen(b, len(m.AssignorName), "AssignorName"), m.AssignorName...)
-	b = codec.AppendCompactLen(b, len(m.Members))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.Members {
-		if b = m.Members[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Members", j)
-		}
-	}
-	b = binary.BigEndian.AppendUint32(b, uint32(m.AuthorizedOperations))
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *ConsumerGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupDescribeResponseSlabs, groups int) int {
-	if len(b)-i < 2 {
-		return d.ShortRun(b, i, "ErrorCode:2")
-	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
-	i += 2
-	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	i = d.CompactString(b, i, &m.GroupState, "GroupState")
-	if i < 0 || len(b)-i < 8 {
-		return d.ShortRun(b, i, "GroupEpoch:4 AssignmentEpoch:4")
-	}
-	p := b[i : i+8]
-	m.GroupEpoch = int32(binary.BigEndian.Uint32(p))
-	m.AssignmentEpoch = int32(binary.BigEndian.Uint32(p[4:]))
-	i += 8
-	i = d.CompactString(b, i, &m.AssignorName, "AssignorName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 16, "Members")
-	if n > cap(m.Members) || m.Members == nil {
-		m.Members = slabs.consumerGroupDescribeResponseMemberList.Make(n, groups, (len(b)-i)/16)
-	}
-	m.Members = m.Members[:n]
-	membersLeft := codec.Groups(groups, len(m.Members))
-	for j := range m.Members {
-		if i = m.Members[j].decode(d, b, i, version, slabs, membersLeft-j); i < 0 {
-			return d.InElement(i, "Members", j)
-		}
-	}
-	if i < 0 || len(b)-i < 4 {
-		return d.ShortRun(b, i, "AuthorizedOperations:4")
-	}
-	m.AuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
-	i += 4
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // ConsumerGroupDescribeResponseMember is an element of
 // ConsumerGroupDescribeResponseDescribedGroup.Members.
+//
+// The zero value differs from the defaults in MemberType; see
+// [NewConsumerGroupDescribeResponseMember].
 //
 //	field                 versions  wire type
 //	MemberId              0+        string
@@ -317,6 +162,111 @@ type ConsumerGroupDescribeResponseMember struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ConsumerGroupDescribeResponseTopicPartitions is an element of
+// ConsumerGroupDescribeResponseAssignment.TopicPartitions.
+//
+//	field       versions  wire type
+//	TopicId     0+        uuid
+//	TopicName   0+        string
+//	Partitions  0+        []int32
+type ConsumerGroupDescribeResponseTopicPartitions struct {
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	TopicId kwire.UUID
+
+	// Name of the topic that this entry describes.
+	TopicName string
+
+	// Numbers of the partitions of this topic.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ConsumerGroupDescribeResponseAssignment is the type of
+// ConsumerGroupDescribeResponseMember.Assignment, and the type of
+// ConsumerGroupDescribeResponseMember.TargetAssignment.
+//
+//	field            versions  wire type
+//	TopicPartitions  0+        []TopicPartitions
+type ConsumerGroupDescribeResponseAssignment struct {
+	// Partitions of the assignment, grouped by topic; empty when the member has
+	// none.
+	TopicPartitions []ConsumerGroupDescribeResponseTopicPartitions
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewConsumerGroupDescribeResponse returns a ConsumerGroupDescribeResponse
+// with all fields set to their defaults.
+func NewConsumerGroupDescribeResponse() *ConsumerGroupDescribeResponse {
+	return new(ConsumerGroupDescribeResponse)
+}
+
+var consumerGroupDescribeResponseInfo = kwire.Info{
+	Name:           "ConsumerGroupDescribeResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         69,
+	Lowest:         0,
+	Highest:        1,
+	FirstFlexible:  0,
+	HeaderVersions: "\x01", // header v1
+}
+
+// Info returns the name, API key and versions of the message.
+func (*ConsumerGroupDescribeResponse) Info() kwire.Info { return consumerGroupDescribeResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *ConsumerGroupDescribeResponse) SetDefaults() { *m = ConsumerGroupDescribeResponse{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *ConsumerGroupDescribeResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 0 || version > 1 {
+		return dst, codec.Unsupported(&consumerGroupDescribeResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &consumerGroupDescribeResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *ConsumerGroupDescribeResponse) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *ConsumerGroupDescribeResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *ConsumerGroupDescribeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 0 || version > 1 {
+		return codec.Unsupported(&consumerGroupDescribeResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs consumerGroupDescribeResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &consumerGroupDescribeResponseInfo, version)
+}
+
+// NewConsumerGroupDescribeResponseDescribedGroup returns a
+// ConsumerGroupDescribeResponseDescribedGroup with all fields set to their
+// defaults.
+func NewConsumerGroupDescribeResponseDescribedGroup() *ConsumerGroupDescribeResponseDescribedGroup {
+	m := new(ConsumerGroupDescribeResponseDescribedGroup)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ConsumerGroupDescribeResponseDescribedGroup) SetDefaults() {
+	*m = ConsumerGroupDescribeResponseDescribedGroup{
+		AuthorizedOperations: -2147483648,
+	}
+}
+
 // NewConsumerGroupDescribeResponseMember returns a
 // ConsumerGroupDescribeResponseMember with all fields set to their defaults.
 func NewConsumerGroupDescribeResponseMember() *ConsumerGroupDescribeResponseMember {
@@ -332,15 +282,136 @@ func (m *ConsumerGroupDescribeResponseMember) SetDefaults() {
 	}
 }
 
+// NewConsumerGroupDescribeResponseTopicPartitions returns a
+// ConsumerGroupDescribeResponseTopicPartitions with all fields set to their
+// defaults.
+func NewConsumerGroupDescribeResponseTopicPartitions() *ConsumerGroupDescribeResponseTopicPartitions {
+	return new(ConsumerGroupDescribeResponseTopicPartitions)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ConsumerGroupDescribeResponseTopicPartitions) SetDefaults() {
+	*m = ConsumerGroupDescribeResponseTopicPartitions{}
+}
+
+// NewConsumerGroupDescribeResponseAssignment returns a
+// ConsumerGroupDescribeResponseAssignment with all fields set to their
+// defaults.
+func NewConsumerGroupDescribeResponseAssignment() *ConsumerGroupDescribeResponseAssignment {
+	return new(ConsumerGroupDescribeResponseAssignment)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ConsumerGroupDescribeResponseAssignment) SetDefaults() {
+	*m = ConsumerGroupDescribeResponseAssignment{}
+}
+
+// consumerGroupDescribeResponseSlabs batches the allocations of nested slices.
+type consumerGroupDescribeResponseSlabs struct {
+	consumerGroupDescribeResponseMemberList          codec.Slab[ConsumerGroupDescribeResponseMember]
+	consumerGroupDescribeResponseTopicPartitionsList codec.Slab[ConsumerGroupDescribeResponseTopicPartitions]
+	int32s                                           codec.Slab[int32]
+	strings                                          codec.Slab[string]
+}
+
+func (m *ConsumerGroupDescribeResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Groups))
+	for j := range m.Groups {
+		if b = m.Groups[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Groups", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *ConsumerGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupDescribeResponseSlabs) int {
+	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups")
+	if n > cap(m.Groups) || m.Groups == nil {
+		m.Groups = make([]ConsumerGroupDescribeResponseDescribedGroup, n)
+	} else if n > len(m.Groups) {
+		clear(m.Groups[len(m.Groups):n])
+	}
+	m.Groups = m.Groups[:n]
+	for j := range m.Groups {
+		if i = m.Groups[j].decode(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
+			return d.InElement(i, "Groups", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+func (m *ConsumerGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	b = append(e.CompactStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)
+	b = codec.Extend(b, 8)
+	p := b[len(b)-8:]
+	binary.BigEndian.PutUint32(p, uint32(m.GroupEpoch))
+	binary.BigEndian.PutUint32(p[4:], uint32(m.AssignmentEpoch))
+	b = append(e.CompactStringLen(b, len(m.AssignorName), "AssignorName"), m.AssignorName...)
+	b = codec.AppendCompactLen(b, len(m.Members))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Members {
+		if b = m.Members[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Members", j)
+		}
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.AuthorizedOperations))
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *ConsumerGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupDescribeResponseSlabs, groups int) int {
+	if len(b)-i < 2 {
+		return d.ShortRun(b, i, "ErrorCode:2")
+	}
+	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	i += 2
+	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
+	i = d.CompactString(b, i, &m.GroupId, "GroupId")
+	i = d.CompactString(b, i, &m.GroupState, "GroupState")
+	if i < 0 || len(b)-i < 8 {
+		return d.ShortRun(b, i, "GroupEpoch:4 AssignmentEpoch:4")
+	}
+	p := b[i : i+8]
+	m.GroupEpoch = int32(binary.BigEndian.Uint32(p))
+	m.AssignmentEpoch = int32(binary.BigEndian.Uint32(p[4:]))
+	i += 8
+	i = d.CompactString(b, i, &m.AssignorName, "AssignorName")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 16, "Members")
+	if n > cap(m.Members) || m.Members == nil {
+		m.Members = slabs.consumerGroupDescribeResponseMemberList.Make(n, groups, (len(b)-i)/16)
+	} else if n > len(m.Members) {
+		clear(m.Members[len(m.Members):n])
+	}
+	m.Members = m.Members[:n]
+	membersLeft := codec.Groups(groups, len(m.Members))
+	for j := range m.Members {
+		if i = m.Members[j].decode(d, b, i, version, slabs, membersLeft-j); i < 0 {
+			return d.InElement(i, "Members", j)
+		}
+	}
+	if i < 0 || len(b)-i < 4 {
+		return d.ShortRun(b, i, "AuthorizedOperations:4")
+	}
+	m.AuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
+	i += 4
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
 func (m *ConsumerGroupDescribeResponseMember) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.InstanceId), "InstanceId"), m.InstanceId.Value...)
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.RackId), "RackId"), m.RackId.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.InstanceId), "InstanceId"), m.InstanceId)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.RackId), "RackId"), m.RackId)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.MemberEpoch))
 	b = append(e.CompactStringLen(b, len(m.ClientId), "ClientId"), m.ClientId...)
 	b = append(e.CompactStringLen(b, len(m.ClientHost), "ClientHost"), m.ClientHost...)
 	b = e.Strings(b, codec.Compact, m.SubscribedTopicNames, "SubscribedTopicNames")
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.SubscribedTopicRegex), "SubscribedTopicRegex"), m.SubscribedTopicRegex.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.SubscribedTopicRegex), "SubscribedTopicRegex"), m.SubscribedTopicRegex)
 	if !e.Failed() {
 		b = e.InField(m.Assignment.encode(e, b, version), "Assignment")
 	}
@@ -384,65 +455,6 @@ func (m *ConsumerGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte,
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// ConsumerGroupDescribeResponseTopicPartitions is an element of
-// ConsumerGroupDescribeResponseAssignment.TopicPartitions.
-//
-//	field       versions  wire type
-//	TopicId     0+        uuid
-//	TopicName   0+        string
-//	Partitions  0+        []int32
-type ConsumerGroupDescribeResponseTopicPartitions struct {
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	TopicId kwire.UUID
-
-	// Name of the topic that this entry describes.
-	TopicName string
-
-	// Numbers of the partitions of this topic.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewConsumerGroupDescribeResponseTopicPartitions returns a
-// ConsumerGroupDescribeResponseTopicPartitions with all fields set to their
-// defaults.
-func NewConsumerGroupDescribeResponseTopicPartitions() *ConsumerGroupDescribeResponseTopicPartitions {
-	return new(ConsumerGroupDescribeResponseTopicPartitions)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ConsumerGroupDescribeResponseTopicPartitions) SetDefaults() {
-	*m = ConsumerGroupDescribeResponseTopicPartitions{}
-}
-
-// ConsumerGroupDescribeResponseAssignment is the type of
-// ConsumerGroupDescribeResponseMember.Assignment, and the type of
-// ConsumerGroupDescribeResponseMember.TargetAssignment.
-//
-//	field            versions  wire type
-//	TopicPartitions  0+        []TopicPartitions
-type ConsumerGroupDescribeResponseAssignment struct {
-	// Partitions of the assignment, grouped by topic; empty when the member has
-	// none.
-	TopicPartitions []ConsumerGroupDescribeResponseTopicPartitions
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewConsumerGroupDescribeResponseAssignment returns a
-// ConsumerGroupDescribeResponseAssignment with all fields set to their
-// defaults.
-func NewConsumerGroupDescribeResponseAssignment() *ConsumerGroupDescribeResponseAssignment {
-	return new(ConsumerGroupDescribeResponseAssignment)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ConsumerGroupDescribeResponseAssignment) SetDefaults() {
-	*m = ConsumerGroupDescribeResponseAssignment{}
-}
-
 func (m *ConsumerGroupDescribeResponseAssignment) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.TopicPartitions))
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
@@ -462,6 +474,8 @@ func (m *ConsumerGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []b
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "TopicPartitions")
 	if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
 		m.TopicPartitions = slabs.consumerGroupDescribeResponseTopicPartitionsList.Make(n, groups, (len(b)-i)/19)
+	} else if n > len(m.TopicPartitions) {
+		clear(m.TopicPartitions[len(m.TopicPartitions):n])
 	}
 	m.TopicPartitions = m.TopicPartitions[:n]
 	topicPartitionsLeft := codec.Groups(groups, len(m.TopicPartitions))

@@ -18,6 +18,9 @@ import (
 // Version 1 adds SubscribedTopicRegex (KIP-848). Consumers now choose their
 // member IDs themselves (KIP-1082).
 //
+// The zero value differs from the defaults in RebalanceTimeoutMs; see
+// [NewConsumerGroupHeartbeatRequest].
+//
 //	field                 versions  wire type
 //	GroupId               0+        string
 //	MemberId              0+        string
@@ -91,6 +94,23 @@ type ConsumerGroupHeartbeatRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ConsumerGroupHeartbeatRequestTopicPartitions is an element of
+// ConsumerGroupHeartbeatRequest.TopicPartitions.
+//
+//	field       versions  wire type
+//	TopicId     0+        uuid
+//	Partitions  0+        []int32
+type ConsumerGroupHeartbeatRequestTopicPartitions struct {
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	TopicId kwire.UUID
+
+	// Numbers of the partitions that the member holds of this topic.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewConsumerGroupHeartbeatRequest returns a ConsumerGroupHeartbeatRequest
 // with all fields set to their defaults.
 func NewConsumerGroupHeartbeatRequest() *ConsumerGroupHeartbeatRequest {
@@ -107,7 +127,7 @@ var consumerGroupHeartbeatRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -122,7 +142,7 @@ func (m *ConsumerGroupHeartbeatRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupHeartbeatRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupHeartbeatRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&consumerGroupHeartbeatRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -142,7 +162,7 @@ func (m *ConsumerGroupHeartbeatRequest) Decode(src []byte, version int16) error 
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerGroupHeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupHeartbeatRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&consumerGroupHeartbeatRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -152,25 +172,37 @@ func (m *ConsumerGroupHeartbeatRequest) DecodeWith(src []byte, version int16, fl
 	return d.End(src, i, &consumerGroupHeartbeatRequestInfo, version)
 }
 
-// consumerGroupHeartbeatRequestSlabs allocates the slices inside array elements, many at once.
+// NewConsumerGroupHeartbeatRequestTopicPartitions returns a
+// ConsumerGroupHeartbeatRequestTopicPartitions with all fields set to their
+// defaults.
+func NewConsumerGroupHeartbeatRequestTopicPartitions() *ConsumerGroupHeartbeatRequestTopicPartitions {
+	return new(ConsumerGroupHeartbeatRequestTopicPartitions)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ConsumerGroupHeartbeatRequestTopicPartitions) SetDefaults() {
+	*m = ConsumerGroupHeartbeatRequestTopicPartitions{}
+}
+
+// consumerGroupHeartbeatRequestSlabs batches the allocations of nested slices.
 type consumerGroupHeartbeatRequestSlabs struct {
 	int32s codec.Slab[int32]
 }
 
 func (m *ConsumerGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.GroupId, "GroupId")
-	b = e.String(b, codec.Compact, m.MemberId, "MemberId")
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.MemberEpoch))
-	b = e.NullString(b, codec.Compact, m.InstanceId, "InstanceId")
-	b = e.NullString(b, codec.Compact, m.RackId, "RackId")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.InstanceId), "InstanceId"), m.InstanceId)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.RackId), "RackId"), m.RackId)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.RebalanceTimeoutMs))
 	b = e.Strings(b, codec.Compact|codec.Nullable, m.SubscribedTopicNames, "SubscribedTopicNames")
 	if version >= 1 {
-		b = e.NullString(b, codec.Compact, m.SubscribedTopicRegex, "SubscribedTopicRegex")
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.SubscribedTopicRegex), "SubscribedTopicRegex"), m.SubscribedTopicRegex)
 	} else {
 		e.Absent(m.SubscribedTopicRegex.Valid, "SubscribedTopicRegex")
 	}
-	b = e.NullString(b, codec.Compact, m.ServerAssignor, "ServerAssignor")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ServerAssignor), "ServerAssignor"), m.ServerAssignor)
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.TopicPartitions))
 	if e.Failed() {
 		return b
@@ -191,10 +223,18 @@ func (m *ConsumerGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, versi
 func (m *ConsumerGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupHeartbeatRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 	i = d.CompactString(b, i, &m.MemberId, "MemberId")
-	m.MemberEpoch, i = d.Int32(b, i, "MemberEpoch")
+	if i < 0 || len(b)-i < 4 {
+		return d.ShortRun(b, i, "MemberEpoch:4")
+	}
+	m.MemberEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+	i += 4
 	i = d.CompactNullString(b, i, &m.InstanceId, "InstanceId")
 	i = d.CompactNullString(b, i, &m.RackId, "RackId")
-	m.RebalanceTimeoutMs, i = d.Int32(b, i, "RebalanceTimeoutMs")
+	if i < 0 || len(b)-i < 4 {
+		return d.ShortRun(b, i, "RebalanceTimeoutMs:4")
+	}
+	m.RebalanceTimeoutMs = int32(binary.BigEndian.Uint32(b[i:]))
+	i += 4
 	i = d.Strings(b, i, codec.Compact|codec.Nullable, &m.SubscribedTopicNames, nil, 1, "SubscribedTopicNames")
 	if version >= 1 {
 		i = d.CompactNullString(b, i, &m.SubscribedTopicRegex, "SubscribedTopicRegex")
@@ -208,6 +248,8 @@ func (m *ConsumerGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int
 	} else {
 		if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
 			m.TopicPartitions = make([]ConsumerGroupHeartbeatRequestTopicPartitions, n)
+		} else if n > len(m.TopicPartitions) {
+			clear(m.TopicPartitions[len(m.TopicPartitions):n])
 		}
 		m.TopicPartitions = m.TopicPartitions[:n]
 	}
@@ -226,33 +268,4 @@ func (m *ConsumerGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ConsumerGroupHeartbeatRequestTopicPartitions is an element of
-// ConsumerGroupHeartbeatRequest.TopicPartitions.
-//
-//	field       versions  wire type
-//	TopicId     0+        uuid
-//	Partitions  0+        []int32
-type ConsumerGroupHeartbeatRequestTopicPartitions struct {
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	TopicId kwire.UUID
-
-	// Numbers of the partitions that the member holds of this topic.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewConsumerGroupHeartbeatRequestTopicPartitions returns a
-// ConsumerGroupHeartbeatRequestTopicPartitions with all fields set to their
-// defaults.
-func NewConsumerGroupHeartbeatRequestTopicPartitions() *ConsumerGroupHeartbeatRequestTopicPartitions {
-	return new(ConsumerGroupHeartbeatRequestTopicPartitions)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ConsumerGroupHeartbeatRequestTopicPartitions) SetDefaults() {
-	*m = ConsumerGroupHeartbeatRequestTopicPartitions{}
 }

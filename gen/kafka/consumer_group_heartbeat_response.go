@@ -66,6 +66,36 @@ type ConsumerGroupHeartbeatResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ConsumerGroupHeartbeatResponseAssignment is the type of
+// ConsumerGroupHeartbeatResponse.Assignment.
+//
+//	field            versions  wire type
+//	TopicPartitions  0+        []TopicPartitions
+type ConsumerGroupHeartbeatResponseAssignment struct {
+	// Partitions of the assignment that no other member holds any longer, so
+	// this member can read them at once, grouped by topic.
+	TopicPartitions []ConsumerGroupHeartbeatResponseTopicPartitions
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ConsumerGroupHeartbeatResponseTopicPartitions is an element of
+// ConsumerGroupHeartbeatResponseAssignment.TopicPartitions.
+//
+//	field       versions  wire type
+//	TopicId     0+        uuid
+//	Partitions  0+        []int32
+type ConsumerGroupHeartbeatResponseTopicPartitions struct {
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	TopicId kwire.UUID
+
+	// Numbers of the partitions of this topic.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewConsumerGroupHeartbeatResponse returns a ConsumerGroupHeartbeatResponse
 // with all fields set to their defaults.
 func NewConsumerGroupHeartbeatResponse() *ConsumerGroupHeartbeatResponse {
@@ -79,7 +109,7 @@ var consumerGroupHeartbeatResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -99,7 +129,7 @@ func (m *ConsumerGroupHeartbeatResponse) GetAssignment() (s ConsumerGroupHeartbe
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupHeartbeatResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerGroupHeartbeatResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&consumerGroupHeartbeatResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -119,7 +149,7 @@ func (m *ConsumerGroupHeartbeatResponse) Decode(src []byte, version int16) error
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerGroupHeartbeatResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerGroupHeartbeatResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&consumerGroupHeartbeatResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -129,7 +159,31 @@ func (m *ConsumerGroupHeartbeatResponse) DecodeWith(src []byte, version int16, f
 	return d.End(src, i, &consumerGroupHeartbeatResponseInfo, version)
 }
 
-// consumerGroupHeartbeatResponseSlabs allocates the slices inside array elements, many at once.
+// NewConsumerGroupHeartbeatResponseAssignment returns a
+// ConsumerGroupHeartbeatResponseAssignment with all fields set to their
+// defaults.
+func NewConsumerGroupHeartbeatResponseAssignment() *ConsumerGroupHeartbeatResponseAssignment {
+	return new(ConsumerGroupHeartbeatResponseAssignment)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ConsumerGroupHeartbeatResponseAssignment) SetDefaults() {
+	*m = ConsumerGroupHeartbeatResponseAssignment{}
+}
+
+// NewConsumerGroupHeartbeatResponseTopicPartitions returns a
+// ConsumerGroupHeartbeatResponseTopicPartitions with all fields set to their
+// defaults.
+func NewConsumerGroupHeartbeatResponseTopicPartitions() *ConsumerGroupHeartbeatResponseTopicPartitions {
+	return new(ConsumerGroupHeartbeatResponseTopicPartitions)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ConsumerGroupHeartbeatResponseTopicPartitions) SetDefaults() {
+	*m = ConsumerGroupHeartbeatResponseTopicPartitions{}
+}
+
+// consumerGroupHeartbeatResponseSlabs batches the allocations of nested slices.
 type consumerGroupHeartbeatResponseSlabs struct {
 	consumerGroupHeartbeatResponseTopicPartitionsList codec.Slab[ConsumerGroupHeartbeatResponseTopicPartitions]
 	int32s                                            codec.Slab[int32]
@@ -140,8 +194,8 @@ func (m *ConsumerGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, vers
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
-	b = e.NullString(b, codec.Compact, m.MemberId, "MemberId")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.MemberId), "MemberId"), m.MemberId)
 	b = codec.Extend(b, 8)
 	p = b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.MemberEpoch))
@@ -156,12 +210,22 @@ func (m *ConsumerGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, vers
 
 func (m *ConsumerGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupHeartbeatResponseSlabs) int {
 	var present bool
-	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
+	if len(b)-i < 6 {
+		return d.ShortRun(b, i, "ThrottleTimeMs:4 ErrorCode:2")
+	}
+	p := b[i : i+6]
+	m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(p))
+	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+	i += 6
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	i = d.CompactNullString(b, i, &m.MemberId, "MemberId")
-	m.MemberEpoch, i = d.Int32(b, i, "MemberEpoch")
-	m.HeartbeatIntervalMs, i = d.Int32(b, i, "HeartbeatIntervalMs")
+	if i < 0 || len(b)-i < 8 {
+		return d.ShortRun(b, i, "MemberEpoch:4 HeartbeatIntervalMs:4")
+	}
+	p = b[i : i+8]
+	m.MemberEpoch = int32(binary.BigEndian.Uint32(p))
+	m.HeartbeatIntervalMs = int32(binary.BigEndian.Uint32(p[4:]))
+	i += 8
 	if present, i = d.Present(b, i, "Assignment"); !present {
 		m.Assignment = nil
 	} else {
@@ -171,31 +235,6 @@ func (m *ConsumerGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i in
 		i = d.InField(m.Assignment.decode(d, b, i, version, slabs, 1), "Assignment")
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ConsumerGroupHeartbeatResponseAssignment is the type of
-// ConsumerGroupHeartbeatResponse.Assignment.
-//
-//	field            versions  wire type
-//	TopicPartitions  0+        []TopicPartitions
-type ConsumerGroupHeartbeatResponseAssignment struct {
-	// Partitions of the assignment that no other member holds any longer, so
-	// this member can read them at once, grouped by topic.
-	TopicPartitions []ConsumerGroupHeartbeatResponseTopicPartitions
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewConsumerGroupHeartbeatResponseAssignment returns a
-// ConsumerGroupHeartbeatResponseAssignment with all fields set to their
-// defaults.
-func NewConsumerGroupHeartbeatResponseAssignment() *ConsumerGroupHeartbeatResponseAssignment {
-	return new(ConsumerGroupHeartbeatResponseAssignment)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ConsumerGroupHeartbeatResponseAssignment) SetDefaults() {
-	*m = ConsumerGroupHeartbeatResponseAssignment{}
 }
 
 func (m *ConsumerGroupHeartbeatResponseAssignment) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -217,6 +256,8 @@ func (m *ConsumerGroupHeartbeatResponseAssignment) decode(d *codec.Decoder, b []
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "TopicPartitions")
 	if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
 		m.TopicPartitions = slabs.consumerGroupHeartbeatResponseTopicPartitionsList.Make(n, groups, (len(b)-i)/18)
+	} else if n > len(m.TopicPartitions) {
+		clear(m.TopicPartitions[len(m.TopicPartitions):n])
 	}
 	m.TopicPartitions = m.TopicPartitions[:n]
 	topicPartitionsLeft := codec.Groups(groups, len(m.TopicPartitions))
@@ -235,33 +276,4 @@ func (m *ConsumerGroupHeartbeatResponseAssignment) decode(d *codec.Decoder, b []
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ConsumerGroupHeartbeatResponseTopicPartitions is an element of
-// ConsumerGroupHeartbeatResponseAssignment.TopicPartitions.
-//
-//	field       versions  wire type
-//	TopicId     0+        uuid
-//	Partitions  0+        []int32
-type ConsumerGroupHeartbeatResponseTopicPartitions struct {
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	TopicId kwire.UUID
-
-	// Numbers of the partitions of this topic.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewConsumerGroupHeartbeatResponseTopicPartitions returns a
-// ConsumerGroupHeartbeatResponseTopicPartitions with all fields set to their
-// defaults.
-func NewConsumerGroupHeartbeatResponseTopicPartitions() *ConsumerGroupHeartbeatResponseTopicPartitions {
-	return new(ConsumerGroupHeartbeatResponseTopicPartitions)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ConsumerGroupHeartbeatResponseTopicPartitions) SetDefaults() {
-	*m = ConsumerGroupHeartbeatResponseTopicPartitions{}
 }

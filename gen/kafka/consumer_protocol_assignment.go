@@ -33,6 +33,22 @@ type ConsumerProtocolAssignment struct {
 	UserData []byte
 }
 
+// ConsumerProtocolAssignmentTopicPartition is an element of
+// ConsumerProtocolAssignment.AssignedPartitions.
+//
+//	field       versions  wire type
+//	Topic       0+        string
+//	Partitions  0+        []int32
+type ConsumerProtocolAssignmentTopicPartition struct {
+	// Name of the topic that this entry describes.
+	//
+	// Key of the element.
+	Topic string
+
+	// Numbers of this topic's partitions that the member should read.
+	Partitions []int32
+}
+
 // NewConsumerProtocolAssignment returns a ConsumerProtocolAssignment with all
 // fields set to their defaults.
 func NewConsumerProtocolAssignment() *ConsumerProtocolAssignment {
@@ -56,7 +72,7 @@ func (m *ConsumerProtocolAssignment) SetDefaults() { *m = ConsumerProtocolAssign
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerProtocolAssignment) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerProtocolAssignmentInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return dst, codec.Unsupported(&consumerProtocolAssignmentInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -71,10 +87,9 @@ func (m *ConsumerProtocolAssignment) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *ConsumerProtocolAssignment) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&consumerProtocolAssignmentInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return nil, codec.Unsupported(&consumerProtocolAssignmentInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -89,7 +104,7 @@ func (m *ConsumerProtocolAssignment) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerProtocolAssignment) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerProtocolAssignmentInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&consumerProtocolAssignmentInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -99,7 +114,19 @@ func (m *ConsumerProtocolAssignment) DecodeWith(src []byte, version int16, flags
 	return d.End(src, i, &consumerProtocolAssignmentInfo, version)
 }
 
-// consumerProtocolAssignmentSlabs allocates the slices inside array elements, many at once.
+// NewConsumerProtocolAssignmentTopicPartition returns a
+// ConsumerProtocolAssignmentTopicPartition with all fields set to their
+// defaults.
+func NewConsumerProtocolAssignmentTopicPartition() *ConsumerProtocolAssignmentTopicPartition {
+	return new(ConsumerProtocolAssignmentTopicPartition)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ConsumerProtocolAssignmentTopicPartition) SetDefaults() {
+	*m = ConsumerProtocolAssignmentTopicPartition{}
+}
+
+// consumerProtocolAssignmentSlabs batches the allocations of nested slices.
 type consumerProtocolAssignmentSlabs struct {
 	int32s codec.Slab[int32]
 }
@@ -122,6 +149,8 @@ func (m *ConsumerProtocolAssignment) decode(d *codec.Decoder, b []byte, i int, v
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "AssignedPartitions")
 	if n > cap(m.AssignedPartitions) || m.AssignedPartitions == nil {
 		m.AssignedPartitions = make([]ConsumerProtocolAssignmentTopicPartition, n)
+	} else if n > len(m.AssignedPartitions) {
+		clear(m.AssignedPartitions[len(m.AssignedPartitions):n])
 	}
 	m.AssignedPartitions = m.AssignedPartitions[:n]
 	for j, list := 0, m.AssignedPartitions; j < len(list); j++ {
@@ -134,32 +163,4 @@ func (m *ConsumerProtocolAssignment) decode(d *codec.Decoder, b []byte, i int, v
 	}
 	i = d.ClassicBytes(b, i, codec.Classic|codec.Nullable, &m.UserData, "UserData")
 	return i
-}
-
-// ConsumerProtocolAssignmentTopicPartition is an element of
-// ConsumerProtocolAssignment.AssignedPartitions.
-//
-//	field       versions  wire type
-//	Topic       0+        string
-//	Partitions  0+        []int32
-type ConsumerProtocolAssignmentTopicPartition struct {
-	// Name of the topic that this entry describes.
-	//
-	// Key of the element.
-	Topic string
-
-	// Numbers of this topic's partitions that the member should read.
-	Partitions []int32
-}
-
-// NewConsumerProtocolAssignmentTopicPartition returns a
-// ConsumerProtocolAssignmentTopicPartition with all fields set to their
-// defaults.
-func NewConsumerProtocolAssignmentTopicPartition() *ConsumerProtocolAssignmentTopicPartition {
-	return new(ConsumerProtocolAssignmentTopicPartition)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ConsumerProtocolAssignmentTopicPartition) SetDefaults() {
-	*m = ConsumerProtocolAssignmentTopicPartition{}
 }

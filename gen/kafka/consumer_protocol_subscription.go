@@ -26,6 +26,9 @@ import (
 //
 // Version 3 adds RackId, for assignors that place partitions nearby (KIP-881).
 //
+// The zero value differs from the defaults in GenerationId; see
+// [NewConsumerProtocolSubscription].
+//
 //	field            versions  wire type
 //	Topics           0+        []string
 //	UserData         0+        bytes, nullable
@@ -60,6 +63,24 @@ type ConsumerProtocolSubscription struct {
 	RackId kwire.NullString
 }
 
+// ConsumerProtocolSubscriptionTopicPartition is an element of
+// ConsumerProtocolSubscription.OwnedPartitions.
+//
+//	field       versions  wire type
+//	Topic       1+        string
+//	Partitions  1+        []int32
+type ConsumerProtocolSubscriptionTopicPartition struct {
+	// Name of the topic that this entry describes.
+	//
+	// Versions 1+, key of the element.
+	Topic string
+
+	// Numbers of this topic's partitions that the member holds.
+	//
+	// Versions 1+.
+	Partitions []int32
+}
+
 // NewConsumerProtocolSubscription returns a ConsumerProtocolSubscription with
 // all fields set to their defaults.
 func NewConsumerProtocolSubscription() *ConsumerProtocolSubscription {
@@ -89,7 +110,7 @@ func (m *ConsumerProtocolSubscription) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerProtocolSubscription) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&consumerProtocolSubscriptionInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return dst, codec.Unsupported(&consumerProtocolSubscriptionInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -104,10 +125,9 @@ func (m *ConsumerProtocolSubscription) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *ConsumerProtocolSubscription) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&consumerProtocolSubscriptionInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return nil, codec.Unsupported(&consumerProtocolSubscriptionInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -122,7 +142,7 @@ func (m *ConsumerProtocolSubscription) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConsumerProtocolSubscription) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&consumerProtocolSubscriptionInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&consumerProtocolSubscriptionInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -132,7 +152,19 @@ func (m *ConsumerProtocolSubscription) DecodeWith(src []byte, version int16, fla
 	return d.End(src, i, &consumerProtocolSubscriptionInfo, version)
 }
 
-// consumerProtocolSubscriptionSlabs allocates the slices inside array elements, many at once.
+// NewConsumerProtocolSubscriptionTopicPartition returns a
+// ConsumerProtocolSubscriptionTopicPartition with all fields set to their
+// defaults.
+func NewConsumerProtocolSubscriptionTopicPartition() *ConsumerProtocolSubscriptionTopicPartition {
+	return new(ConsumerProtocolSubscriptionTopicPartition)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ConsumerProtocolSubscriptionTopicPartition) SetDefaults() {
+	*m = ConsumerProtocolSubscriptionTopicPartition{}
+}
+
+// consumerProtocolSubscriptionSlabs batches the allocations of nested slices.
 type consumerProtocolSubscriptionSlabs struct {
 	int32s codec.Slab[int32]
 }
@@ -171,6 +203,8 @@ func (m *ConsumerProtocolSubscription) decode(d *codec.Decoder, b []byte, i int,
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 6, "OwnedPartitions")
 		if n > cap(m.OwnedPartitions) || m.OwnedPartitions == nil {
 			m.OwnedPartitions = make([]ConsumerProtocolSubscriptionTopicPartition, n)
+		} else if n > len(m.OwnedPartitions) {
+			clear(m.OwnedPartitions[len(m.OwnedPartitions):n])
 		}
 		m.OwnedPartitions = m.OwnedPartitions[:n]
 		for j, list := 0, m.OwnedPartitions; j < len(list); j++ {
@@ -195,34 +229,4 @@ func (m *ConsumerProtocolSubscription) decode(d *codec.Decoder, b []byte, i int,
 		m.RackId = kwire.NullString{}
 	}
 	return i
-}
-
-// ConsumerProtocolSubscriptionTopicPartition is an element of
-// ConsumerProtocolSubscription.OwnedPartitions.
-//
-//	field       versions  wire type
-//	Topic       1+        string
-//	Partitions  1+        []int32
-type ConsumerProtocolSubscriptionTopicPartition struct {
-	// Name of the topic that this entry describes.
-	//
-	// Versions 1+, key of the element.
-	Topic string
-
-	// Numbers of this topic's partitions that the member holds.
-	//
-	// Versions 1+.
-	Partitions []int32
-}
-
-// NewConsumerProtocolSubscriptionTopicPartition returns a
-// ConsumerProtocolSubscriptionTopicPartition with all fields set to their
-// defaults.
-func NewConsumerProtocolSubscriptionTopicPartition() *ConsumerProtocolSubscriptionTopicPartition {
-	return new(ConsumerProtocolSubscriptionTopicPartition)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ConsumerProtocolSubscriptionTopicPartition) SetDefaults() {
-	*m = ConsumerProtocolSubscriptionTopicPartition{}
 }

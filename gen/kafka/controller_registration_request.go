@@ -42,6 +42,55 @@ type ControllerRegistrationRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ControllerRegistrationRequestListener is an element of
+// ControllerRegistrationRequest.Listeners.
+//
+//	field             versions  wire type
+//	Name              0+        string
+//	Host              0+        string
+//	Port              0+        uint16
+//	SecurityProtocol  0+        int16
+type ControllerRegistrationRequestListener struct {
+	// Listener name as configured on the node, such as PLAINTEXT or CONTROLLER.
+	//
+	// Key of the element.
+	Name string
+
+	// Host name or IP address that the node advertises for this listener.
+	Host string
+
+	// TCP port that the node advertises for this listener.
+	Port uint16
+
+	// Security protocol of the listener: 0 PLAINTEXT, 1 SSL, 2 SASL_PLAINTEXT,
+	// 3 SASL_SSL.
+	SecurityProtocol int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ControllerRegistrationRequestFeature is an element of
+// ControllerRegistrationRequest.Features.
+//
+//	field                versions  wire type
+//	Name                 0+        string
+//	MinSupportedVersion  0+        int16
+//	MaxSupportedVersion  0+        int16
+type ControllerRegistrationRequestFeature struct {
+	// Feature name, such as metadata.version or group.version.
+	//
+	// Key of the element.
+	Name string
+
+	// Lowest level of the feature that the controller supports.
+	MinSupportedVersion int16
+
+	// Highest level of the feature that the controller supports.
+	MaxSupportedVersion int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewControllerRegistrationRequest returns a ControllerRegistrationRequest
 // with all fields set to their defaults.
 func NewControllerRegistrationRequest() *ControllerRegistrationRequest {
@@ -56,7 +105,7 @@ var controllerRegistrationRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -67,7 +116,7 @@ func (m *ControllerRegistrationRequest) SetDefaults() { *m = ControllerRegistrat
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ControllerRegistrationRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&controllerRegistrationRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&controllerRegistrationRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -87,13 +136,35 @@ func (m *ControllerRegistrationRequest) Decode(src []byte, version int16) error 
 
 // DecodeWith is like Decode but takes flags.
 func (m *ControllerRegistrationRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&controllerRegistrationRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&controllerRegistrationRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &controllerRegistrationRequestInfo, version)
+}
+
+// NewControllerRegistrationRequestListener returns a
+// ControllerRegistrationRequestListener with all fields set to their defaults.
+func NewControllerRegistrationRequestListener() *ControllerRegistrationRequestListener {
+	return new(ControllerRegistrationRequestListener)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ControllerRegistrationRequestListener) SetDefaults() {
+	*m = ControllerRegistrationRequestListener{}
+}
+
+// NewControllerRegistrationRequestFeature returns a
+// ControllerRegistrationRequestFeature with all fields set to their defaults.
+func NewControllerRegistrationRequestFeature() *ControllerRegistrationRequestFeature {
+	return new(ControllerRegistrationRequestFeature)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ControllerRegistrationRequestFeature) SetDefaults() {
+	*m = ControllerRegistrationRequestFeature{}
 }
 
 func (m *ControllerRegistrationRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -180,75 +251,4 @@ func (m *ControllerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ControllerRegistrationRequestListener is an element of
-// ControllerRegistrationRequest.Listeners.
-//
-//	field             versions  wire type
-//	Name              0+        string
-//	Host              0+        string
-//	Port              0+        uint16
-//	SecurityProtocol  0+        int16
-type ControllerRegistrationRequestListener struct {
-	// Listener name as configured on the node, such as PLAINTEXT or CONTROLLER.
-	//
-	// Key of the element.
-	Name string
-
-	// Host name or IP address that the node advertises for this listener.
-	Host string
-
-	// TCP port that the node advertises for this listener.
-	Port uint16
-
-	// Security protocol of the listener: 0 PLAINTEXT, 1 SSL, 2 SASL_PLAINTEXT,
-	// 3 SASL_SSL.
-	SecurityProtocol int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewControllerRegistrationRequestListener returns a
-// ControllerRegistrationRequestListener with all fields set to their defaults.
-func NewControllerRegistrationRequestListener() *ControllerRegistrationRequestListener {
-	return new(ControllerRegistrationRequestListener)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ControllerRegistrationRequestListener) SetDefaults() {
-	*m = ControllerRegistrationRequestListener{}
-}
-
-// ControllerRegistrationRequestFeature is an element of
-// ControllerRegistrationRequest.Features.
-//
-//	field                versions  wire type
-//	Name                 0+        string
-//	MinSupportedVersion  0+        int16
-//	MaxSupportedVersion  0+        int16
-type ControllerRegistrationRequestFeature struct {
-	// Feature name, such as metadata.version or group.version.
-	//
-	// Key of the element.
-	Name string
-
-	// Lowest level of the feature that the controller supports.
-	MinSupportedVersion int16
-
-	// Highest level of the feature that the controller supports.
-	MaxSupportedVersion int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewControllerRegistrationRequestFeature returns a
-// ControllerRegistrationRequestFeature with all fields set to their defaults.
-func NewControllerRegistrationRequestFeature() *ControllerRegistrationRequestFeature {
-	return new(ControllerRegistrationRequestFeature)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ControllerRegistrationRequestFeature) SetDefaults() {
-	*m = ControllerRegistrationRequestFeature{}
 }

@@ -15,6 +15,9 @@ import (
 //
 // Accepts or rejects the registration of a controller.
 //
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewControllerRegistrationResponse].
+//
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
@@ -51,7 +54,7 @@ var controllerRegistrationResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -66,7 +69,7 @@ func (m *ControllerRegistrationResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ControllerRegistrationResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&controllerRegistrationResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&controllerRegistrationResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -86,7 +89,7 @@ func (m *ControllerRegistrationResponse) Decode(src []byte, version int16) error
 
 // DecodeWith is like Decode but takes flags.
 func (m *ControllerRegistrationResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&controllerRegistrationResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&controllerRegistrationResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

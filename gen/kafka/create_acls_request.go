@@ -31,6 +31,59 @@ type CreateAclsRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// CreateAclsRequestAclCreation is an element of CreateAclsRequest.Creations.
+//
+// The zero value differs from the defaults in ResourcePatternType; see
+// [NewCreateAclsRequestAclCreation].
+//
+//	field                versions  wire type
+//	ResourceType         1+        int8
+//	ResourceName         1+        string
+//	ResourcePatternType  1+        int8
+//	Principal            1+        string
+//	Host                 1+        string
+//	Operation            1+        int8
+//	PermissionType       1+        int8
+type CreateAclsRequestAclCreation struct {
+	// Kind of resource: 2 topic, 3 group, 4 cluster, 5 transactional ID, 6
+	// delegation token, 7 user.
+	//
+	// See kenum.ResourceType for the values.
+	ResourceType int8
+
+	// Name or prefix of the resources that the ACL covers; * for all names,
+	// kafka-cluster for the cluster.
+	ResourceName string
+
+	// Meaning of ResourceName: 3 literal, the name itself or * for all; 4
+	// prefixed, all names that begin with it (KIP-290).
+	//
+	// Default 3, see kenum.PatternType for the values.
+	ResourcePatternType int8
+
+	// Principal that the ACL is about, as type and name, such as User:alice;
+	// User:* is everyone.
+	Principal string
+
+	// IP address that the principal must connect from; * for any address.
+	Host string
+
+	// Operation: 2 all, 3 read, 4 write, 5 create, 6 delete, 7 alter, 8
+	// describe, 9 cluster action, 10 describe configs, 11 alter configs, 12
+	// idempotent write, 13 create tokens, 14 describe tokens, 15 two-phase
+	// commit.
+	//
+	// See kenum.ACLOperation for the values.
+	Operation int8
+
+	// Effect of the ACL: 2 deny, 3 allow.
+	//
+	// See kenum.ACLPermission for the values.
+	PermissionType int8
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewCreateAclsRequest returns a CreateAclsRequest with all fields set to
 // their defaults.
 func NewCreateAclsRequest() *CreateAclsRequest { return new(CreateAclsRequest) }
@@ -43,7 +96,7 @@ var createAclsRequestInfo = kwire.Info{
 	Highest:        3,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -54,7 +107,7 @@ func (m *CreateAclsRequest) SetDefaults() { *m = CreateAclsRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *CreateAclsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&createAclsRequestInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return dst, codec.Unsupported(&createAclsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -74,13 +127,28 @@ func (m *CreateAclsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *CreateAclsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&createAclsRequestInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&createAclsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &createAclsRequestInfo, version)
+}
+
+// NewCreateAclsRequestAclCreation returns a CreateAclsRequestAclCreation with
+// all fields set to their defaults.
+func NewCreateAclsRequestAclCreation() *CreateAclsRequestAclCreation {
+	m := new(CreateAclsRequestAclCreation)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *CreateAclsRequestAclCreation) SetDefaults() {
+	*m = CreateAclsRequestAclCreation{
+		ResourcePatternType: 3,
+	}
 }
 
 func (m *CreateAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -189,63 +257,4 @@ func (m *CreateAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// CreateAclsRequestAclCreation is an element of CreateAclsRequest.Creations.
-//
-//	field                versions  wire type
-//	ResourceType         1+        int8
-//	ResourceName         1+        string
-//	ResourcePatternType  1+        int8
-//	Principal            1+        string
-//	Host                 1+        string
-//	Operation            1+        int8
-//	PermissionType       1+        int8
-type CreateAclsRequestAclCreation struct {
-	// Kind of resource: 2 topic, 3 group, 4 cluster, 5 transactional ID, 6
-	// delegation token, 7 user.
-	ResourceType int8
-
-	// Name or prefix of the resources that the ACL covers; * for all names,
-	// kafka-cluster for the cluster.
-	ResourceName string
-
-	// Meaning of ResourceName: 3 literal, the name itself or * for all; 4
-	// prefixed, all names that begin with it (KIP-290).
-	//
-	// Default 3.
-	ResourcePatternType int8
-
-	// Principal that the ACL is about, as type and name, such as User:alice;
-	// User:* is everyone.
-	Principal string
-
-	// IP address that the principal must connect from; * for any address.
-	Host string
-
-	// Operation: 2 all, 3 read, 4 write, 5 create, 6 delete, 7 alter, 8
-	// describe, 9 cluster action, 10 describe configs, 11 alter configs, 12
-	// idempotent write, 13 create tokens, 14 describe tokens, 15 two-phase
-	// commit.
-	Operation int8
-
-	// Effect of the ACL: 2 deny, 3 allow.
-	PermissionType int8
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewCreateAclsRequestAclCreation returns a CreateAclsRequestAclCreation with
-// all fields set to their defaults.
-func NewCreateAclsRequestAclCreation() *CreateAclsRequestAclCreation {
-	m := new(CreateAclsRequestAclCreation)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *CreateAclsRequestAclCreation) SetDefaults() {
-	*m = CreateAclsRequestAclCreation{
-		ResourcePatternType: 3,
-	}
 }

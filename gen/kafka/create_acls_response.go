@@ -39,6 +39,28 @@ type CreateAclsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// CreateAclsResponseAclCreationResult is an element of
+// CreateAclsResponse.Results.
+//
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewCreateAclsResponseAclCreationResult].
+//
+//	field         versions  wire type
+//	ErrorCode     1+        int16
+//	ErrorMessage  1+        string, nullable
+type CreateAclsResponseAclCreationResult struct {
+	// Error code for this ACL; 0 means that it is active.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null or
+	// empty when there is none.
+	//
+	// Can be null, default "".
+	ErrorMessage kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewCreateAclsResponse returns a CreateAclsResponse with all fields set to
 // their defaults.
 func NewCreateAclsResponse() *CreateAclsResponse { return new(CreateAclsResponse) }
@@ -50,7 +72,7 @@ var createAclsResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        3,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -61,7 +83,7 @@ func (m *CreateAclsResponse) SetDefaults() { *m = CreateAclsResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *CreateAclsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&createAclsResponseInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return dst, codec.Unsupported(&createAclsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -81,13 +103,28 @@ func (m *CreateAclsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *CreateAclsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&createAclsResponseInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&createAclsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &createAclsResponseInfo, version)
+}
+
+// NewCreateAclsResponseAclCreationResult returns a
+// CreateAclsResponseAclCreationResult with all fields set to their defaults.
+func NewCreateAclsResponseAclCreationResult() *CreateAclsResponseAclCreationResult {
+	m := new(CreateAclsResponseAclCreationResult)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *CreateAclsResponseAclCreationResult) SetDefaults() {
+	*m = CreateAclsResponseAclCreationResult{
+		ErrorMessage: kwire.StringOf(""),
+	}
 }
 
 func (m *CreateAclsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -98,7 +135,7 @@ func (m *CreateAclsResponse) encode(e *codec.Encoder, b []byte, version int16) [
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
 			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-			b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "Results", j)
 			}
@@ -110,7 +147,7 @@ func (m *CreateAclsResponse) encode(e *codec.Encoder, b []byte, version int16) [
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
 			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-			b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {
 				return e.InElement(b, "Results", j)
@@ -159,38 +196,4 @@ func (m *CreateAclsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// CreateAclsResponseAclCreationResult is an element of
-// CreateAclsResponse.Results.
-//
-//	field         versions  wire type
-//	ErrorCode     1+        int16
-//	ErrorMessage  1+        string, nullable
-type CreateAclsResponseAclCreationResult struct {
-	// Error code for this ACL; 0 means that it is active.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null or
-	// empty when there is none.
-	//
-	// Can be null, default "".
-	ErrorMessage kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewCreateAclsResponseAclCreationResult returns a
-// CreateAclsResponseAclCreationResult with all fields set to their defaults.
-func NewCreateAclsResponseAclCreationResult() *CreateAclsResponseAclCreationResult {
-	m := new(CreateAclsResponseAclCreationResult)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *CreateAclsResponseAclCreationResult) SetDefaults() {
-	*m = CreateAclsResponseAclCreationResult{
-		ErrorMessage: kwire.StringOf(""),
-	}
 }

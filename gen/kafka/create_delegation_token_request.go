@@ -23,6 +23,9 @@ import (
 //
 // Version 3 lets one user request a token that belongs to another (KIP-373).
 //
+// The zero value differs from the defaults in OwnerPrincipalType and
+// OwnerPrincipalName; see [NewCreateDelegationTokenRequest].
+//
 //	field               versions  wire type
 //	OwnerPrincipalType  3+        string, nullable
 //	OwnerPrincipalName  3+        string, nullable
@@ -51,6 +54,22 @@ type CreateDelegationTokenRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// CreateDelegationTokenRequestCreatableRenewers is an element of
+// CreateDelegationTokenRequest.Renewers.
+//
+//	field          versions  wire type
+//	PrincipalType  1+        string
+//	PrincipalName  1+        string
+type CreateDelegationTokenRequestCreatableRenewers struct {
+	// Kind of principal, normally User.
+	PrincipalType string
+
+	// Principal's name without its type, for instance alice.
+	PrincipalName string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewCreateDelegationTokenRequest returns a CreateDelegationTokenRequest with
 // all fields set to their defaults.
 func NewCreateDelegationTokenRequest() *CreateDelegationTokenRequest {
@@ -67,7 +86,7 @@ var createDelegationTokenRequestInfo = kwire.Info{
 	Highest:        3,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -83,7 +102,7 @@ func (m *CreateDelegationTokenRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *CreateDelegationTokenRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&createDelegationTokenRequestInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return dst, codec.Unsupported(&createDelegationTokenRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -103,13 +122,25 @@ func (m *CreateDelegationTokenRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *CreateDelegationTokenRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&createDelegationTokenRequestInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&createDelegationTokenRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &createDelegationTokenRequestInfo, version)
+}
+
+// NewCreateDelegationTokenRequestCreatableRenewers returns a
+// CreateDelegationTokenRequestCreatableRenewers with all fields set to their
+// defaults.
+func NewCreateDelegationTokenRequestCreatableRenewers() *CreateDelegationTokenRequestCreatableRenewers {
+	return new(CreateDelegationTokenRequestCreatableRenewers)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *CreateDelegationTokenRequestCreatableRenewers) SetDefaults() {
+	*m = CreateDelegationTokenRequestCreatableRenewers{}
 }
 
 func (m *CreateDelegationTokenRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -190,32 +221,4 @@ func (m *CreateDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int,
 	}
 	m.MaxLifetimeMs, i = d.Int64(b, i, "MaxLifetimeMs")
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// CreateDelegationTokenRequestCreatableRenewers is an element of
-// CreateDelegationTokenRequest.Renewers.
-//
-//	field          versions  wire type
-//	PrincipalType  1+        string
-//	PrincipalName  1+        string
-type CreateDelegationTokenRequestCreatableRenewers struct {
-	// Kind of principal, normally User.
-	PrincipalType string
-
-	// Principal's name without its type, for instance alice.
-	PrincipalName string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewCreateDelegationTokenRequestCreatableRenewers returns a
-// CreateDelegationTokenRequestCreatableRenewers with all fields set to their
-// defaults.
-func NewCreateDelegationTokenRequestCreatableRenewers() *CreateDelegationTokenRequestCreatableRenewers {
-	return new(CreateDelegationTokenRequestCreatableRenewers)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *CreateDelegationTokenRequestCreatableRenewers) SetDefaults() {
-	*m = CreateDelegationTokenRequestCreatableRenewers{}
 }

@@ -94,7 +94,7 @@ var createDelegationTokenResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        3,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -105,7 +105,7 @@ func (m *CreateDelegationTokenResponse) SetDefaults() { *m = CreateDelegationTok
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *CreateDelegationTokenResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&createDelegationTokenResponseInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return dst, codec.Unsupported(&createDelegationTokenResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -120,10 +120,9 @@ func (m *CreateDelegationTokenResponse) EncodedSize(version int16) (int, error) 
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *CreateDelegationTokenResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&createDelegationTokenResponseInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return nil, codec.Unsupported(&createDelegationTokenResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -138,7 +137,7 @@ func (m *CreateDelegationTokenResponse) Decode(src []byte, version int16) error 
 
 // DecodeWith is like Decode but takes flags.
 func (m *CreateDelegationTokenResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&createDelegationTokenResponseInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&createDelegationTokenResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -38,6 +38,47 @@ type CreatePartitionsRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// CreatePartitionsRequestTopic is an element of
+// CreatePartitionsRequest.Topics.
+//
+// The zero value differs from the defaults in Assignments; see
+// [NewCreatePartitionsRequestTopic].
+//
+//	field        versions  wire type
+//	Name         0+        string
+//	Count        0+        int32
+//	Assignments  0+        []CreatePartitionsAssignment, nullable
+type CreatePartitionsRequestTopic struct {
+	// Name of the topic that this entry describes.
+	//
+	// Key of the element.
+	Name string
+
+	// Total number of partitions that the topic should have, including existing
+	// ones.
+	Count int32
+
+	// Brokers for the replicas of the new partitions, one entry per new
+	// partition in ascending order; null leaves the choice to the controller.
+	//
+	// Can be null, default empty.
+	Assignments []CreatePartitionsRequestAssignment
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// CreatePartitionsRequestAssignment is an element of
+// CreatePartitionsRequestTopic.Assignments.
+//
+//	field      versions  wire type
+//	BrokerIds  0+        []int32
+type CreatePartitionsRequestAssignment struct {
+	// Node IDs of the brokers that get a replica, preferred leader first.
+	BrokerIds []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewCreatePartitionsRequest returns a CreatePartitionsRequest with all fields
 // set to their defaults.
 func NewCreatePartitionsRequest() *CreatePartitionsRequest { return new(CreatePartitionsRequest) }
@@ -50,7 +91,7 @@ var createPartitionsRequestInfo = kwire.Info{
 	Highest:        3,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -61,7 +102,7 @@ func (m *CreatePartitionsRequest) SetDefaults() { *m = CreatePartitionsRequest{}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *CreatePartitionsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&createPartitionsRequestInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return dst, codec.Unsupported(&createPartitionsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -81,7 +122,7 @@ func (m *CreatePartitionsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *CreatePartitionsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&createPartitionsRequestInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&createPartitionsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -91,7 +132,34 @@ func (m *CreatePartitionsRequest) DecodeWith(src []byte, version int16, flags kw
 	return d.End(src, i, &createPartitionsRequestInfo, version)
 }
 
-// createPartitionsRequestSlabs allocates the slices inside array elements, many at once.
+// NewCreatePartitionsRequestTopic returns a CreatePartitionsRequestTopic with
+// all fields set to their defaults.
+//
+// The caller must still set Assignments: the broker rejects the default empty
+// array; nil lets it choose.
+func NewCreatePartitionsRequestTopic() *CreatePartitionsRequestTopic {
+	m := new(CreatePartitionsRequestTopic)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *CreatePartitionsRequestTopic) SetDefaults() {
+	*m = CreatePartitionsRequestTopic{
+		Assignments: []CreatePartitionsRequestAssignment{},
+	}
+}
+
+// NewCreatePartitionsRequestAssignment returns a
+// CreatePartitionsRequestAssignment with all fields set to their defaults.
+func NewCreatePartitionsRequestAssignment() *CreatePartitionsRequestAssignment {
+	return new(CreatePartitionsRequestAssignment)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *CreatePartitionsRequestAssignment) SetDefaults() { *m = CreatePartitionsRequestAssignment{} }
+
+// createPartitionsRequestSlabs batches the allocations of nested slices.
 type createPartitionsRequestSlabs struct {
 	createPartitionsRequestAssignmentList codec.Slab[CreatePartitionsRequestAssignment]
 	int32s                                codec.Slab[int32]
@@ -125,6 +193,8 @@ func (m *CreatePartitionsRequest) decode(d *codec.Decoder, b []byte, i int, vers
 	n, i := d.ArrayLen(b, i, form, 7, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]CreatePartitionsRequestTopic, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	if version <= 1 {
@@ -143,50 +213,6 @@ func (m *CreatePartitionsRequest) decode(d *codec.Decoder, b []byte, i int, vers
 	m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
 	m.ValidateOnly, i = d.Bool(b, i, "ValidateOnly")
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// CreatePartitionsRequestTopic is an element of
-// CreatePartitionsRequest.Topics.
-//
-//	field        versions  wire type
-//	Name         0+        string
-//	Count        0+        int32
-//	Assignments  0+        []CreatePartitionsAssignment, nullable
-type CreatePartitionsRequestTopic struct {
-	// Name of the topic that this entry describes.
-	//
-	// Key of the element.
-	Name string
-
-	// Total number of partitions that the topic should have, including existing
-	// ones.
-	Count int32
-
-	// Brokers for the replicas of the new partitions, one entry per new
-	// partition in ascending order; null leaves the choice to the controller.
-	//
-	// Can be null, default empty.
-	Assignments []CreatePartitionsRequestAssignment
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewCreatePartitionsRequestTopic returns a CreatePartitionsRequestTopic with
-// all fields set to their defaults.
-//
-// By default, Assignments is an empty array. To send null, which can mean all
-// instead of none, set it to nil.
-func NewCreatePartitionsRequestTopic() *CreatePartitionsRequestTopic {
-	m := new(CreatePartitionsRequestTopic)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *CreatePartitionsRequestTopic) SetDefaults() {
-	*m = CreatePartitionsRequestTopic{
-		Assignments: []CreatePartitionsRequestAssignment{},
-	}
 }
 
 func (m *CreatePartitionsRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
@@ -220,6 +246,8 @@ func (m *CreatePartitionsRequestTopic) decodeClassic(d *codec.Decoder, b []byte,
 	} else {
 		if n > cap(m.Assignments) || m.Assignments == nil {
 			m.Assignments = slabs.createPartitionsRequestAssignmentList.Make(n, groups, (len(b)-i)/4)
+		} else if n > len(m.Assignments) {
+			clear(m.Assignments[len(m.Assignments):n])
 		}
 		m.Assignments = m.Assignments[:n]
 	}
@@ -268,6 +296,8 @@ func (m *CreatePartitionsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte
 	} else {
 		if n > cap(m.Assignments) || m.Assignments == nil {
 			m.Assignments = slabs.createPartitionsRequestAssignmentList.Make(n, groups, (len(b)-i)/2)
+		} else if n > len(m.Assignments) {
+			clear(m.Assignments[len(m.Assignments):n])
 		}
 		m.Assignments = m.Assignments[:n]
 	}
@@ -283,24 +313,3 @@ func (m *CreatePartitionsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// CreatePartitionsRequestAssignment is an element of
-// CreatePartitionsRequestTopic.Assignments.
-//
-//	field      versions  wire type
-//	BrokerIds  0+        []int32
-type CreatePartitionsRequestAssignment struct {
-	// Node IDs of the brokers that get a replica, preferred leader first.
-	BrokerIds []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewCreatePartitionsRequestAssignment returns a
-// CreatePartitionsRequestAssignment with all fields set to their defaults.
-func NewCreatePartitionsRequestAssignment() *CreatePartitionsRequestAssignment {
-	return new(CreatePartitionsRequestAssignment)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *CreatePartitionsRequestAssignment) SetDefaults() { *m = CreatePartitionsRequestAssignment{} }

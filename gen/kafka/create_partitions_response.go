@@ -37,6 +37,29 @@ type CreatePartitionsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// CreatePartitionsResponseTopicResult is an element of
+// CreatePartitionsResponse.Results.
+//
+//	field         versions  wire type
+//	Name          0+        string
+//	ErrorCode     0+        int16
+//	ErrorMessage  0+        string, nullable
+type CreatePartitionsResponseTopicResult struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// Error code that applies to the whole topic; 0 means success.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Can be null, default null.
+	ErrorMessage kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewCreatePartitionsResponse returns a CreatePartitionsResponse with all
 // fields set to their defaults.
 func NewCreatePartitionsResponse() *CreatePartitionsResponse { return new(CreatePartitionsResponse) }
@@ -48,7 +71,7 @@ var createPartitionsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        3,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -59,7 +82,7 @@ func (m *CreatePartitionsResponse) SetDefaults() { *m = CreatePartitionsResponse
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *CreatePartitionsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&createPartitionsResponseInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return dst, codec.Unsupported(&createPartitionsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -79,13 +102,24 @@ func (m *CreatePartitionsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *CreatePartitionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&createPartitionsResponseInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&createPartitionsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &createPartitionsResponseInfo, version)
+}
+
+// NewCreatePartitionsResponseTopicResult returns a
+// CreatePartitionsResponseTopicResult with all fields set to their defaults.
+func NewCreatePartitionsResponseTopicResult() *CreatePartitionsResponseTopicResult {
+	return new(CreatePartitionsResponseTopicResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *CreatePartitionsResponseTopicResult) SetDefaults() {
+	*m = CreatePartitionsResponseTopicResult{}
 }
 
 func (m *CreatePartitionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -97,7 +131,7 @@ func (m *CreatePartitionsResponse) encode(e *codec.Encoder, b []byte, version in
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
 			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-			b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "Results", j)
 			}
@@ -110,7 +144,7 @@ func (m *CreatePartitionsResponse) encode(e *codec.Encoder, b []byte, version in
 			elem := &list[j]
 			b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-			b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {
 				return e.InElement(b, "Results", j)
@@ -161,38 +195,4 @@ func (m *CreatePartitionsResponse) decode(d *codec.Decoder, b []byte, i int, ver
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// CreatePartitionsResponseTopicResult is an element of
-// CreatePartitionsResponse.Results.
-//
-//	field         versions  wire type
-//	Name          0+        string
-//	ErrorCode     0+        int16
-//	ErrorMessage  0+        string, nullable
-type CreatePartitionsResponseTopicResult struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// Error code that applies to the whole topic; 0 means success.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Can be null, default null.
-	ErrorMessage kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewCreatePartitionsResponseTopicResult returns a
-// CreatePartitionsResponseTopicResult with all fields set to their defaults.
-func NewCreatePartitionsResponseTopicResult() *CreatePartitionsResponseTopicResult {
-	return new(CreatePartitionsResponseTopicResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *CreatePartitionsResponseTopicResult) SetDefaults() {
-	*m = CreatePartitionsResponseTopicResult{}
 }

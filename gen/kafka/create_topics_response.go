@@ -47,109 +47,12 @@ type CreateTopicsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewCreateTopicsResponse returns a CreateTopicsResponse with all fields set
-// to their defaults.
-func NewCreateTopicsResponse() *CreateTopicsResponse { return new(CreateTopicsResponse) }
-
-var createTopicsResponseInfo = kwire.Info{
-	Name:           "CreateTopicsResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         19,
-	Lowest:         2,
-	Highest:        7,
-	FirstFlexible:  5,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*CreateTopicsResponse) Info() kwire.Info { return createTopicsResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *CreateTopicsResponse) SetDefaults() { *m = CreateTopicsResponse{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *CreateTopicsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&createTopicsResponseInfo, version) {
-		return dst, codec.Unsupported(&createTopicsResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &createTopicsResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *CreateTopicsResponse) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *CreateTopicsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *CreateTopicsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&createTopicsResponseInfo, version) {
-		return codec.Unsupported(&createTopicsResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs createTopicsResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &createTopicsResponseInfo, version)
-}
-
-// createTopicsResponseSlabs allocates the slices inside array elements, many at once.
-type createTopicsResponseSlabs struct {
-	createTopicsResponseCreatableTopicConfigsList codec.Slab[CreateTopicsResponseCreatableTopicConfigs]
-}
-
-func (m *CreateTopicsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 5)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendLen(b, form, len(m.Topics))
-	if version <= 4 {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
-		}
-	} else {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
-		}
-	}
-	return e.Tags(b, form, m.UnknownTags)
-}
-
-func (m *CreateTopicsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsResponseSlabs) int {
-	form := codec.FormOf(version >= 5)
-	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.ArrayLen(b, i, form, 6, "Topics")
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]CreateTopicsResponseCreatableTopicResult, n)
-	}
-	m.Topics = m.Topics[:n]
-	if version <= 4 {
-		for j := range m.Topics {
-			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-				return d.InElement(i, "Topics", j)
-			}
-		}
-	} else {
-		for j := range m.Topics {
-			if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-				return d.InElement(i, "Topics", j)
-			}
-		}
-	}
-	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
 // CreateTopicsResponseCreatableTopicResult is an element of
 // CreateTopicsResponse.Topics.
+//
+// The zero value differs from the defaults in ErrorMessage, NumPartitions,
+// ReplicationFactor and Configs; see
+// [NewCreateTopicsResponseCreatableTopicResult].
 //
 //	field                 versions  wire type
 //	Name                  2+        string
@@ -208,6 +111,102 @@ type CreateTopicsResponseCreatableTopicResult struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// CreateTopicsResponseCreatableTopicConfigs is an element of
+// CreateTopicsResponseCreatableTopicResult.Configs.
+//
+// The zero value differs from the defaults in Value and ConfigSource; see
+// [NewCreateTopicsResponseCreatableTopicConfigs].
+//
+//	field         versions  wire type
+//	Name          5+        string
+//	Value         5+        string, nullable
+//	ReadOnly      5+        bool
+//	ConfigSource  5+        int8
+//	IsSensitive   5+        bool
+type CreateTopicsResponseCreatableTopicConfigs struct {
+	// Key of the setting, such as retention.ms.
+	//
+	// Versions 5+.
+	Name string
+
+	// Current value as text; null when it is sensitive or unset.
+	//
+	// Versions 5+, can be null, default "".
+	Value kwire.NullString
+
+	// True when the setting cannot be changed on the topic.
+	//
+	// Versions 5+.
+	ReadOnly bool
+
+	// Where the value comes from: 1 topic, 2 dynamic broker, 3 dynamic default
+	// of all brokers, 4 broker's file, 5 built-in default; 0 and -1 are
+	// unknown.
+	//
+	// Versions 5+ (omitted in others), default -1, see kenum.ConfigSource for
+	// the values.
+	ConfigSource int8
+
+	// True for secrets such as passwords, whose value is never returned.
+	//
+	// Versions 5+.
+	IsSensitive bool
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewCreateTopicsResponse returns a CreateTopicsResponse with all fields set
+// to their defaults.
+func NewCreateTopicsResponse() *CreateTopicsResponse { return new(CreateTopicsResponse) }
+
+var createTopicsResponseInfo = kwire.Info{
+	Name:           "CreateTopicsResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         19,
+	Lowest:         2,
+	Highest:        7,
+	FirstFlexible:  5,
+	HeaderVersions: "\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 5
+}
+
+// Info returns the name, API key and versions of the message.
+func (*CreateTopicsResponse) Info() kwire.Info { return createTopicsResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *CreateTopicsResponse) SetDefaults() { *m = CreateTopicsResponse{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *CreateTopicsResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 2 || version > 7 {
+		return dst, codec.Unsupported(&createTopicsResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &createTopicsResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *CreateTopicsResponse) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *CreateTopicsResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *CreateTopicsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 2 || version > 7 {
+		return codec.Unsupported(&createTopicsResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs createTopicsResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &createTopicsResponseInfo, version)
+}
+
 // NewCreateTopicsResponseCreatableTopicResult returns a
 // CreateTopicsResponseCreatableTopicResult with all fields set to their
 // defaults.
@@ -230,10 +229,78 @@ func (m *CreateTopicsResponseCreatableTopicResult) SetDefaults() {
 	}
 }
 
+// NewCreateTopicsResponseCreatableTopicConfigs returns a
+// CreateTopicsResponseCreatableTopicConfigs with all fields set to their
+// defaults.
+func NewCreateTopicsResponseCreatableTopicConfigs() *CreateTopicsResponseCreatableTopicConfigs {
+	m := new(CreateTopicsResponseCreatableTopicConfigs)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *CreateTopicsResponseCreatableTopicConfigs) SetDefaults() {
+	*m = CreateTopicsResponseCreatableTopicConfigs{
+		Value:        kwire.StringOf(""),
+		ConfigSource: -1,
+	}
+}
+
+// createTopicsResponseSlabs batches the allocations of nested slices.
+type createTopicsResponseSlabs struct {
+	createTopicsResponseCreatableTopicConfigsList codec.Slab[CreateTopicsResponseCreatableTopicConfigs]
+}
+
+func (m *CreateTopicsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	form := codec.FormOf(version >= 5)
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendLen(b, form, len(m.Topics))
+	if version <= 4 {
+		for j := range m.Topics {
+			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
+				return e.InElement(b, "Topics", j)
+			}
+		}
+	} else {
+		for j := range m.Topics {
+			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+				return e.InElement(b, "Topics", j)
+			}
+		}
+	}
+	return e.Tags(b, form, m.UnknownTags)
+}
+
+func (m *CreateTopicsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsResponseSlabs) int {
+	form := codec.FormOf(version >= 5)
+	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	n, i := d.ArrayLen(b, i, form, 6, "Topics")
+	if n > cap(m.Topics) || m.Topics == nil {
+		m.Topics = make([]CreateTopicsResponseCreatableTopicResult, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
+	}
+	m.Topics = m.Topics[:n]
+	if version <= 4 {
+		for j := range m.Topics {
+			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+				return d.InElement(i, "Topics", j)
+			}
+		}
+	} else {
+		for j := range m.Topics {
+			if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+				return d.InElement(i, "Topics", j)
+			}
+		}
+	}
+	return d.Tags(b, i, form, &m.UnknownTags)
+}
+
 func (m *CreateTopicsResponseCreatableTopicResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = append(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
+	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	e.NoTags(m.UnknownTags)
 	return b
 }
@@ -261,7 +328,7 @@ func (m *CreateTopicsResponseCreatableTopicResult) encodeFlexible(e *codec.Encod
 		b = append(b, m.TopicId[:]...)
 	}
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.NumPartitions))
@@ -273,7 +340,7 @@ func (m *CreateTopicsResponseCreatableTopicResult) encodeFlexible(e *codec.Encod
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
 		b = codec.Extend(b, 3)
 		p := b[len(b)-3:]
 		p[0] = codec.BoolByte(elem.ReadOnly)
@@ -382,61 +449,4 @@ func (m *CreateTopicsResponseCreatableTopicResult) decodeTags(d *codec.Decoder, 
 		m.TopicConfigErrorCode = 0
 	}
 	return t.End(d)
-}
-
-// CreateTopicsResponseCreatableTopicConfigs is an element of
-// CreateTopicsResponseCreatableTopicResult.Configs.
-//
-//	field         versions  wire type
-//	Name          5+        string
-//	Value         5+        string, nullable
-//	ReadOnly      5+        bool
-//	ConfigSource  5+        int8
-//	IsSensitive   5+        bool
-type CreateTopicsResponseCreatableTopicConfigs struct {
-	// Key of the setting, such as retention.ms.
-	//
-	// Versions 5+.
-	Name string
-
-	// Current value as text; null when it is sensitive or unset.
-	//
-	// Versions 5+, can be null, default "".
-	Value kwire.NullString
-
-	// True when the setting cannot be changed on the topic.
-	//
-	// Versions 5+.
-	ReadOnly bool
-
-	// Where the value comes from: 1 topic, 2 dynamic broker, 3 dynamic default
-	// of all brokers, 4 broker's file, 5 built-in default; 0 and -1 are
-	// unknown.
-	//
-	// Versions 5+ (omitted in others), default -1.
-	ConfigSource int8
-
-	// True for secrets such as passwords, whose value is never returned.
-	//
-	// Versions 5+.
-	IsSensitive bool
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewCreateTopicsResponseCreatableTopicConfigs returns a
-// CreateTopicsResponseCreatableTopicConfigs with all fields set to their
-// defaults.
-func NewCreateTopicsResponseCreatableTopicConfigs() *CreateTopicsResponseCreatableTopicConfigs {
-	m := new(CreateTopicsResponseCreatableTopicConfigs)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *CreateTopicsResponseCreatableTopicConfigs) SetDefaults() {
-	*m = CreateTopicsResponseCreatableTopicConfigs{
-		Value:        kwire.StringOf(""),
-		ConfigSource: -1,
-	}
 }

@@ -55,7 +55,7 @@ func (m *DefaultPrincipalData) SetDefaults() { *m = DefaultPrincipalData{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DefaultPrincipalData) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&defaultPrincipalDataInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&defaultPrincipalDataInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -75,7 +75,7 @@ func (m *DefaultPrincipalData) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DefaultPrincipalData) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&defaultPrincipalDataInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&defaultPrincipalDataInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -30,6 +30,68 @@ type DeleteAclsRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DeleteAclsRequestFilter is an element of DeleteAclsRequest.Filters.
+//
+// The zero value differs from the defaults in ResourceNameFilter,
+// PatternTypeFilter, PrincipalFilter and HostFilter; see
+// [NewDeleteAclsRequestFilter].
+//
+//	field               versions  wire type
+//	ResourceTypeFilter  1+        int8
+//	ResourceNameFilter  1+        string, nullable
+//	PatternTypeFilter   1+        int8
+//	PrincipalFilter     1+        string, nullable
+//	HostFilter          1+        string, nullable
+//	Operation           1+        int8
+//	PermissionType      1+        int8
+type DeleteAclsRequestFilter struct {
+	// Kind of resource that the ACLs must be on: 1 any kind, 2 topic, 3 group,
+	// 4 cluster, 5 transactional ID, 6 delegation token, 7 user (version 3+,
+	// KIP-373).
+	//
+	// See kenum.ResourceType for the values.
+	ResourceTypeFilter int8
+
+	// Resource name that the ACLs must have, compared according to
+	// PatternTypeFilter; null matches all names.
+	//
+	// Can be null, default "".
+	ResourceNameFilter kwire.NullString
+
+	// Pattern type that the ACLs must have: 3 literal, 4 prefixed, 1 any of
+	// them. 2 (match) finds every ACL that applies to the named resource, be it
+	// literal, prefixed or * (KIP-290).
+	//
+	// Default 3, see kenum.PatternType for the values.
+	PatternTypeFilter int8
+
+	// Principal that the ACLs must be about, such as User:alice; null matches
+	// every principal.
+	//
+	// Can be null, default "".
+	PrincipalFilter kwire.NullString
+
+	// Client address that the ACLs must be about; null matches every address.
+	//
+	// Can be null, default "".
+	HostFilter kwire.NullString
+
+	// Operation that the ACLs must be about: 1 any, 2 all, 3 read, 4 write, 5
+	// create, 6 delete, 7 alter, 8 describe, 9 cluster action, 10 describe
+	// configs, 11 alter configs, 12 idempotent write, 13 create tokens, 14
+	// describe tokens, 15 two-phase commit.
+	//
+	// See kenum.ACLOperation for the values.
+	Operation int8
+
+	// Effect that the ACLs must have: 1 either one, 2 deny, 3 allow.
+	//
+	// See kenum.ACLPermission for the values.
+	PermissionType int8
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDeleteAclsRequest returns a DeleteAclsRequest with all fields set to
 // their defaults.
 func NewDeleteAclsRequest() *DeleteAclsRequest { return new(DeleteAclsRequest) }
@@ -42,7 +104,7 @@ var deleteAclsRequestInfo = kwire.Info{
 	Highest:        3,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -53,7 +115,7 @@ func (m *DeleteAclsRequest) SetDefaults() { *m = DeleteAclsRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteAclsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&deleteAclsRequestInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return dst, codec.Unsupported(&deleteAclsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -73,13 +135,34 @@ func (m *DeleteAclsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DeleteAclsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&deleteAclsRequestInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&deleteAclsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &deleteAclsRequestInfo, version)
+}
+
+// NewDeleteAclsRequestFilter returns a DeleteAclsRequestFilter with all fields
+// set to their defaults.
+//
+// The caller must still set ResourceNameFilter, PrincipalFilter and
+// HostFilter: the default "" silently matches no ACL, while null matches any.
+func NewDeleteAclsRequestFilter() *DeleteAclsRequestFilter {
+	m := new(DeleteAclsRequestFilter)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DeleteAclsRequestFilter) SetDefaults() {
+	*m = DeleteAclsRequestFilter{
+		ResourceNameFilter: kwire.StringOf(""),
+		PatternTypeFilter:  3,
+		PrincipalFilter:    kwire.StringOf(""),
+		HostFilter:         kwire.StringOf(""),
+	}
 }
 
 func (m *DeleteAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -89,10 +172,10 @@ func (m *DeleteAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 		for j, list := 0, m.Filters; j < len(list); j++ {
 			elem := &list[j]
 			b = append(b, byte(elem.ResourceTypeFilter))
-			b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.ResourceNameFilter), "ResourceNameFilter"), elem.ResourceNameFilter.Value...)
+			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.ResourceNameFilter), "ResourceNameFilter"), elem.ResourceNameFilter)
 			b = append(b, byte(elem.PatternTypeFilter))
-			b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.PrincipalFilter), "PrincipalFilter"), elem.PrincipalFilter.Value...)
-			b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.HostFilter), "HostFilter"), elem.HostFilter.Value...)
+			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.PrincipalFilter), "PrincipalFilter"), elem.PrincipalFilter)
+			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.HostFilter), "HostFilter"), elem.HostFilter)
 			b = codec.Extend(b, 2)
 			p := b[len(b)-2:]
 			p[0] = byte(elem.Operation)
@@ -108,10 +191,10 @@ func (m *DeleteAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 		for j, list := 0, m.Filters; j < len(list); j++ {
 			elem := &list[j]
 			b = append(b, byte(elem.ResourceTypeFilter))
-			b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ResourceNameFilter), "ResourceNameFilter"), elem.ResourceNameFilter.Value...)
+			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ResourceNameFilter), "ResourceNameFilter"), elem.ResourceNameFilter)
 			b = append(b, byte(elem.PatternTypeFilter))
-			b = append(e.CompactStringLen(b, codec.NullStringLen(elem.PrincipalFilter), "PrincipalFilter"), elem.PrincipalFilter.Value...)
-			b = append(e.CompactStringLen(b, codec.NullStringLen(elem.HostFilter), "HostFilter"), elem.HostFilter.Value...)
+			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.PrincipalFilter), "PrincipalFilter"), elem.PrincipalFilter)
+			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.HostFilter), "HostFilter"), elem.HostFilter)
 			b = codec.Extend(b, 2)
 			p := b[len(b)-2:]
 			p[0] = byte(elem.Operation)
@@ -188,74 +271,4 @@ func (m *DeleteAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// DeleteAclsRequestFilter is an element of DeleteAclsRequest.Filters.
-//
-//	field               versions  wire type
-//	ResourceTypeFilter  1+        int8
-//	ResourceNameFilter  1+        string, nullable
-//	PatternTypeFilter   1+        int8
-//	PrincipalFilter     1+        string, nullable
-//	HostFilter          1+        string, nullable
-//	Operation           1+        int8
-//	PermissionType      1+        int8
-type DeleteAclsRequestFilter struct {
-	// Kind of resource that the ACLs must be on: 1 any kind, 2 topic, 3 group,
-	// 4 cluster, 5 transactional ID, 6 delegation token, 7 user (version 3+,
-	// KIP-373).
-	ResourceTypeFilter int8
-
-	// Resource name that the ACLs must have, compared according to
-	// PatternTypeFilter; null matches all names.
-	//
-	// Can be null, default "".
-	ResourceNameFilter kwire.NullString
-
-	// Pattern type that the ACLs must have: 3 literal, 4 prefixed, 1 any of
-	// them. 2 (match) finds every ACL that applies to the named resource, be it
-	// literal, prefixed or * (KIP-290).
-	//
-	// Default 3.
-	PatternTypeFilter int8
-
-	// Principal that the ACLs must be about, such as User:alice; null matches
-	// every principal.
-	//
-	// Can be null, default "".
-	PrincipalFilter kwire.NullString
-
-	// Client address that the ACLs must be about; null matches every address.
-	//
-	// Can be null, default "".
-	HostFilter kwire.NullString
-
-	// Operation that the ACLs must be about: 1 any, 2 all, 3 read, 4 write, 5
-	// create, 6 delete, 7 alter, 8 describe, 9 cluster action, 10 describe
-	// configs, 11 alter configs, 12 idempotent write, 13 create tokens, 14
-	// describe tokens, 15 two-phase commit.
-	Operation int8
-
-	// Effect that the ACLs must have: 1 either one, 2 deny, 3 allow.
-	PermissionType int8
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDeleteAclsRequestFilter returns a DeleteAclsRequestFilter with all fields
-// set to their defaults.
-func NewDeleteAclsRequestFilter() *DeleteAclsRequestFilter {
-	m := new(DeleteAclsRequestFilter)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DeleteAclsRequestFilter) SetDefaults() {
-	*m = DeleteAclsRequestFilter{
-		ResourceNameFilter: kwire.StringOf(""),
-		PatternTypeFilter:  3,
-		PrincipalFilter:    kwire.StringOf(""),
-		HostFilter:         kwire.StringOf(""),
-	}
 }

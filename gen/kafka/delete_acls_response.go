@@ -38,6 +38,94 @@ type DeleteAclsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DeleteAclsResponseFilterResult is an element of
+// DeleteAclsResponse.FilterResults.
+//
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewDeleteAclsResponseFilterResult].
+//
+//	field         versions  wire type
+//	ErrorCode     1+        int16
+//	ErrorMessage  1+        string, nullable
+//	MatchingAcls  1+        []DeleteAclsMatchingAcl
+type DeleteAclsResponseFilterResult struct {
+	// Error code for this filter; 0 when it could be applied, even if it
+	// matched nothing.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null or
+	// empty when there is none.
+	//
+	// Can be null, default "".
+	ErrorMessage kwire.NullString
+
+	// ACLs that met the filter, each with the outcome of its removal.
+	MatchingAcls []DeleteAclsResponseMatchingAcl
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DeleteAclsResponseMatchingAcl is an element of
+// DeleteAclsResponseFilterResult.MatchingAcls.
+//
+// The zero value differs from the defaults in ErrorMessage and PatternType;
+// see [NewDeleteAclsResponseMatchingAcl].
+//
+//	field           versions  wire type
+//	ErrorCode       1+        int16
+//	ErrorMessage    1+        string, nullable
+//	ResourceType    1+        int8
+//	ResourceName    1+        string
+//	PatternType     1+        int8
+//	Principal       1+        string
+//	Host            1+        string
+//	Operation       1+        int8
+//	PermissionType  1+        int8
+type DeleteAclsResponseMatchingAcl struct {
+	// Error code for removing this ACL; 0 when it was removed.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null or
+	// empty when there is none.
+	//
+	// Can be null, default "".
+	ErrorMessage kwire.NullString
+
+	// Kind of resource: 2 topic, 3 group, 4 cluster, 5 transactional ID, 6
+	// delegation token, 7 user (version 3+, KIP-373); 0 is unknown.
+	//
+	// See kenum.ResourceType for the values.
+	ResourceType int8
+
+	// Name of the resource, or prefix of names, that the ACL applies to; * in a
+	// literal pattern means all resources of this type.
+	ResourceName string
+
+	// Meaning of the resource name: 3 the name itself, 4 a prefix of names
+	// (KIP-290); 0 is unknown.
+	//
+	// Default 3.
+	PatternType int8
+
+	// Principal that the ACL is about, as type and name such as User:alice;
+	// User:* means everyone.
+	Principal string
+
+	// IP address of the client that the ACL is about; * means every address.
+	Host string
+
+	// Operation that the ACL is about: 2 all, 3 read, 4 write, 5 create, 6
+	// delete, 7 alter, 8 describe, 9 cluster action, 10 describe configs, 11
+	// alter configs, 12 idempotent write, 13 create tokens, 14 describe tokens,
+	// 15 two-phase commit; 0 is unknown.
+	Operation int8
+
+	// Effect of the ACL: 2 denies the operation, 3 allows it; 0 is unknown.
+	PermissionType int8
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDeleteAclsResponse returns a DeleteAclsResponse with all fields set to
 // their defaults.
 func NewDeleteAclsResponse() *DeleteAclsResponse { return new(DeleteAclsResponse) }
@@ -49,7 +137,7 @@ var deleteAclsResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        3,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -60,7 +148,7 @@ func (m *DeleteAclsResponse) SetDefaults() { *m = DeleteAclsResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteAclsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&deleteAclsResponseInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return dst, codec.Unsupported(&deleteAclsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -80,7 +168,7 @@ func (m *DeleteAclsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DeleteAclsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&deleteAclsResponseInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&deleteAclsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -90,7 +178,38 @@ func (m *DeleteAclsResponse) DecodeWith(src []byte, version int16, flags kwire.D
 	return d.End(src, i, &deleteAclsResponseInfo, version)
 }
 
-// deleteAclsResponseSlabs allocates the slices inside array elements, many at once.
+// NewDeleteAclsResponseFilterResult returns a DeleteAclsResponseFilterResult
+// with all fields set to their defaults.
+func NewDeleteAclsResponseFilterResult() *DeleteAclsResponseFilterResult {
+	m := new(DeleteAclsResponseFilterResult)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DeleteAclsResponseFilterResult) SetDefaults() {
+	*m = DeleteAclsResponseFilterResult{
+		ErrorMessage: kwire.StringOf(""),
+	}
+}
+
+// NewDeleteAclsResponseMatchingAcl returns a DeleteAclsResponseMatchingAcl
+// with all fields set to their defaults.
+func NewDeleteAclsResponseMatchingAcl() *DeleteAclsResponseMatchingAcl {
+	m := new(DeleteAclsResponseMatchingAcl)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DeleteAclsResponseMatchingAcl) SetDefaults() {
+	*m = DeleteAclsResponseMatchingAcl{
+		ErrorMessage: kwire.StringOf(""),
+		PatternType:  3,
+	}
+}
+
+// deleteAclsResponseSlabs batches the allocations of nested slices.
 type deleteAclsResponseSlabs struct {
 	deleteAclsResponseMatchingAclList codec.Slab[DeleteAclsResponseMatchingAcl]
 }
@@ -121,6 +240,8 @@ func (m *DeleteAclsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 	n, i := d.ArrayLen(b, i, form, 5, "FilterResults")
 	if n > cap(m.FilterResults) || m.FilterResults == nil {
 		m.FilterResults = make([]DeleteAclsResponseFilterResult, n)
+	} else if n > len(m.FilterResults) {
+		clear(m.FilterResults[len(m.FilterResults):n])
 	}
 	m.FilterResults = m.FilterResults[:n]
 	if version <= 1 {
@@ -139,48 +260,9 @@ func (m *DeleteAclsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
-// DeleteAclsResponseFilterResult is an element of
-// DeleteAclsResponse.FilterResults.
-//
-//	field         versions  wire type
-//	ErrorCode     1+        int16
-//	ErrorMessage  1+        string, nullable
-//	MatchingAcls  1+        []DeleteAclsMatchingAcl
-type DeleteAclsResponseFilterResult struct {
-	// Error code for this filter; 0 when it could be applied, even if it
-	// matched nothing.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null or
-	// empty when there is none.
-	//
-	// Can be null, default "".
-	ErrorMessage kwire.NullString
-
-	// ACLs that met the filter, each with the outcome of its removal.
-	MatchingAcls []DeleteAclsResponseMatchingAcl
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDeleteAclsResponseFilterResult returns a DeleteAclsResponseFilterResult
-// with all fields set to their defaults.
-func NewDeleteAclsResponseFilterResult() *DeleteAclsResponseFilterResult {
-	m := new(DeleteAclsResponseFilterResult)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DeleteAclsResponseFilterResult) SetDefaults() {
-	*m = DeleteAclsResponseFilterResult{
-		ErrorMessage: kwire.StringOf(""),
-	}
-}
-
 func (m *DeleteAclsResponseFilterResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = append(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
+	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	b = codec.AppendClassicLen(b, len(m.MatchingAcls))
 	if e.Failed() {
 		return b
@@ -188,7 +270,7 @@ func (m *DeleteAclsResponseFilterResult) encodeClassic(e *codec.Encoder, b []byt
 	for j, list := 0, m.MatchingAcls; j < len(list); j++ {
 		elem := &list[j]
 		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-		b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = append(b, byte(elem.ResourceType))
 		b = append(e.ClassicStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
 		b = append(b, byte(elem.PatternType))
@@ -257,7 +339,7 @@ func (m *DeleteAclsResponseFilterResult) decodeClassic(d *codec.Decoder, b []byt
 
 func (m *DeleteAclsResponseFilterResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	b = codec.AppendCompactLen(b, len(m.MatchingAcls))
 	if e.Failed() {
 		return b
@@ -265,7 +347,7 @@ func (m *DeleteAclsResponseFilterResult) encodeFlexible(e *codec.Encoder, b []by
 	for j, list := 0, m.MatchingAcls; j < len(list); j++ {
 		elem := &list[j]
 		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = append(b, byte(elem.ResourceType))
 		b = append(e.CompactStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
 		b = append(b, byte(elem.PatternType))
@@ -330,76 +412,4 @@ func (m *DeleteAclsResponseFilterResult) decodeFlexible(d *codec.Decoder, b []by
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DeleteAclsResponseMatchingAcl is an element of
-// DeleteAclsResponseFilterResult.MatchingAcls.
-//
-//	field           versions  wire type
-//	ErrorCode       1+        int16
-//	ErrorMessage    1+        string, nullable
-//	ResourceType    1+        int8
-//	ResourceName    1+        string
-//	PatternType     1+        int8
-//	Principal       1+        string
-//	Host            1+        string
-//	Operation       1+        int8
-//	PermissionType  1+        int8
-type DeleteAclsResponseMatchingAcl struct {
-	// Error code for removing this ACL; 0 when it was removed.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null or
-	// empty when there is none.
-	//
-	// Can be null, default "".
-	ErrorMessage kwire.NullString
-
-	// Kind of resource: 2 topic, 3 group, 4 cluster, 5 transactional ID, 6
-	// delegation token, 7 user (version 3+, KIP-373); 0 is unknown.
-	ResourceType int8
-
-	// Name of the resource, or prefix of names, that the ACL applies to; * in a
-	// literal pattern means all resources of this type.
-	ResourceName string
-
-	// Meaning of the resource name: 3 the name itself, 4 a prefix of names
-	// (KIP-290); 0 is unknown.
-	//
-	// Default 3.
-	PatternType int8
-
-	// Principal that the ACL is about, as type and name such as User:alice;
-	// User:* means everyone.
-	Principal string
-
-	// IP address of the client that the ACL is about; * means every address.
-	Host string
-
-	// Operation that the ACL is about: 2 all, 3 read, 4 write, 5 create, 6
-	// delete, 7 alter, 8 describe, 9 cluster action, 10 describe configs, 11
-	// alter configs, 12 idempotent write, 13 create tokens, 14 describe tokens,
-	// 15 two-phase commit; 0 is unknown.
-	Operation int8
-
-	// Effect of the ACL: 2 denies the operation, 3 allows it; 0 is unknown.
-	PermissionType int8
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDeleteAclsResponseMatchingAcl returns a DeleteAclsResponseMatchingAcl
-// with all fields set to their defaults.
-func NewDeleteAclsResponseMatchingAcl() *DeleteAclsResponseMatchingAcl {
-	m := new(DeleteAclsResponseMatchingAcl)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DeleteAclsResponseMatchingAcl) SetDefaults() {
-	*m = DeleteAclsResponseMatchingAcl{
-		ErrorMessage: kwire.StringOf(""),
-		PatternType:  3,
-	}
 }

@@ -41,7 +41,7 @@ var deleteGroupsRequestInfo = kwire.Info{
 	Highest:        3,
 	FirstFlexible:  2,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -52,7 +52,7 @@ func (m *DeleteGroupsRequest) SetDefaults() { *m = DeleteGroupsRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteGroupsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&deleteGroupsRequestInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return dst, codec.Unsupported(&deleteGroupsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -72,7 +72,7 @@ func (m *DeleteGroupsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DeleteGroupsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&deleteGroupsRequestInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&deleteGroupsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

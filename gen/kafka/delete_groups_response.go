@@ -37,6 +37,32 @@ type DeleteGroupsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DeleteGroupsResponseDeletableGroupResult is an element of
+// DeleteGroupsResponse.Results.
+//
+//	field         versions  wire type
+//	GroupId       0+        string
+//	ErrorCode     0+        int16
+//	ErrorMessage  3+        string, nullable
+type DeleteGroupsResponseDeletableGroupResult struct {
+	// Group ID, the name that all members of the group share.
+	//
+	// Key of the element.
+	GroupId string
+
+	// Error code for this group, NON_EMPTY_GROUP while it has members; 0 when
+	// it is deleted.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Versions 3+ (omitted in others), can be null, default null.
+	ErrorMessage kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDeleteGroupsResponse returns a DeleteGroupsResponse with all fields set
 // to their defaults.
 func NewDeleteGroupsResponse() *DeleteGroupsResponse { return new(DeleteGroupsResponse) }
@@ -48,7 +74,7 @@ var deleteGroupsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        3,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -59,7 +85,7 @@ func (m *DeleteGroupsResponse) SetDefaults() { *m = DeleteGroupsResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteGroupsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&deleteGroupsResponseInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return dst, codec.Unsupported(&deleteGroupsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -79,13 +105,25 @@ func (m *DeleteGroupsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DeleteGroupsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&deleteGroupsResponseInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&deleteGroupsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &deleteGroupsResponseInfo, version)
+}
+
+// NewDeleteGroupsResponseDeletableGroupResult returns a
+// DeleteGroupsResponseDeletableGroupResult with all fields set to their
+// defaults.
+func NewDeleteGroupsResponseDeletableGroupResult() *DeleteGroupsResponseDeletableGroupResult {
+	return new(DeleteGroupsResponseDeletableGroupResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DeleteGroupsResponseDeletableGroupResult) SetDefaults() {
+	*m = DeleteGroupsResponseDeletableGroupResult{}
 }
 
 func (m *DeleteGroupsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -110,7 +148,7 @@ func (m *DeleteGroupsResponse) encode(e *codec.Encoder, b []byte, version int16)
 			b = append(e.CompactStringLen(b, len(elem.GroupId), "GroupId"), elem.GroupId...)
 			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
 			if version >= 3 {
-				b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+				b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 			}
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {
@@ -163,42 +201,4 @@ func (m *DeleteGroupsResponse) decode(d *codec.Decoder, b []byte, i int, version
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// DeleteGroupsResponseDeletableGroupResult is an element of
-// DeleteGroupsResponse.Results.
-//
-//	field         versions  wire type
-//	GroupId       0+        string
-//	ErrorCode     0+        int16
-//	ErrorMessage  3+        string, nullable
-type DeleteGroupsResponseDeletableGroupResult struct {
-	// Group ID, the name that all members of the group share.
-	//
-	// Key of the element.
-	GroupId string
-
-	// Error code for this group, NON_EMPTY_GROUP while it has members; 0 when
-	// it is deleted.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Versions 3+ (omitted in others), can be null, default null.
-	ErrorMessage kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDeleteGroupsResponseDeletableGroupResult returns a
-// DeleteGroupsResponseDeletableGroupResult with all fields set to their
-// defaults.
-func NewDeleteGroupsResponseDeletableGroupResult() *DeleteGroupsResponseDeletableGroupResult {
-	return new(DeleteGroupsResponseDeletableGroupResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DeleteGroupsResponseDeletableGroupResult) SetDefaults() {
-	*m = DeleteGroupsResponseDeletableGroupResult{}
 }

@@ -34,6 +34,38 @@ type DeleteRecordsRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DeleteRecordsRequestTopic is an element of DeleteRecordsRequest.Topics.
+//
+//	field       versions  wire type
+//	Name        0+        string
+//	Partitions  0+        []DeleteRecordsPartition
+type DeleteRecordsRequestTopic struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// Partitions whose records are deleted, each with the first offset to keep.
+	Partitions []DeleteRecordsRequestPartition
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DeleteRecordsRequestPartition is an element of
+// DeleteRecordsRequestTopic.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  0+        int32
+//	Offset          0+        int64
+type DeleteRecordsRequestPartition struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// First offset to keep: every record before it is deleted. -1 means the
+	// high watermark, which deletes all committed records.
+	Offset int64
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDeleteRecordsRequest returns a DeleteRecordsRequest with all fields set
 // to their defaults.
 func NewDeleteRecordsRequest() *DeleteRecordsRequest { return new(DeleteRecordsRequest) }
@@ -46,7 +78,7 @@ var deleteRecordsRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  2,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -57,7 +89,7 @@ func (m *DeleteRecordsRequest) SetDefaults() { *m = DeleteRecordsRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteRecordsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&deleteRecordsRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&deleteRecordsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -77,7 +109,7 @@ func (m *DeleteRecordsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DeleteRecordsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&deleteRecordsRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&deleteRecordsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -87,7 +119,23 @@ func (m *DeleteRecordsRequest) DecodeWith(src []byte, version int16, flags kwire
 	return d.End(src, i, &deleteRecordsRequestInfo, version)
 }
 
-// deleteRecordsRequestSlabs allocates the slices inside array elements, many at once.
+// NewDeleteRecordsRequestTopic returns a DeleteRecordsRequestTopic with all
+// fields set to their defaults.
+func NewDeleteRecordsRequestTopic() *DeleteRecordsRequestTopic { return new(DeleteRecordsRequestTopic) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *DeleteRecordsRequestTopic) SetDefaults() { *m = DeleteRecordsRequestTopic{} }
+
+// NewDeleteRecordsRequestPartition returns a DeleteRecordsRequestPartition
+// with all fields set to their defaults.
+func NewDeleteRecordsRequestPartition() *DeleteRecordsRequestPartition {
+	return new(DeleteRecordsRequestPartition)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DeleteRecordsRequestPartition) SetDefaults() { *m = DeleteRecordsRequestPartition{} }
+
+// deleteRecordsRequestSlabs batches the allocations of nested slices.
 type deleteRecordsRequestSlabs struct {
 	deleteRecordsRequestPartitionList codec.Slab[DeleteRecordsRequestPartition]
 }
@@ -117,6 +165,8 @@ func (m *DeleteRecordsRequest) decode(d *codec.Decoder, b []byte, i int, version
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]DeleteRecordsRequestTopic, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	if version <= 1 {
@@ -135,28 +185,6 @@ func (m *DeleteRecordsRequest) decode(d *codec.Decoder, b []byte, i int, version
 	m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
-
-// DeleteRecordsRequestTopic is an element of DeleteRecordsRequest.Topics.
-//
-//	field       versions  wire type
-//	Name        0+        string
-//	Partitions  0+        []DeleteRecordsPartition
-type DeleteRecordsRequestTopic struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// Partitions whose records are deleted, each with the first offset to keep.
-	Partitions []DeleteRecordsRequestPartition
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDeleteRecordsRequestTopic returns a DeleteRecordsRequestTopic with all
-// fields set to their defaults.
-func NewDeleteRecordsRequestTopic() *DeleteRecordsRequestTopic { return new(DeleteRecordsRequestTopic) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *DeleteRecordsRequestTopic) SetDefaults() { *m = DeleteRecordsRequestTopic{} }
 
 func (m *DeleteRecordsRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -245,29 +273,3 @@ func (m *DeleteRecordsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// DeleteRecordsRequestPartition is an element of
-// DeleteRecordsRequestTopic.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  0+        int32
-//	Offset          0+        int64
-type DeleteRecordsRequestPartition struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// First offset to keep: every record before it is deleted. -1 means the
-	// high watermark, which deletes all committed records.
-	Offset int64
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDeleteRecordsRequestPartition returns a DeleteRecordsRequestPartition
-// with all fields set to their defaults.
-func NewDeleteRecordsRequestPartition() *DeleteRecordsRequestPartition {
-	return new(DeleteRecordsRequestPartition)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DeleteRecordsRequestPartition) SetDefaults() { *m = DeleteRecordsRequestPartition{} }

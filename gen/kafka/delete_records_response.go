@@ -35,6 +35,47 @@ type DeleteRecordsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DeleteRecordsResponseTopicResult is an element of
+// DeleteRecordsResponse.Topics.
+//
+//	field       versions  wire type
+//	Name        0+        string
+//	Partitions  0+        []DeleteRecordsPartitionResult
+type DeleteRecordsResponseTopicResult struct {
+	// Name of the topic that this entry describes.
+	//
+	// Key of the element.
+	Name string
+
+	// Outcome for each partition of this topic.
+	Partitions []DeleteRecordsResponsePartitionResult
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DeleteRecordsResponsePartitionResult is an element of
+// DeleteRecordsResponseTopicResult.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  0+        int32
+//	LowWatermark    0+        int64
+//	ErrorCode       0+        int16
+type DeleteRecordsResponsePartitionResult struct {
+	// Partition number within the topic, counted from 0.
+	//
+	// Key of the element.
+	PartitionIndex int32
+
+	// Smallest log start offset among the live replicas after the deletion; -1
+	// when the deletion failed.
+	LowWatermark int64
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDeleteRecordsResponse returns a DeleteRecordsResponse with all fields set
 // to their defaults.
 func NewDeleteRecordsResponse() *DeleteRecordsResponse { return new(DeleteRecordsResponse) }
@@ -46,7 +87,7 @@ var deleteRecordsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        2,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -57,7 +98,7 @@ func (m *DeleteRecordsResponse) SetDefaults() { *m = DeleteRecordsResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteRecordsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&deleteRecordsResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&deleteRecordsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -77,7 +118,7 @@ func (m *DeleteRecordsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DeleteRecordsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&deleteRecordsResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&deleteRecordsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -87,7 +128,27 @@ func (m *DeleteRecordsResponse) DecodeWith(src []byte, version int16, flags kwir
 	return d.End(src, i, &deleteRecordsResponseInfo, version)
 }
 
-// deleteRecordsResponseSlabs allocates the slices inside array elements, many at once.
+// NewDeleteRecordsResponseTopicResult returns a
+// DeleteRecordsResponseTopicResult with all fields set to their defaults.
+func NewDeleteRecordsResponseTopicResult() *DeleteRecordsResponseTopicResult {
+	return new(DeleteRecordsResponseTopicResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DeleteRecordsResponseTopicResult) SetDefaults() { *m = DeleteRecordsResponseTopicResult{} }
+
+// NewDeleteRecordsResponsePartitionResult returns a
+// DeleteRecordsResponsePartitionResult with all fields set to their defaults.
+func NewDeleteRecordsResponsePartitionResult() *DeleteRecordsResponsePartitionResult {
+	return new(DeleteRecordsResponsePartitionResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DeleteRecordsResponsePartitionResult) SetDefaults() {
+	*m = DeleteRecordsResponsePartitionResult{}
+}
+
+// deleteRecordsResponseSlabs batches the allocations of nested slices.
 type deleteRecordsResponseSlabs struct {
 	deleteRecordsResponsePartitionResultList codec.Slab[DeleteRecordsResponsePartitionResult]
 }
@@ -118,6 +179,8 @@ func (m *DeleteRecordsResponse) decode(d *codec.Decoder, b []byte, i int, versio
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]DeleteRecordsResponseTopicResult, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	if version <= 1 {
@@ -135,33 +198,6 @@ func (m *DeleteRecordsResponse) decode(d *codec.Decoder, b []byte, i int, versio
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
-
-// DeleteRecordsResponseTopicResult is an element of
-// DeleteRecordsResponse.Topics.
-//
-//	field       versions  wire type
-//	Name        0+        string
-//	Partitions  0+        []DeleteRecordsPartitionResult
-type DeleteRecordsResponseTopicResult struct {
-	// Name of the topic that this entry describes.
-	//
-	// Key of the element.
-	Name string
-
-	// Outcome for each partition of this topic.
-	Partitions []DeleteRecordsResponsePartitionResult
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDeleteRecordsResponseTopicResult returns a
-// DeleteRecordsResponseTopicResult with all fields set to their defaults.
-func NewDeleteRecordsResponseTopicResult() *DeleteRecordsResponseTopicResult {
-	return new(DeleteRecordsResponseTopicResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DeleteRecordsResponseTopicResult) SetDefaults() { *m = DeleteRecordsResponseTopicResult{} }
 
 func (m *DeleteRecordsResponseTopicResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -253,38 +289,4 @@ func (m *DeleteRecordsResponseTopicResult) decodeFlexible(d *codec.Decoder, b []
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DeleteRecordsResponsePartitionResult is an element of
-// DeleteRecordsResponseTopicResult.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  0+        int32
-//	LowWatermark    0+        int64
-//	ErrorCode       0+        int16
-type DeleteRecordsResponsePartitionResult struct {
-	// Partition number within the topic, counted from 0.
-	//
-	// Key of the element.
-	PartitionIndex int32
-
-	// Smallest log start offset among the live replicas after the deletion; -1
-	// when the deletion failed.
-	LowWatermark int64
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDeleteRecordsResponsePartitionResult returns a
-// DeleteRecordsResponsePartitionResult with all fields set to their defaults.
-func NewDeleteRecordsResponsePartitionResult() *DeleteRecordsResponsePartitionResult {
-	return new(DeleteRecordsResponsePartitionResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DeleteRecordsResponsePartitionResult) SetDefaults() {
-	*m = DeleteRecordsResponsePartitionResult{}
 }

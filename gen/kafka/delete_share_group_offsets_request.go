@@ -26,6 +26,18 @@ type DeleteShareGroupOffsetsRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DeleteShareGroupOffsetsRequestTopic is an element of
+// DeleteShareGroupOffsetsRequest.Topics.
+//
+//	field      versions  wire type
+//	TopicName  0+        string
+type DeleteShareGroupOffsetsRequestTopic struct {
+	// Name of a topic whose offsets are deleted for the group.
+	TopicName string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDeleteShareGroupOffsetsRequest returns a DeleteShareGroupOffsetsRequest
 // with all fields set to their defaults.
 func NewDeleteShareGroupOffsetsRequest() *DeleteShareGroupOffsetsRequest {
@@ -40,7 +52,7 @@ var deleteShareGroupOffsetsRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -51,7 +63,7 @@ func (m *DeleteShareGroupOffsetsRequest) SetDefaults() { *m = DeleteShareGroupOf
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteShareGroupOffsetsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&deleteShareGroupOffsetsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&deleteShareGroupOffsetsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -71,13 +83,24 @@ func (m *DeleteShareGroupOffsetsRequest) Decode(src []byte, version int16) error
 
 // DecodeWith is like Decode but takes flags.
 func (m *DeleteShareGroupOffsetsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&deleteShareGroupOffsetsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&deleteShareGroupOffsetsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &deleteShareGroupOffsetsRequestInfo, version)
+}
+
+// NewDeleteShareGroupOffsetsRequestTopic returns a
+// DeleteShareGroupOffsetsRequestTopic with all fields set to their defaults.
+func NewDeleteShareGroupOffsetsRequestTopic() *DeleteShareGroupOffsetsRequestTopic {
+	return new(DeleteShareGroupOffsetsRequestTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DeleteShareGroupOffsetsRequestTopic) SetDefaults() {
+	*m = DeleteShareGroupOffsetsRequestTopic{}
 }
 
 func (m *DeleteShareGroupOffsetsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -114,27 +137,4 @@ func (m *DeleteShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i in
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DeleteShareGroupOffsetsRequestTopic is an element of
-// DeleteShareGroupOffsetsRequest.Topics.
-//
-//	field      versions  wire type
-//	TopicName  0+        string
-type DeleteShareGroupOffsetsRequestTopic struct {
-	// Name of a topic whose offsets are deleted for the group.
-	TopicName string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDeleteShareGroupOffsetsRequestTopic returns a
-// DeleteShareGroupOffsetsRequestTopic with all fields set to their defaults.
-func NewDeleteShareGroupOffsetsRequestTopic() *DeleteShareGroupOffsetsRequestTopic {
-	return new(DeleteShareGroupOffsetsRequestTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DeleteShareGroupOffsetsRequestTopic) SetDefaults() {
-	*m = DeleteShareGroupOffsetsRequestTopic{}
 }

@@ -47,6 +47,33 @@ type DeleteShareGroupOffsetsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DeleteShareGroupOffsetsResponseTopic is an element of
+// DeleteShareGroupOffsetsResponse.Responses.
+//
+//	field         versions  wire type
+//	TopicName     0+        string
+//	TopicId       0+        uuid
+//	ErrorCode     0+        int16
+//	ErrorMessage  0+        string, nullable
+type DeleteShareGroupOffsetsResponseTopic struct {
+	// Name of the topic that this entry describes.
+	TopicName string
+
+	// UUID that the topic has now (KIP-516); zero when it is not known.
+	TopicId kwire.UUID
+
+	// Error code that applies to the whole topic; 0 means success.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Can be null, default null.
+	ErrorMessage kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDeleteShareGroupOffsetsResponse returns a DeleteShareGroupOffsetsResponse
 // with all fields set to their defaults.
 func NewDeleteShareGroupOffsetsResponse() *DeleteShareGroupOffsetsResponse {
@@ -60,7 +87,7 @@ var deleteShareGroupOffsetsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -71,7 +98,7 @@ func (m *DeleteShareGroupOffsetsResponse) SetDefaults() { *m = DeleteShareGroupO
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteShareGroupOffsetsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&deleteShareGroupOffsetsResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&deleteShareGroupOffsetsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -91,13 +118,24 @@ func (m *DeleteShareGroupOffsetsResponse) Decode(src []byte, version int16) erro
 
 // DecodeWith is like Decode but takes flags.
 func (m *DeleteShareGroupOffsetsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&deleteShareGroupOffsetsResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&deleteShareGroupOffsetsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &deleteShareGroupOffsetsResponseInfo, version)
+}
+
+// NewDeleteShareGroupOffsetsResponseTopic returns a
+// DeleteShareGroupOffsetsResponseTopic with all fields set to their defaults.
+func NewDeleteShareGroupOffsetsResponseTopic() *DeleteShareGroupOffsetsResponseTopic {
+	return new(DeleteShareGroupOffsetsResponseTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DeleteShareGroupOffsetsResponseTopic) SetDefaults() {
+	*m = DeleteShareGroupOffsetsResponseTopic{}
 }
 
 func (m *DeleteShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -117,7 +155,7 @@ func (m *DeleteShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, ver
 		p := b[len(b)-18:]
 		copy(p, elem.TopicId[:])
 		binary.BigEndian.PutUint16(p[16:], uint16(elem.ErrorCode))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Responses", j)
@@ -153,42 +191,4 @@ func (m *DeleteShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i i
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DeleteShareGroupOffsetsResponseTopic is an element of
-// DeleteShareGroupOffsetsResponse.Responses.
-//
-//	field         versions  wire type
-//	TopicName     0+        string
-//	TopicId       0+        uuid
-//	ErrorCode     0+        int16
-//	ErrorMessage  0+        string, nullable
-type DeleteShareGroupOffsetsResponseTopic struct {
-	// Name of the topic that this entry describes.
-	TopicName string
-
-	// UUID that the topic has now (KIP-516); zero when it is not known.
-	TopicId kwire.UUID
-
-	// Error code that applies to the whole topic; 0 means success.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Can be null, default null.
-	ErrorMessage kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDeleteShareGroupOffsetsResponseTopic returns a
-// DeleteShareGroupOffsetsResponseTopic with all fields set to their defaults.
-func NewDeleteShareGroupOffsetsResponseTopic() *DeleteShareGroupOffsetsResponseTopic {
-	return new(DeleteShareGroupOffsetsResponseTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DeleteShareGroupOffsetsResponseTopic) SetDefaults() {
-	*m = DeleteShareGroupOffsetsResponseTopic{}
 }

@@ -28,6 +28,34 @@ type DeleteShareGroupStateRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DeleteShareGroupStateRequestDeleteStateData is an element of
+// DeleteShareGroupStateRequest.Topics.
+//
+//	field       versions  wire type
+//	TopicId     0+        uuid
+//	Partitions  0+        []PartitionData
+type DeleteShareGroupStateRequestDeleteStateData struct {
+	// UUID of the topic that this entry describes.
+	TopicId kwire.UUID
+
+	// Partitions of this topic whose state is deleted.
+	Partitions []DeleteShareGroupStateRequestPartitionData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DeleteShareGroupStateRequestPartitionData is an element of
+// DeleteShareGroupStateRequestDeleteStateData.Partitions.
+//
+//	field      versions  wire type
+//	Partition  0+        int32
+type DeleteShareGroupStateRequestPartitionData struct {
+	// Partition number within the topic, counted from 0.
+	Partition int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDeleteShareGroupStateRequest returns a DeleteShareGroupStateRequest with
 // all fields set to their defaults.
 func NewDeleteShareGroupStateRequest() *DeleteShareGroupStateRequest {
@@ -42,7 +70,7 @@ var deleteShareGroupStateRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -53,7 +81,7 @@ func (m *DeleteShareGroupStateRequest) SetDefaults() { *m = DeleteShareGroupStat
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteShareGroupStateRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&deleteShareGroupStateRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&deleteShareGroupStateRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -73,7 +101,7 @@ func (m *DeleteShareGroupStateRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DeleteShareGroupStateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&deleteShareGroupStateRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&deleteShareGroupStateRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -83,7 +111,31 @@ func (m *DeleteShareGroupStateRequest) DecodeWith(src []byte, version int16, fla
 	return d.End(src, i, &deleteShareGroupStateRequestInfo, version)
 }
 
-// deleteShareGroupStateRequestSlabs allocates the slices inside array elements, many at once.
+// NewDeleteShareGroupStateRequestDeleteStateData returns a
+// DeleteShareGroupStateRequestDeleteStateData with all fields set to their
+// defaults.
+func NewDeleteShareGroupStateRequestDeleteStateData() *DeleteShareGroupStateRequestDeleteStateData {
+	return new(DeleteShareGroupStateRequestDeleteStateData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DeleteShareGroupStateRequestDeleteStateData) SetDefaults() {
+	*m = DeleteShareGroupStateRequestDeleteStateData{}
+}
+
+// NewDeleteShareGroupStateRequestPartitionData returns a
+// DeleteShareGroupStateRequestPartitionData with all fields set to their
+// defaults.
+func NewDeleteShareGroupStateRequestPartitionData() *DeleteShareGroupStateRequestPartitionData {
+	return new(DeleteShareGroupStateRequestPartitionData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DeleteShareGroupStateRequestPartitionData) SetDefaults() {
+	*m = DeleteShareGroupStateRequestPartitionData{}
+}
+
+// deleteShareGroupStateRequestSlabs batches the allocations of nested slices.
 type deleteShareGroupStateRequestSlabs struct {
 	deleteShareGroupStateRequestPartitionDataList codec.Slab[DeleteShareGroupStateRequestPartitionData]
 }
@@ -107,6 +159,8 @@ func (m *DeleteShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int,
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]DeleteShareGroupStateRequestDeleteStateData, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -115,34 +169,6 @@ func (m *DeleteShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int,
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DeleteShareGroupStateRequestDeleteStateData is an element of
-// DeleteShareGroupStateRequest.Topics.
-//
-//	field       versions  wire type
-//	TopicId     0+        uuid
-//	Partitions  0+        []PartitionData
-type DeleteShareGroupStateRequestDeleteStateData struct {
-	// UUID of the topic that this entry describes.
-	TopicId kwire.UUID
-
-	// Partitions of this topic whose state is deleted.
-	Partitions []DeleteShareGroupStateRequestPartitionData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDeleteShareGroupStateRequestDeleteStateData returns a
-// DeleteShareGroupStateRequestDeleteStateData with all fields set to their
-// defaults.
-func NewDeleteShareGroupStateRequestDeleteStateData() *DeleteShareGroupStateRequestDeleteStateData {
-	return new(DeleteShareGroupStateRequestDeleteStateData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DeleteShareGroupStateRequestDeleteStateData) SetDefaults() {
-	*m = DeleteShareGroupStateRequestDeleteStateData{}
 }
 
 func (m *DeleteShareGroupStateRequestDeleteStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -185,28 +211,4 @@ func (m *DeleteShareGroupStateRequestDeleteStateData) decode(d *codec.Decoder, b
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DeleteShareGroupStateRequestPartitionData is an element of
-// DeleteShareGroupStateRequestDeleteStateData.Partitions.
-//
-//	field      versions  wire type
-//	Partition  0+        int32
-type DeleteShareGroupStateRequestPartitionData struct {
-	// Partition number within the topic, counted from 0.
-	Partition int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDeleteShareGroupStateRequestPartitionData returns a
-// DeleteShareGroupStateRequestPartitionData with all fields set to their
-// defaults.
-func NewDeleteShareGroupStateRequestPartitionData() *DeleteShareGroupStateRequestPartitionData {
-	return new(DeleteShareGroupStateRequestPartitionData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DeleteShareGroupStateRequestPartitionData) SetDefaults() {
-	*m = DeleteShareGroupStateRequestPartitionData{}
 }

@@ -29,6 +29,45 @@ type DeleteShareGroupStateResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DeleteShareGroupStateResponseDeleteStateResult is an element of
+// DeleteShareGroupStateResponse.Results.
+//
+//	field       versions  wire type
+//	TopicId     0+        uuid
+//	Partitions  0+        []PartitionResult
+type DeleteShareGroupStateResponseDeleteStateResult struct {
+	// UUID of the topic that this entry describes.
+	TopicId kwire.UUID
+
+	// Outcome for each partition of this topic.
+	Partitions []DeleteShareGroupStateResponsePartitionResult
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DeleteShareGroupStateResponsePartitionResult is an element of
+// DeleteShareGroupStateResponseDeleteStateResult.Partitions.
+//
+//	field         versions  wire type
+//	Partition     0+        int32
+//	ErrorCode     0+        int16
+//	ErrorMessage  0+        string, nullable
+type DeleteShareGroupStateResponsePartitionResult struct {
+	// Partition number within the topic, counted from 0.
+	Partition int32
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Can be null, default null.
+	ErrorMessage kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDeleteShareGroupStateResponse returns a DeleteShareGroupStateResponse
 // with all fields set to their defaults.
 func NewDeleteShareGroupStateResponse() *DeleteShareGroupStateResponse {
@@ -42,7 +81,7 @@ var deleteShareGroupStateResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -53,7 +92,7 @@ func (m *DeleteShareGroupStateResponse) SetDefaults() { *m = DeleteShareGroupSta
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteShareGroupStateResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&deleteShareGroupStateResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&deleteShareGroupStateResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -73,7 +112,7 @@ func (m *DeleteShareGroupStateResponse) Decode(src []byte, version int16) error 
 
 // DecodeWith is like Decode but takes flags.
 func (m *DeleteShareGroupStateResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&deleteShareGroupStateResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&deleteShareGroupStateResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -83,7 +122,31 @@ func (m *DeleteShareGroupStateResponse) DecodeWith(src []byte, version int16, fl
 	return d.End(src, i, &deleteShareGroupStateResponseInfo, version)
 }
 
-// deleteShareGroupStateResponseSlabs allocates the slices inside array elements, many at once.
+// NewDeleteShareGroupStateResponseDeleteStateResult returns a
+// DeleteShareGroupStateResponseDeleteStateResult with all fields set to their
+// defaults.
+func NewDeleteShareGroupStateResponseDeleteStateResult() *DeleteShareGroupStateResponseDeleteStateResult {
+	return new(DeleteShareGroupStateResponseDeleteStateResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DeleteShareGroupStateResponseDeleteStateResult) SetDefaults() {
+	*m = DeleteShareGroupStateResponseDeleteStateResult{}
+}
+
+// NewDeleteShareGroupStateResponsePartitionResult returns a
+// DeleteShareGroupStateResponsePartitionResult with all fields set to their
+// defaults.
+func NewDeleteShareGroupStateResponsePartitionResult() *DeleteShareGroupStateResponsePartitionResult {
+	return new(DeleteShareGroupStateResponsePartitionResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DeleteShareGroupStateResponsePartitionResult) SetDefaults() {
+	*m = DeleteShareGroupStateResponsePartitionResult{}
+}
+
+// deleteShareGroupStateResponseSlabs batches the allocations of nested slices.
 type deleteShareGroupStateResponseSlabs struct {
 	deleteShareGroupStateResponsePartitionResultList codec.Slab[DeleteShareGroupStateResponsePartitionResult]
 }
@@ -102,6 +165,8 @@ func (m *DeleteShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results")
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = make([]DeleteShareGroupStateResponseDeleteStateResult, n)
+	} else if n > len(m.Results) {
+		clear(m.Results[len(m.Results):n])
 	}
 	m.Results = m.Results[:n]
 	for j := range m.Results {
@@ -110,34 +175,6 @@ func (m *DeleteShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DeleteShareGroupStateResponseDeleteStateResult is an element of
-// DeleteShareGroupStateResponse.Results.
-//
-//	field       versions  wire type
-//	TopicId     0+        uuid
-//	Partitions  0+        []PartitionResult
-type DeleteShareGroupStateResponseDeleteStateResult struct {
-	// UUID of the topic that this entry describes.
-	TopicId kwire.UUID
-
-	// Outcome for each partition of this topic.
-	Partitions []DeleteShareGroupStateResponsePartitionResult
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDeleteShareGroupStateResponseDeleteStateResult returns a
-// DeleteShareGroupStateResponseDeleteStateResult with all fields set to their
-// defaults.
-func NewDeleteShareGroupStateResponseDeleteStateResult() *DeleteShareGroupStateResponseDeleteStateResult {
-	return new(DeleteShareGroupStateResponseDeleteStateResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DeleteShareGroupStateResponseDeleteStateResult) SetDefaults() {
-	*m = DeleteShareGroupStateResponseDeleteStateResult{}
 }
 
 func (m *DeleteShareGroupStateResponseDeleteStateResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -149,7 +186,7 @@ func (m *DeleteShareGroupStateResponseDeleteStateResult) encode(e *codec.Encoder
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
@@ -186,39 +223,4 @@ func (m *DeleteShareGroupStateResponseDeleteStateResult) decode(d *codec.Decoder
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DeleteShareGroupStateResponsePartitionResult is an element of
-// DeleteShareGroupStateResponseDeleteStateResult.Partitions.
-//
-//	field         versions  wire type
-//	Partition     0+        int32
-//	ErrorCode     0+        int16
-//	ErrorMessage  0+        string, nullable
-type DeleteShareGroupStateResponsePartitionResult struct {
-	// Partition number within the topic, counted from 0.
-	Partition int32
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Can be null, default null.
-	ErrorMessage kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDeleteShareGroupStateResponsePartitionResult returns a
-// DeleteShareGroupStateResponsePartitionResult with all fields set to their
-// defaults.
-func NewDeleteShareGroupStateResponsePartitionResult() *DeleteShareGroupStateResponsePartitionResult {
-	return new(DeleteShareGroupStateResponsePartitionResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DeleteShareGroupStateResponsePartitionResult) SetDefaults() {
-	*m = DeleteShareGroupStateResponsePartitionResult{}
 }

@@ -48,6 +48,42 @@ type DeleteTopicsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DeleteTopicsResponseDeletableTopicResult is an element of
+// DeleteTopicsResponse.Responses.
+//
+// The zero value differs from the defaults in Name; see
+// [NewDeleteTopicsResponseDeletableTopicResult].
+//
+//	field         versions  wire type
+//	Name          1+        string, nullable 6+
+//	TopicId       6+        uuid
+//	ErrorCode     1+        int16
+//	ErrorMessage  5+        string, nullable
+type DeleteTopicsResponseDeletableTopicResult struct {
+	// Topic name; null when the topic was given by an ID that is unknown or
+	// that the client may not see.
+	//
+	// Can be null in versions 6+, default "", key of the element.
+	Name kwire.NullString
+
+	// UUID of the topic (KIP-516); can be zero with an error, when the topic
+	// was given by its name.
+	//
+	// Versions 6+ (omitted in others).
+	TopicId kwire.UUID
+
+	// Error code for this topic; 0 means success.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Versions 5+ (omitted in others), can be null, default null.
+	ErrorMessage kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDeleteTopicsResponse returns a DeleteTopicsResponse with all fields set
 // to their defaults.
 func NewDeleteTopicsResponse() *DeleteTopicsResponse { return new(DeleteTopicsResponse) }
@@ -59,7 +95,7 @@ var deleteTopicsResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        6,
 	FirstFlexible:  4,
-	HeaderVersions: "\x00\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x00\x01", // header v0, then v1 from version 4
 }
 
 // Info returns the name, API key and versions of the message.
@@ -70,7 +106,7 @@ func (m *DeleteTopicsResponse) SetDefaults() { *m = DeleteTopicsResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteTopicsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&deleteTopicsResponseInfo, version) {
+	if m == nil || version < 1 || version > 6 {
 		return dst, codec.Unsupported(&deleteTopicsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -90,13 +126,29 @@ func (m *DeleteTopicsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DeleteTopicsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&deleteTopicsResponseInfo, version) {
+	if m == nil || version < 1 || version > 6 {
 		return codec.Unsupported(&deleteTopicsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &deleteTopicsResponseInfo, version)
+}
+
+// NewDeleteTopicsResponseDeletableTopicResult returns a
+// DeleteTopicsResponseDeletableTopicResult with all fields set to their
+// defaults.
+func NewDeleteTopicsResponseDeletableTopicResult() *DeleteTopicsResponseDeletableTopicResult {
+	m := new(DeleteTopicsResponseDeletableTopicResult)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DeleteTopicsResponseDeletableTopicResult) SetDefaults() {
+	*m = DeleteTopicsResponseDeletableTopicResult{
+		Name: kwire.StringOf(""),
+	}
 }
 
 func (m *DeleteTopicsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -127,12 +179,12 @@ func (m *DeleteTopicsResponse) encode(e *codec.Encoder, b []byte, version int16)
 				}
 				b = append(e.CompactStringLen(b, len(elem.Name.Value), "Name"), elem.Name.Value...)
 			} else {
-				b = append(e.CompactStringLen(b, codec.NullStringLen(elem.Name), "Name"), elem.Name.Value...)
+				b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Name), "Name"), elem.Name)
 				b = append(b, elem.TopicId[:]...)
 			}
 			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
 			if version >= 5 {
-				b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+				b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 			}
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {
@@ -198,53 +250,4 @@ func (m *DeleteTopicsResponse) decode(d *codec.Decoder, b []byte, i int, version
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// DeleteTopicsResponseDeletableTopicResult is an element of
-// DeleteTopicsResponse.Responses.
-//
-//	field         versions  wire type
-//	Name          1+        string, nullable 6+
-//	TopicId       6+        uuid
-//	ErrorCode     1+        int16
-//	ErrorMessage  5+        string, nullable
-type DeleteTopicsResponseDeletableTopicResult struct {
-	// Topic name; null when the topic was given by an ID that is unknown or
-	// that the client may not see.
-	//
-	// Can be null in versions 6+, default "", key of the element.
-	Name kwire.NullString
-
-	// UUID of the topic (KIP-516); can be zero with an error, when the topic
-	// was given by its name.
-	//
-	// Versions 6+ (omitted in others).
-	TopicId kwire.UUID
-
-	// Error code for this topic; 0 means success.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Versions 5+ (omitted in others), can be null, default null.
-	ErrorMessage kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDeleteTopicsResponseDeletableTopicResult returns a
-// DeleteTopicsResponseDeletableTopicResult with all fields set to their
-// defaults.
-func NewDeleteTopicsResponseDeletableTopicResult() *DeleteTopicsResponseDeletableTopicResult {
-	m := new(DeleteTopicsResponseDeletableTopicResult)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DeleteTopicsResponseDeletableTopicResult) SetDefaults() {
-	*m = DeleteTopicsResponseDeletableTopicResult{
-		Name: kwire.StringOf(""),
-	}
 }

@@ -20,6 +20,10 @@ import (
 //
 // Version 3 supports users as resources (KIP-373).
 //
+// The zero value differs from the defaults in ResourceNameFilter,
+// PatternTypeFilter, PrincipalFilter and HostFilter; see
+// [NewDescribeAclsRequest].
+//
 //	field               versions  wire type
 //	ResourceTypeFilter  1+        int8
 //	ResourceNameFilter  1+        string, nullable
@@ -32,6 +36,8 @@ type DescribeAclsRequest struct {
 	// Kind of resource that the ACLs must be on: 1 any kind, 2 topic, 3 group,
 	// 4 cluster, 5 transactional ID, 6 delegation token, 7 user (version 3+,
 	// KIP-373).
+	//
+	// See kenum.ResourceType for the values.
 	ResourceTypeFilter int8
 
 	// Resource name that the ACLs must have, compared according to
@@ -44,7 +50,7 @@ type DescribeAclsRequest struct {
 	// them. 2 (match) finds every ACL that applies to the named resource, be it
 	// literal, prefixed or * (KIP-290).
 	//
-	// Default 3.
+	// Default 3, see kenum.PatternType for the values.
 	PatternTypeFilter int8
 
 	// Principal that the ACLs must be about, such as User:alice; null matches
@@ -62,9 +68,13 @@ type DescribeAclsRequest struct {
 	// create, 6 delete, 7 alter, 8 describe, 9 cluster action, 10 describe
 	// configs, 11 alter configs, 12 idempotent write, 13 create tokens, 14
 	// describe tokens, 15 two-phase commit.
+	//
+	// See kenum.ACLOperation for the values.
 	Operation int8
 
 	// Effect that the ACLs must have: 1 either one, 2 deny, 3 allow.
+	//
+	// See kenum.ACLPermission for the values.
 	PermissionType int8
 
 	UnknownTags kwire.Tags // not in the schema
@@ -72,6 +82,9 @@ type DescribeAclsRequest struct {
 
 // NewDescribeAclsRequest returns a DescribeAclsRequest with all fields set to
 // their defaults.
+//
+// The caller must still set ResourceNameFilter, PrincipalFilter and
+// HostFilter: the default "" silently matches no ACL, while null matches any.
 func NewDescribeAclsRequest() *DescribeAclsRequest {
 	m := new(DescribeAclsRequest)
 	m.SetDefaults()
@@ -86,7 +99,7 @@ var describeAclsRequestInfo = kwire.Info{
 	Highest:        3,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -104,7 +117,7 @@ func (m *DescribeAclsRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeAclsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeAclsRequestInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return dst, codec.Unsupported(&describeAclsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -124,7 +137,7 @@ func (m *DescribeAclsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeAclsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeAclsRequestInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&describeAclsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

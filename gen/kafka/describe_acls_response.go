@@ -25,6 +25,9 @@ import (
 //
 // Version 3 supports users as resources (KIP-373).
 //
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewDescribeAclsResponse].
+//
 //	field           versions  wire type
 //	ThrottleTimeMs  1+        int32
 //	ErrorCode       1+        int16
@@ -52,6 +55,72 @@ type DescribeAclsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeAclsResponseResource is an element of
+// DescribeAclsResponse.Resources.
+//
+// The zero value differs from the defaults in PatternType; see
+// [NewDescribeAclsResponseResource].
+//
+//	field         versions  wire type
+//	ResourceType  1+        int8
+//	ResourceName  1+        string
+//	PatternType   1+        int8
+//	Acls          1+        []AclDescription
+type DescribeAclsResponseResource struct {
+	// Kind of resource: 2 topic, 3 group, 4 cluster, 5 transactional ID, 6
+	// delegation token, 7 user (version 3+, KIP-373); 0 is unknown.
+	//
+	// See kenum.ResourceType for the values.
+	ResourceType int8
+
+	// Name of the resource, or prefix of names, that the ACL applies to; * in a
+	// literal pattern means all resources of this type.
+	ResourceName string
+
+	// Meaning of the resource name: 3 the name itself, 4 a prefix of names
+	// (KIP-290); 0 is unknown.
+	//
+	// Default 3, see kenum.PatternType for the values.
+	PatternType int8
+
+	// Matching ACLs on this resource pattern.
+	Acls []DescribeAclsResponseAclDescription
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DescribeAclsResponseAclDescription is an element of
+// DescribeAclsResponseResource.Acls.
+//
+//	field           versions  wire type
+//	Principal       1+        string
+//	Host            1+        string
+//	Operation       1+        int8
+//	PermissionType  1+        int8
+type DescribeAclsResponseAclDescription struct {
+	// Principal that the ACL is about, as type and name such as User:alice;
+	// User:* means everyone.
+	Principal string
+
+	// IP address of the client that the ACL is about; * means every address.
+	Host string
+
+	// Operation that the ACL is about: 2 all, 3 read, 4 write, 5 create, 6
+	// delete, 7 alter, 8 describe, 9 cluster action, 10 describe configs, 11
+	// alter configs, 12 idempotent write, 13 create tokens, 14 describe tokens,
+	// 15 two-phase commit; 0 is unknown.
+	//
+	// See kenum.ACLOperation for the values.
+	Operation int8
+
+	// Effect of the ACL: 2 denies the operation, 3 allows it; 0 is unknown.
+	//
+	// See kenum.ACLPermission for the values.
+	PermissionType int8
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDescribeAclsResponse returns a DescribeAclsResponse with all fields set
 // to their defaults.
 func NewDescribeAclsResponse() *DescribeAclsResponse {
@@ -67,7 +136,7 @@ var describeAclsResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        3,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -82,7 +151,7 @@ func (m *DescribeAclsResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeAclsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeAclsResponseInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return dst, codec.Unsupported(&describeAclsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -102,7 +171,7 @@ func (m *DescribeAclsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeAclsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeAclsResponseInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&describeAclsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -112,7 +181,31 @@ func (m *DescribeAclsResponse) DecodeWith(src []byte, version int16, flags kwire
 	return d.End(src, i, &describeAclsResponseInfo, version)
 }
 
-// describeAclsResponseSlabs allocates the slices inside array elements, many at once.
+// NewDescribeAclsResponseResource returns a DescribeAclsResponseResource with
+// all fields set to their defaults.
+func NewDescribeAclsResponseResource() *DescribeAclsResponseResource {
+	m := new(DescribeAclsResponseResource)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeAclsResponseResource) SetDefaults() {
+	*m = DescribeAclsResponseResource{
+		PatternType: 3,
+	}
+}
+
+// NewDescribeAclsResponseAclDescription returns a
+// DescribeAclsResponseAclDescription with all fields set to their defaults.
+func NewDescribeAclsResponseAclDescription() *DescribeAclsResponseAclDescription {
+	return new(DescribeAclsResponseAclDescription)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeAclsResponseAclDescription) SetDefaults() { *m = DescribeAclsResponseAclDescription{} }
+
+// describeAclsResponseSlabs batches the allocations of nested slices.
 type describeAclsResponseSlabs struct {
 	describeAclsResponseAclDescriptionList codec.Slab[DescribeAclsResponseAclDescription]
 }
@@ -152,6 +245,8 @@ func (m *DescribeAclsResponse) decode(d *codec.Decoder, b []byte, i int, version
 	n, i := d.ArrayLen(b, i, form, 5, "Resources")
 	if n > cap(m.Resources) || m.Resources == nil {
 		m.Resources = make([]DescribeAclsResponseResource, n)
+	} else if n > len(m.Resources) {
+		clear(m.Resources[len(m.Resources):n])
 	}
 	m.Resources = m.Resources[:n]
 	if version <= 1 {
@@ -168,50 +263,6 @@ func (m *DescribeAclsResponse) decode(d *codec.Decoder, b []byte, i int, version
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// DescribeAclsResponseResource is an element of
-// DescribeAclsResponse.Resources.
-//
-//	field         versions  wire type
-//	ResourceType  1+        int8
-//	ResourceName  1+        string
-//	PatternType   1+        int8
-//	Acls          1+        []AclDescription
-type DescribeAclsResponseResource struct {
-	// Kind of resource: 2 topic, 3 group, 4 cluster, 5 transactional ID, 6
-	// delegation token, 7 user (version 3+, KIP-373); 0 is unknown.
-	ResourceType int8
-
-	// Name of the resource, or prefix of names, that the ACL applies to; * in a
-	// literal pattern means all resources of this type.
-	ResourceName string
-
-	// Meaning of the resource name: 3 the name itself, 4 a prefix of names
-	// (KIP-290); 0 is unknown.
-	//
-	// Default 3.
-	PatternType int8
-
-	// Matching ACLs on this resource pattern.
-	Acls []DescribeAclsResponseAclDescription
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeAclsResponseResource returns a DescribeAclsResponseResource with
-// all fields set to their defaults.
-func NewDescribeAclsResponseResource() *DescribeAclsResponseResource {
-	m := new(DescribeAclsResponseResource)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeAclsResponseResource) SetDefaults() {
-	*m = DescribeAclsResponseResource{
-		PatternType: 3,
-	}
 }
 
 func (m *DescribeAclsResponseResource) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
@@ -335,40 +386,3 @@ func (m *DescribeAclsResponseResource) decodeFlexible(d *codec.Decoder, b []byte
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// DescribeAclsResponseAclDescription is an element of
-// DescribeAclsResponseResource.Acls.
-//
-//	field           versions  wire type
-//	Principal       1+        string
-//	Host            1+        string
-//	Operation       1+        int8
-//	PermissionType  1+        int8
-type DescribeAclsResponseAclDescription struct {
-	// Principal that the ACL is about, as type and name such as User:alice;
-	// User:* means everyone.
-	Principal string
-
-	// IP address of the client that the ACL is about; * means every address.
-	Host string
-
-	// Operation that the ACL is about: 2 all, 3 read, 4 write, 5 create, 6
-	// delete, 7 alter, 8 describe, 9 cluster action, 10 describe configs, 11
-	// alter configs, 12 idempotent write, 13 create tokens, 14 describe tokens,
-	// 15 two-phase commit; 0 is unknown.
-	Operation int8
-
-	// Effect of the ACL: 2 denies the operation, 3 allows it; 0 is unknown.
-	PermissionType int8
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeAclsResponseAclDescription returns a
-// DescribeAclsResponseAclDescription with all fields set to their defaults.
-func NewDescribeAclsResponseAclDescription() *DescribeAclsResponseAclDescription {
-	return new(DescribeAclsResponseAclDescription)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeAclsResponseAclDescription) SetDefaults() { *m = DescribeAclsResponseAclDescription{} }

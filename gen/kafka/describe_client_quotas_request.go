@@ -30,6 +30,33 @@ type DescribeClientQuotasRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeClientQuotasRequestComponentData is an element of
+// DescribeClientQuotasRequest.Components.
+//
+// The zero value differs from the defaults in Match; see
+// [NewDescribeClientQuotasRequestComponentData].
+//
+//	field       versions  wire type
+//	EntityType  0+        string
+//	MatchType   0+        int8
+//	Match       0+        string, nullable
+type DescribeClientQuotasRequestComponentData struct {
+	// Entity type of the condition: user, client-id or ip. Conditions on ip
+	// cannot be combined with others.
+	EntityType string
+
+	// Entities that meet the condition: 0 the one named in Match, 1 the default
+	// entity of the type, 2 all names and the default of the type.
+	MatchType int8
+
+	// Name to look for when MatchType is 0; null for the other values.
+	//
+	// Can be null, default "".
+	Match kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDescribeClientQuotasRequest returns a DescribeClientQuotasRequest with
 // all fields set to their defaults.
 func NewDescribeClientQuotasRequest() *DescribeClientQuotasRequest {
@@ -44,7 +71,7 @@ var describeClientQuotasRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  1,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x02",
+	HeaderVersions: "\x01\x02", // header v1, then v2 from version 1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -55,7 +82,7 @@ func (m *DescribeClientQuotasRequest) SetDefaults() { *m = DescribeClientQuotasR
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeClientQuotasRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeClientQuotasRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&describeClientQuotasRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -75,13 +102,29 @@ func (m *DescribeClientQuotasRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeClientQuotasRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeClientQuotasRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&describeClientQuotasRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeClientQuotasRequestInfo, version)
+}
+
+// NewDescribeClientQuotasRequestComponentData returns a
+// DescribeClientQuotasRequestComponentData with all fields set to their
+// defaults.
+func NewDescribeClientQuotasRequestComponentData() *DescribeClientQuotasRequestComponentData {
+	m := new(DescribeClientQuotasRequestComponentData)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeClientQuotasRequestComponentData) SetDefaults() {
+	*m = DescribeClientQuotasRequestComponentData{
+		Match: kwire.StringOf(""),
+	}
 }
 
 func (m *DescribeClientQuotasRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -92,7 +135,7 @@ func (m *DescribeClientQuotasRequest) encode(e *codec.Encoder, b []byte, version
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.EntityType), "EntityType"), elem.EntityType...)
 			b = append(b, byte(elem.MatchType))
-			b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.Match), "Match"), elem.Match.Value...)
+			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Match), "Match"), elem.Match)
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "Components", j)
 			}
@@ -105,7 +148,7 @@ func (m *DescribeClientQuotasRequest) encode(e *codec.Encoder, b []byte, version
 			elem := &list[j]
 			b = append(e.CompactStringLen(b, len(elem.EntityType), "EntityType"), elem.EntityType...)
 			b = append(b, byte(elem.MatchType))
-			b = append(e.CompactStringLen(b, codec.NullStringLen(elem.Match), "Match"), elem.Match.Value...)
+			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Match), "Match"), elem.Match)
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {
 				return e.InElement(b, "Components", j)
@@ -157,44 +200,4 @@ func (m *DescribeClientQuotasRequest) decode(d *codec.Decoder, b []byte, i int, 
 	}
 	m.Strict, i = d.Bool(b, i, "Strict")
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// DescribeClientQuotasRequestComponentData is an element of
-// DescribeClientQuotasRequest.Components.
-//
-//	field       versions  wire type
-//	EntityType  0+        string
-//	MatchType   0+        int8
-//	Match       0+        string, nullable
-type DescribeClientQuotasRequestComponentData struct {
-	// Entity type of the condition: user, client-id or ip. Conditions on ip
-	// cannot be combined with others.
-	EntityType string
-
-	// Entities that meet the condition: 0 the one named in Match, 1 the default
-	// entity of the type, 2 all names and the default of the type.
-	MatchType int8
-
-	// Name to look for when MatchType is 0; null for the other values.
-	//
-	// Can be null, default "".
-	Match kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeClientQuotasRequestComponentData returns a
-// DescribeClientQuotasRequestComponentData with all fields set to their
-// defaults.
-func NewDescribeClientQuotasRequestComponentData() *DescribeClientQuotasRequestComponentData {
-	m := new(DescribeClientQuotasRequestComponentData)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeClientQuotasRequestComponentData) SetDefaults() {
-	*m = DescribeClientQuotasRequestComponentData{
-		Match: kwire.StringOf(""),
-	}
 }

@@ -19,6 +19,9 @@ import (
 //
 // Version 1 switches to flexible encoding (KIP-482).
 //
+// The zero value differs from the defaults in ErrorMessage and Entries; see
+// [NewDescribeClientQuotasResponse].
+//
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
@@ -46,6 +49,63 @@ type DescribeClientQuotasResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeClientQuotasResponseEntryData is an element of
+// DescribeClientQuotasResponse.Entries.
+//
+//	field   versions  wire type
+//	Entity  0+        []EntityData
+//	Values  0+        []ValueData
+type DescribeClientQuotasResponseEntryData struct {
+	// Parts that make up the entity, for instance a user and a client ID
+	// together.
+	Entity []DescribeClientQuotasResponseEntityData
+
+	// Quotas that are set for exactly this entity.
+	Values []DescribeClientQuotasResponseValueData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DescribeClientQuotasResponseEntityData is an element of
+// DescribeClientQuotasResponseEntryData.Entity.
+//
+// The zero value differs from the defaults in EntityName; see
+// [NewDescribeClientQuotasResponseEntityData].
+//
+//	field       versions  wire type
+//	EntityType  0+        string
+//	EntityName  0+        string, nullable
+type DescribeClientQuotasResponseEntityData struct {
+	// Entity type of the name: user, client-id or ip.
+	EntityType string
+
+	// Name within the type; null is the default for all names without a quota
+	// of their own.
+	//
+	// Can be null, default "".
+	EntityName kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DescribeClientQuotasResponseValueData is an element of
+// DescribeClientQuotasResponseEntryData.Values.
+//
+//	field  versions  wire type
+//	Key    0+        string
+//	Value  0+        float64
+type DescribeClientQuotasResponseValueData struct {
+	// Quota name: producer_byte_rate, consumer_byte_rate, request_percentage,
+	// controller_mutation_rate or, for ip, connection_creation_rate.
+	Key string
+
+	// Limit, in the unit of the quota: bytes per second, percent of a thread,
+	// partition mutations or connections per second.
+	Value float64
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDescribeClientQuotasResponse returns a DescribeClientQuotasResponse with
 // all fields set to their defaults.
 //
@@ -64,7 +124,7 @@ var describeClientQuotasResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  1,
-	HeaderVersions: "\x00\x01",
+	HeaderVersions: "\x00\x01", // header v0, then v1 from version 1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -80,7 +140,7 @@ func (m *DescribeClientQuotasResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeClientQuotasResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeClientQuotasResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&describeClientQuotasResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -100,7 +160,7 @@ func (m *DescribeClientQuotasResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeClientQuotasResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeClientQuotasResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&describeClientQuotasResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -110,7 +170,45 @@ func (m *DescribeClientQuotasResponse) DecodeWith(src []byte, version int16, fla
 	return d.End(src, i, &describeClientQuotasResponseInfo, version)
 }
 
-// describeClientQuotasResponseSlabs allocates the slices inside array elements, many at once.
+// NewDescribeClientQuotasResponseEntryData returns a
+// DescribeClientQuotasResponseEntryData with all fields set to their defaults.
+func NewDescribeClientQuotasResponseEntryData() *DescribeClientQuotasResponseEntryData {
+	return new(DescribeClientQuotasResponseEntryData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeClientQuotasResponseEntryData) SetDefaults() {
+	*m = DescribeClientQuotasResponseEntryData{}
+}
+
+// NewDescribeClientQuotasResponseEntityData returns a
+// DescribeClientQuotasResponseEntityData with all fields set to their
+// defaults.
+func NewDescribeClientQuotasResponseEntityData() *DescribeClientQuotasResponseEntityData {
+	m := new(DescribeClientQuotasResponseEntityData)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeClientQuotasResponseEntityData) SetDefaults() {
+	*m = DescribeClientQuotasResponseEntityData{
+		EntityName: kwire.StringOf(""),
+	}
+}
+
+// NewDescribeClientQuotasResponseValueData returns a
+// DescribeClientQuotasResponseValueData with all fields set to their defaults.
+func NewDescribeClientQuotasResponseValueData() *DescribeClientQuotasResponseValueData {
+	return new(DescribeClientQuotasResponseValueData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeClientQuotasResponseValueData) SetDefaults() {
+	*m = DescribeClientQuotasResponseValueData{}
+}
+
+// describeClientQuotasResponseSlabs batches the allocations of nested slices.
 type describeClientQuotasResponseSlabs struct {
 	describeClientQuotasResponseEntityDataList codec.Slab[DescribeClientQuotasResponseEntityData]
 	describeClientQuotasResponseValueDataList  codec.Slab[DescribeClientQuotasResponseValueData]
@@ -154,6 +252,8 @@ func (m *DescribeClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int,
 	} else {
 		if n > cap(m.Entries) || m.Entries == nil {
 			m.Entries = make([]DescribeClientQuotasResponseEntryData, n)
+		} else if n > len(m.Entries) {
+			clear(m.Entries[len(m.Entries):n])
 		}
 		m.Entries = m.Entries[:n]
 	}
@@ -173,40 +273,12 @@ func (m *DescribeClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int,
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
-// DescribeClientQuotasResponseEntryData is an element of
-// DescribeClientQuotasResponse.Entries.
-//
-//	field   versions  wire type
-//	Entity  0+        []EntityData
-//	Values  0+        []ValueData
-type DescribeClientQuotasResponseEntryData struct {
-	// Parts that make up the entity, for instance a user and a client ID
-	// together.
-	Entity []DescribeClientQuotasResponseEntityData
-
-	// Quotas that are set for exactly this entity.
-	Values []DescribeClientQuotasResponseValueData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeClientQuotasResponseEntryData returns a
-// DescribeClientQuotasResponseEntryData with all fields set to their defaults.
-func NewDescribeClientQuotasResponseEntryData() *DescribeClientQuotasResponseEntryData {
-	return new(DescribeClientQuotasResponseEntryData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeClientQuotasResponseEntryData) SetDefaults() {
-	*m = DescribeClientQuotasResponseEntryData{}
-}
-
 func (m *DescribeClientQuotasResponseEntryData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendClassicLen(b, len(m.Entity))
 	for j, list := 0, m.Entity; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.ClassicStringLen(b, len(elem.EntityType), "EntityType"), elem.EntityType...)
-		b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.EntityName), "EntityName"), elem.EntityName.Value...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.EntityName), "EntityName"), elem.EntityName)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Entity", j)
 		}
@@ -269,7 +341,7 @@ func (m *DescribeClientQuotasResponseEntryData) encodeFlexible(e *codec.Encoder,
 	for j, list := 0, m.Entity; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.EntityType), "EntityType"), elem.EntityType...)
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.EntityName), "EntityName"), elem.EntityName.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.EntityName), "EntityName"), elem.EntityName)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Entity", j)
@@ -324,68 +396,4 @@ func (m *DescribeClientQuotasResponseEntryData) decodeFlexible(d *codec.Decoder,
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DescribeClientQuotasResponseEntityData is an element of
-// DescribeClientQuotasResponseEntryData.Entity.
-//
-//	field       versions  wire type
-//	EntityType  0+        string
-//	EntityName  0+        string, nullable
-type DescribeClientQuotasResponseEntityData struct {
-	// Entity type of the name: user, client-id or ip.
-	EntityType string
-
-	// Name within the type; null is the default for all names without a quota
-	// of their own.
-	//
-	// Can be null, default "".
-	EntityName kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeClientQuotasResponseEntityData returns a
-// DescribeClientQuotasResponseEntityData with all fields set to their
-// defaults.
-func NewDescribeClientQuotasResponseEntityData() *DescribeClientQuotasResponseEntityData {
-	m := new(DescribeClientQuotasResponseEntityData)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeClientQuotasResponseEntityData) SetDefaults() {
-	*m = DescribeClientQuotasResponseEntityData{
-		EntityName: kwire.StringOf(""),
-	}
-}
-
-// DescribeClientQuotasResponseValueData is an element of
-// DescribeClientQuotasResponseEntryData.Values.
-//
-//	field  versions  wire type
-//	Key    0+        string
-//	Value  0+        float64
-type DescribeClientQuotasResponseValueData struct {
-	// Quota name: producer_byte_rate, consumer_byte_rate, request_percentage,
-	// controller_mutation_rate or, for ip, connection_creation_rate.
-	Key string
-
-	// Limit, in the unit of the quota: bytes per second, percent of a thread,
-	// partition mutations or connections per second.
-	Value float64
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeClientQuotasResponseValueData returns a
-// DescribeClientQuotasResponseValueData with all fields set to their defaults.
-func NewDescribeClientQuotasResponseValueData() *DescribeClientQuotasResponseValueData {
-	return new(DescribeClientQuotasResponseValueData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeClientQuotasResponseValueData) SetDefaults() {
-	*m = DescribeClientQuotasResponseValueData{}
 }

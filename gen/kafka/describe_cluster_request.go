@@ -17,6 +17,9 @@ import (
 //
 // Version 2 lets the client also ask for fenced brokers (KIP-1073).
 //
+// The zero value differs from the defaults in EndpointType; see
+// [NewDescribeClusterRequest].
+//
 //	field                               versions  wire type
 //	IncludeClusterAuthorizedOperations  0+        bool
 //	EndpointType                        1+        int8
@@ -56,7 +59,7 @@ var describeClusterRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  0,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -71,7 +74,7 @@ func (m *DescribeClusterRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeClusterRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeClusterRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&describeClusterRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -91,7 +94,7 @@ func (m *DescribeClusterRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeClusterRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeClusterRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&describeClusterRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -20,6 +20,9 @@ import (
 //
 // Version 2 adds IsFenced (KIP-1073).
 //
+// The zero value differs from the defaults in EndpointType, ControllerId and
+// ClusterAuthorizedOperations; see [NewDescribeClusterResponse].
+//
 //	field                        versions  wire type
 //	ThrottleTimeMs               0+        int32
 //	ErrorCode                    0+        int16
@@ -72,6 +75,42 @@ type DescribeClusterResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeClusterResponseBroker is an element of
+// DescribeClusterResponse.Brokers.
+//
+//	field     versions  wire type
+//	BrokerId  0+        int32
+//	Host      0+        string
+//	Port      0+        int32
+//	Rack      0+        string, nullable
+//	IsFenced  2+        bool
+type DescribeClusterResponseBroker struct {
+	// Node ID of the broker or controller, the node.id of its configuration.
+	//
+	// Key of the element.
+	BrokerId int32
+
+	// Host name or IP address at which clients reach the node.
+	Host string
+
+	// TCP port that clients connect to on that host.
+	Port int32
+
+	// Rack or availability zone of the node (broker.rack); null when it has
+	// none.
+	//
+	// Can be null, default null.
+	Rack kwire.NullString
+
+	// True for a broker that is registered but not active, listed only when
+	// IncludeFencedBrokers was set (KIP-1073).
+	//
+	// Versions 2+.
+	IsFenced bool
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDescribeClusterResponse returns a DescribeClusterResponse with all fields
 // set to their defaults.
 func NewDescribeClusterResponse() *DescribeClusterResponse {
@@ -87,7 +126,7 @@ var describeClusterResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        2,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -104,7 +143,7 @@ func (m *DescribeClusterResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeClusterResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeClusterResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&describeClusterResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -124,7 +163,7 @@ func (m *DescribeClusterResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeClusterResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeClusterResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&describeClusterResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -132,6 +171,15 @@ func (m *DescribeClusterResponse) DecodeWith(src []byte, version int16, flags kw
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeClusterResponseInfo, version)
 }
+
+// NewDescribeClusterResponseBroker returns a DescribeClusterResponseBroker
+// with all fields set to their defaults.
+func NewDescribeClusterResponseBroker() *DescribeClusterResponseBroker {
+	return new(DescribeClusterResponseBroker)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeClusterResponseBroker) SetDefaults() { *m = DescribeClusterResponseBroker{} }
 
 func (m *DescribeClusterResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
@@ -155,7 +203,7 @@ func (m *DescribeClusterResponse) encode(e *codec.Encoder, b []byte, version int
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.BrokerId))
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.Rack), "Rack"), elem.Rack.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Rack), "Rack"), elem.Rack)
 		if version >= 2 {
 			b = append(b, codec.BoolByte(elem.IsFenced))
 		} else {
@@ -220,48 +268,3 @@ func (m *DescribeClusterResponse) decode(d *codec.Decoder, b []byte, i int, vers
 	m.ClusterAuthorizedOperations, i = d.Int32(b, i, "ClusterAuthorizedOperations")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// DescribeClusterResponseBroker is an element of
-// DescribeClusterResponse.Brokers.
-//
-//	field     versions  wire type
-//	BrokerId  0+        int32
-//	Host      0+        string
-//	Port      0+        int32
-//	Rack      0+        string, nullable
-//	IsFenced  2+        bool
-type DescribeClusterResponseBroker struct {
-	// Node ID of the broker or controller, the node.id of its configuration.
-	//
-	// Key of the element.
-	BrokerId int32
-
-	// Host name or IP address at which clients reach the node.
-	Host string
-
-	// TCP port that clients connect to on that host.
-	Port int32
-
-	// Rack or availability zone of the node (broker.rack); null when it has
-	// none.
-	//
-	// Can be null, default null.
-	Rack kwire.NullString
-
-	// True for a broker that is registered but not active, listed only when
-	// IncludeFencedBrokers was set (KIP-1073).
-	//
-	// Versions 2+.
-	IsFenced bool
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeClusterResponseBroker returns a DescribeClusterResponseBroker
-// with all fields set to their defaults.
-func NewDescribeClusterResponseBroker() *DescribeClusterResponseBroker {
-	return new(DescribeClusterResponseBroker)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeClusterResponseBroker) SetDefaults() { *m = DescribeClusterResponseBroker{} }

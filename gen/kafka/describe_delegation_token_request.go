@@ -21,6 +21,9 @@ import (
 //
 // Version 3 changes only the response (KIP-373).
 //
+// The zero value differs from the defaults in Owners; see
+// [NewDescribeDelegationTokenRequest].
+//
 //	field   versions  wire type
 //	Owners  1+        []DescribeDelegationTokenOwner, nullable
 type DescribeDelegationTokenRequest struct {
@@ -29,6 +32,22 @@ type DescribeDelegationTokenRequest struct {
 	//
 	// Can be null, default empty.
 	Owners []DescribeDelegationTokenRequestOwner
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DescribeDelegationTokenRequestOwner is an element of
+// DescribeDelegationTokenRequest.Owners.
+//
+//	field          versions  wire type
+//	PrincipalType  1+        string
+//	PrincipalName  1+        string
+type DescribeDelegationTokenRequestOwner struct {
+	// Kind of this principal, such as User.
+	PrincipalType string
+
+	// Name of this principal within that kind.
+	PrincipalName string
 
 	UnknownTags kwire.Tags // not in the schema
 }
@@ -52,7 +71,7 @@ var describeDelegationTokenRequestInfo = kwire.Info{
 	Highest:        3,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -67,7 +86,7 @@ func (m *DescribeDelegationTokenRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeDelegationTokenRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeDelegationTokenRequestInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return dst, codec.Unsupported(&describeDelegationTokenRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -87,13 +106,24 @@ func (m *DescribeDelegationTokenRequest) Decode(src []byte, version int16) error
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeDelegationTokenRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeDelegationTokenRequestInfo, version) {
+	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&describeDelegationTokenRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeDelegationTokenRequestInfo, version)
+}
+
+// NewDescribeDelegationTokenRequestOwner returns a
+// DescribeDelegationTokenRequestOwner with all fields set to their defaults.
+func NewDescribeDelegationTokenRequestOwner() *DescribeDelegationTokenRequestOwner {
+	return new(DescribeDelegationTokenRequestOwner)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeDelegationTokenRequestOwner) SetDefaults() {
+	*m = DescribeDelegationTokenRequestOwner{}
 }
 
 func (m *DescribeDelegationTokenRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -159,31 +189,4 @@ func (m *DescribeDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i in
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// DescribeDelegationTokenRequestOwner is an element of
-// DescribeDelegationTokenRequest.Owners.
-//
-//	field          versions  wire type
-//	PrincipalType  1+        string
-//	PrincipalName  1+        string
-type DescribeDelegationTokenRequestOwner struct {
-	// Kind of this principal, such as User.
-	PrincipalType string
-
-	// Name of this principal within that kind.
-	PrincipalName string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeDelegationTokenRequestOwner returns a
-// DescribeDelegationTokenRequestOwner with all fields set to their defaults.
-func NewDescribeDelegationTokenRequestOwner() *DescribeDelegationTokenRequestOwner {
-	return new(DescribeDelegationTokenRequestOwner)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeDelegationTokenRequestOwner) SetDefaults() {
-	*m = DescribeDelegationTokenRequestOwner{}
 }

@@ -44,124 +44,6 @@ type DescribeDelegationTokenResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewDescribeDelegationTokenResponse returns a DescribeDelegationTokenResponse
-// with all fields set to their defaults.
-func NewDescribeDelegationTokenResponse() *DescribeDelegationTokenResponse {
-	return new(DescribeDelegationTokenResponse)
-}
-
-var describeDelegationTokenResponseInfo = kwire.Info{
-	Name:           "DescribeDelegationTokenResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         41,
-	Lowest:         1,
-	Highest:        3,
-	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*DescribeDelegationTokenResponse) Info() kwire.Info { return describeDelegationTokenResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeDelegationTokenResponse) SetDefaults() { *m = DescribeDelegationTokenResponse{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *DescribeDelegationTokenResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeDelegationTokenResponseInfo, version) {
-		return dst, codec.Unsupported(&describeDelegationTokenResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &describeDelegationTokenResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *DescribeDelegationTokenResponse) EncodedSize(version int16) (int, error) {
-	return codec.VectoredSize(m, version)
-}
-
-// EncodeBuffers encodes m without copying its large bytes fields. The returned
-// buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
-func (m *DescribeDelegationTokenResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&describeDelegationTokenResponseInfo, version) {
-		return nil, codec.Unsupported(&describeDelegationTokenResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.BeginBuffers(v), version)
-	return e.EndBuffers(b, &describeDelegationTokenResponseInfo, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *DescribeDelegationTokenResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *DescribeDelegationTokenResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeDelegationTokenResponseInfo, version) {
-		return codec.Unsupported(&describeDelegationTokenResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs describeDelegationTokenResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &describeDelegationTokenResponseInfo, version)
-}
-
-// describeDelegationTokenResponseSlabs allocates the slices inside array elements, many at once.
-type describeDelegationTokenResponseSlabs struct {
-	describeDelegationTokenResponseDescribedDelegationTokenRenewerList codec.Slab[DescribeDelegationTokenResponseDescribedDelegationTokenRenewer]
-}
-
-func (m *DescribeDelegationTokenResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = codec.AppendLen(b, form, len(m.Tokens))
-	if version <= 1 {
-		for j := range m.Tokens {
-			if b = m.Tokens[j].encodeClassic(e, b, version); e.Failed() {
-				return e.InElement(b, "Tokens", j)
-			}
-		}
-	} else {
-		for j := range m.Tokens {
-			if b = m.Tokens[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Tokens", j)
-			}
-		}
-	}
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	return e.Tags(b, form, m.UnknownTags)
-}
-
-func (m *DescribeDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeDelegationTokenResponseSlabs) int {
-	form := codec.FormOf(version >= 2)
-	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	n, i := d.ArrayLen(b, i, form, 30, "Tokens")
-	if n > cap(m.Tokens) || m.Tokens == nil {
-		m.Tokens = make([]DescribeDelegationTokenResponseDescribedDelegationToken, n)
-	}
-	m.Tokens = m.Tokens[:n]
-	if version <= 1 {
-		for j := range m.Tokens {
-			if i = m.Tokens[j].decodeClassic(d, b, i, version, slabs, len(m.Tokens)-j); i < 0 {
-				return d.InElement(i, "Tokens", j)
-			}
-		}
-	} else {
-		for j := range m.Tokens {
-			if i = m.Tokens[j].decodeFlexible(d, b, i, version, slabs, len(m.Tokens)-j); i < 0 {
-				return d.InElement(i, "Tokens", j)
-			}
-		}
-	}
-	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
 // DescribeDelegationTokenResponseDescribedDelegationToken is an element of
 // DescribeDelegationTokenResponse.Tokens.
 //
@@ -217,6 +99,88 @@ type DescribeDelegationTokenResponseDescribedDelegationToken struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeDelegationTokenResponseDescribedDelegationTokenRenewer is an element
+// of DescribeDelegationTokenResponseDescribedDelegationToken.Renewers.
+//
+//	field          versions  wire type
+//	PrincipalType  1+        string
+//	PrincipalName  1+        string
+type DescribeDelegationTokenResponseDescribedDelegationTokenRenewer struct {
+	// Kind of the renewing principal, such as User.
+	PrincipalType string
+
+	// Name of the renewer within that kind.
+	PrincipalName string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewDescribeDelegationTokenResponse returns a DescribeDelegationTokenResponse
+// with all fields set to their defaults.
+func NewDescribeDelegationTokenResponse() *DescribeDelegationTokenResponse {
+	return new(DescribeDelegationTokenResponse)
+}
+
+var describeDelegationTokenResponseInfo = kwire.Info{
+	Name:           "DescribeDelegationTokenResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         41,
+	Lowest:         1,
+	Highest:        3,
+	FirstFlexible:  2,
+	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
+}
+
+// Info returns the name, API key and versions of the message.
+func (*DescribeDelegationTokenResponse) Info() kwire.Info { return describeDelegationTokenResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeDelegationTokenResponse) SetDefaults() { *m = DescribeDelegationTokenResponse{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *DescribeDelegationTokenResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 1 || version > 3 {
+		return dst, codec.Unsupported(&describeDelegationTokenResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &describeDelegationTokenResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *DescribeDelegationTokenResponse) EncodedSize(version int16) (int, error) {
+	return codec.VectoredSize(m, version)
+}
+
+// EncodeBuffers encodes m without copying its large bytes fields. The returned
+// buffers together are the encoded message, and can be written as net.Buffers.
+// They alias those fields and v, and are valid until the next use of v.
+func (m *DescribeDelegationTokenResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
+	if m == nil || version < 1 || version > 3 {
+		return nil, codec.Unsupported(&describeDelegationTokenResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.BeginBuffers(v), version)
+	return e.EndBuffers(b, &describeDelegationTokenResponseInfo, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *DescribeDelegationTokenResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *DescribeDelegationTokenResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 1 || version > 3 {
+		return codec.Unsupported(&describeDelegationTokenResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs describeDelegationTokenResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &describeDelegationTokenResponseInfo, version)
+}
+
 // NewDescribeDelegationTokenResponseDescribedDelegationToken returns a
 // DescribeDelegationTokenResponseDescribedDelegationToken with all fields set
 // to their defaults.
@@ -227,6 +191,71 @@ func NewDescribeDelegationTokenResponseDescribedDelegationToken() *DescribeDeleg
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeDelegationTokenResponseDescribedDelegationToken) SetDefaults() {
 	*m = DescribeDelegationTokenResponseDescribedDelegationToken{}
+}
+
+// NewDescribeDelegationTokenResponseDescribedDelegationTokenRenewer returns a
+// DescribeDelegationTokenResponseDescribedDelegationTokenRenewer with all
+// fields set to their defaults.
+func NewDescribeDelegationTokenResponseDescribedDelegationTokenRenewer() *DescribeDelegationTokenResponseDescribedDelegationTokenRenewer {
+	return new(DescribeDelegationTokenResponseDescribedDelegationTokenRenewer)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeDelegationTokenResponseDescribedDelegationTokenRenewer) SetDefaults() {
+	*m = DescribeDelegationTokenResponseDescribedDelegationTokenRenewer{}
+}
+
+// describeDelegationTokenResponseSlabs batches the allocations of nested slices.
+type describeDelegationTokenResponseSlabs struct {
+	describeDelegationTokenResponseDescribedDelegationTokenRenewerList codec.Slab[DescribeDelegationTokenResponseDescribedDelegationTokenRenewer]
+}
+
+func (m *DescribeDelegationTokenResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	form := codec.FormOf(version >= 2)
+	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendLen(b, form, len(m.Tokens))
+	if version <= 1 {
+		for j := range m.Tokens {
+			if b = m.Tokens[j].encodeClassic(e, b, version); e.Failed() {
+				return e.InElement(b, "Tokens", j)
+			}
+		}
+	} else {
+		for j := range m.Tokens {
+			if b = m.Tokens[j].encodeFlexible(e, b, version); e.Failed() {
+				return e.InElement(b, "Tokens", j)
+			}
+		}
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	return e.Tags(b, form, m.UnknownTags)
+}
+
+func (m *DescribeDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeDelegationTokenResponseSlabs) int {
+	form := codec.FormOf(version >= 2)
+	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
+	n, i := d.ArrayLen(b, i, form, 30, "Tokens")
+	if n > cap(m.Tokens) || m.Tokens == nil {
+		m.Tokens = make([]DescribeDelegationTokenResponseDescribedDelegationToken, n)
+	} else if n > len(m.Tokens) {
+		clear(m.Tokens[len(m.Tokens):n])
+	}
+	m.Tokens = m.Tokens[:n]
+	if version <= 1 {
+		for j := range m.Tokens {
+			if i = m.Tokens[j].decodeClassic(d, b, i, version, slabs, len(m.Tokens)-j); i < 0 {
+				return d.InElement(i, "Tokens", j)
+			}
+		}
+	} else {
+		for j := range m.Tokens {
+			if i = m.Tokens[j].decodeFlexible(d, b, i, version, slabs, len(m.Tokens)-j); i < 0 {
+				return d.InElement(i, "Tokens", j)
+			}
+		}
+	}
+	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
 func (m *DescribeDelegationTokenResponseDescribedDelegationToken) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
@@ -364,32 +393,4 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) decodeFlexible
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DescribeDelegationTokenResponseDescribedDelegationTokenRenewer is an element
-// of DescribeDelegationTokenResponseDescribedDelegationToken.Renewers.
-//
-//	field          versions  wire type
-//	PrincipalType  1+        string
-//	PrincipalName  1+        string
-type DescribeDelegationTokenResponseDescribedDelegationTokenRenewer struct {
-	// Kind of the renewing principal, such as User.
-	PrincipalType string
-
-	// Name of the renewer within that kind.
-	PrincipalName string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeDelegationTokenResponseDescribedDelegationTokenRenewer returns a
-// DescribeDelegationTokenResponseDescribedDelegationTokenRenewer with all
-// fields set to their defaults.
-func NewDescribeDelegationTokenResponseDescribedDelegationTokenRenewer() *DescribeDelegationTokenResponseDescribedDelegationTokenRenewer {
-	return new(DescribeDelegationTokenResponseDescribedDelegationTokenRenewer)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeDelegationTokenResponseDescribedDelegationTokenRenewer) SetDefaults() {
-	*m = DescribeDelegationTokenResponseDescribedDelegationTokenRenewer{}
 }

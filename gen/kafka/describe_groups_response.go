@@ -46,6 +46,97 @@ type DescribeGroupsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeGroupsResponseDescribedGroup is an element of
+// DescribeGroupsResponse.Groups.
+//
+// The zero value differs from the defaults in AuthorizedOperations; see
+// [NewDescribeGroupsResponseDescribedGroup].
+//
+//	field                 versions  wire type
+//	ErrorCode             0+        int16
+//	ErrorMessage          6+        string, nullable
+//	GroupId               0+        string
+//	GroupState            0+        string
+//	ProtocolType          0+        string
+//	ProtocolData          0+        string
+//	Members               0+        []DescribedGroupMember
+//	AuthorizedOperations  3+        int32
+type DescribeGroupsResponseDescribedGroup struct {
+	// Error code for this group; 0 means success.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Versions 6+, can be null, default null.
+	ErrorMessage kwire.NullString
+
+	// Group ID, the name that all members of the group share.
+	GroupId string
+
+	// State by name: Empty, PreparingRebalance, CompletingRebalance, Stable or
+	// Dead; empty with most errors.
+	//
+	// See kenum.GroupState for the values.
+	GroupState string
+
+	// Kind of group, for instance consumer or connect; empty when no member has
+	// set one.
+	ProtocolType string
+
+	// Protocol that the members agreed on, for consumers the assignor; empty
+	// unless the group is Stable.
+	ProtocolData string
+
+	// Members of the group; none in a Dead group.
+	Members []DescribeGroupsResponseDescribedGroupMember
+
+	// Operations that the client may perform on the group: bit n is set for the
+	// ACL operation with code n (KIP-430). -2147483648 when not requested.
+	//
+	// Versions 3+, default -2147483648.
+	AuthorizedOperations int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DescribeGroupsResponseDescribedGroupMember is an element of
+// DescribeGroupsResponseDescribedGroup.Members.
+//
+//	field             versions  wire type
+//	MemberId          0+        string
+//	GroupInstanceId   4+        string, nullable
+//	ClientId          0+        string
+//	ClientHost        0+        string
+//	MemberMetadata    0+        bytes
+//	MemberAssignment  0+        bytes
+type DescribeGroupsResponseDescribedGroupMember struct {
+	// ID under which the coordinator knows this member.
+	MemberId string
+
+	// Name that the operator gave to a static member (group.instance.id,
+	// KIP-345); null for a dynamic member.
+	//
+	// Versions 4+ (omitted in others), can be null, default null.
+	GroupInstanceId kwire.NullString
+
+	// Client ID that the member stated when it last joined (client.id).
+	ClientId string
+
+	// Address from which the member joined.
+	ClientHost string
+
+	// Data about the member for the current protocol, from its JoinGroup
+	// request; empty unless the group is Stable.
+	MemberMetadata []byte
+
+	// Assignment of the member, from the SyncGroup request of the leader. While
+	// the group is not Stable, it is empty or from the previous generation.
+	MemberAssignment []byte
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDescribeGroupsResponse returns a DescribeGroupsResponse with all fields
 // set to their defaults.
 func NewDescribeGroupsResponse() *DescribeGroupsResponse { return new(DescribeGroupsResponse) }
@@ -57,7 +148,7 @@ var describeGroupsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        6,
 	FirstFlexible:  5,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 5
 }
 
 // Info returns the name, API key and versions of the message.
@@ -68,7 +159,7 @@ func (m *DescribeGroupsResponse) SetDefaults() { *m = DescribeGroupsResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeGroupsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeGroupsResponseInfo, version) {
+	if m == nil || version < 0 || version > 6 {
 		return dst, codec.Unsupported(&describeGroupsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -83,10 +174,9 @@ func (m *DescribeGroupsResponse) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *DescribeGroupsResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&describeGroupsResponseInfo, version) {
+	if m == nil || version < 0 || version > 6 {
 		return nil, codec.Unsupported(&describeGroupsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -101,7 +191,7 @@ func (m *DescribeGroupsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeGroupsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeGroupsResponseInfo, version) {
+	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&describeGroupsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -111,7 +201,34 @@ func (m *DescribeGroupsResponse) DecodeWith(src []byte, version int16, flags kwi
 	return d.End(src, i, &describeGroupsResponseInfo, version)
 }
 
-// describeGroupsResponseSlabs allocates the slices inside array elements, many at once.
+// NewDescribeGroupsResponseDescribedGroup returns a
+// DescribeGroupsResponseDescribedGroup with all fields set to their defaults.
+func NewDescribeGroupsResponseDescribedGroup() *DescribeGroupsResponseDescribedGroup {
+	m := new(DescribeGroupsResponseDescribedGroup)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeGroupsResponseDescribedGroup) SetDefaults() {
+	*m = DescribeGroupsResponseDescribedGroup{
+		AuthorizedOperations: -2147483648,
+	}
+}
+
+// NewDescribeGroupsResponseDescribedGroupMember returns a
+// DescribeGroupsResponseDescribedGroupMember with all fields set to their
+// defaults.
+func NewDescribeGroupsResponseDescribedGroupMember() *DescribeGroupsResponseDescribedGroupMember {
+	return new(DescribeGroupsResponseDescribedGroupMember)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeGroupsResponseDescribedGroupMember) SetDefaults() {
+	*m = DescribeGroupsResponseDescribedGroupMember{}
+}
+
+// describeGroupsResponseSlabs batches the allocations of nested slices.
 type describeGroupsResponseSlabs struct {
 	describeGroupsResponseDescribedGroupMemberList codec.Slab[DescribeGroupsResponseDescribedGroupMember]
 }
@@ -148,6 +265,8 @@ func (m *DescribeGroupsResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	n, i := d.ArrayLen(b, i, form, 12, "Groups")
 	if n > cap(m.Groups) || m.Groups == nil {
 		m.Groups = make([]DescribeGroupsResponseDescribedGroup, n)
+	} else if n > len(m.Groups) {
+		clear(m.Groups[len(m.Groups):n])
 	}
 	m.Groups = m.Groups[:n]
 	if version <= 4 {
@@ -166,70 +285,6 @@ func (m *DescribeGroupsResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
-// DescribeGroupsResponseDescribedGroup is an element of
-// DescribeGroupsResponse.Groups.
-//
-//	field                 versions  wire type
-//	ErrorCode             0+        int16
-//	ErrorMessage          6+        string, nullable
-//	GroupId               0+        string
-//	GroupState            0+        string
-//	ProtocolType          0+        string
-//	ProtocolData          0+        string
-//	Members               0+        []DescribedGroupMember
-//	AuthorizedOperations  3+        int32
-type DescribeGroupsResponseDescribedGroup struct {
-	// Error code for this group; 0 means success.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Versions 6+, can be null, default null.
-	ErrorMessage kwire.NullString
-
-	// Group ID, the name that all members of the group share.
-	GroupId string
-
-	// State by name: Empty, PreparingRebalance, CompletingRebalance, Stable or
-	// Dead; empty with most errors.
-	GroupState string
-
-	// Kind of group, for instance consumer or connect; empty when no member has
-	// set one.
-	ProtocolType string
-
-	// Protocol that the members agreed on, for consumers the assignor; empty
-	// unless the group is Stable.
-	ProtocolData string
-
-	// Members of the group; none in a Dead group.
-	Members []DescribeGroupsResponseDescribedGroupMember
-
-	// Operations that the client may perform on the group: bit n is set for the
-	// ACL operation with code n (KIP-430). -2147483648 when not requested.
-	//
-	// Versions 3+, default -2147483648.
-	AuthorizedOperations int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeGroupsResponseDescribedGroup returns a
-// DescribeGroupsResponseDescribedGroup with all fields set to their defaults.
-func NewDescribeGroupsResponseDescribedGroup() *DescribeGroupsResponseDescribedGroup {
-	m := new(DescribeGroupsResponseDescribedGroup)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeGroupsResponseDescribedGroup) SetDefaults() {
-	*m = DescribeGroupsResponseDescribedGroup{
-		AuthorizedOperations: -2147483648,
-	}
-}
-
 func (m *DescribeGroupsResponseDescribedGroup) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	e.Absent(m.ErrorMessage.Valid, "ErrorMessage")
@@ -245,7 +300,7 @@ func (m *DescribeGroupsResponseDescribedGroup) encodeClassic(e *codec.Encoder, b
 		elem := &list[j]
 		b = append(e.ClassicStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
 		if version >= 4 {
-			b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId.Value...)
+			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
 		}
 		b = append(e.ClassicStringLen(b, len(elem.ClientId), "ClientId"), elem.ClientId...)
 		b = append(e.ClassicStringLen(b, len(elem.ClientHost), "ClientHost"), elem.ClientHost...)
@@ -318,7 +373,7 @@ func (m *DescribeGroupsResponseDescribedGroup) decodeClassic(d *codec.Decoder, b
 func (m *DescribeGroupsResponseDescribedGroup) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	if version >= 6 {
-		b = append(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	} else {
 		e.Absent(m.ErrorMessage.Valid, "ErrorMessage")
 	}
@@ -333,7 +388,7 @@ func (m *DescribeGroupsResponseDescribedGroup) encodeFlexible(e *codec.Encoder, 
 	for j, list := 0, m.Members; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
 		b = append(e.CompactStringLen(b, len(elem.ClientId), "ClientId"), elem.ClientId...)
 		b = append(e.CompactStringLen(b, len(elem.ClientHost), "ClientHost"), elem.ClientHost...)
 		b = codec.AppendCompactLen(b, len(elem.MemberMetadata))
@@ -389,53 +444,4 @@ func (m *DescribeGroupsResponseDescribedGroup) decodeFlexible(d *codec.Decoder, 
 	m.AuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DescribeGroupsResponseDescribedGroupMember is an element of
-// DescribeGroupsResponseDescribedGroup.Members.
-//
-//	field             versions  wire type
-//	MemberId          0+        string
-//	GroupInstanceId   4+        string, nullable
-//	ClientId          0+        string
-//	ClientHost        0+        string
-//	MemberMetadata    0+        bytes
-//	MemberAssignment  0+        bytes
-type DescribeGroupsResponseDescribedGroupMember struct {
-	// ID under which the coordinator knows this member.
-	MemberId string
-
-	// Name that the operator gave to a static member (group.instance.id,
-	// KIP-345); null for a dynamic member.
-	//
-	// Versions 4+ (omitted in others), can be null, default null.
-	GroupInstanceId kwire.NullString
-
-	// Client ID that the member stated when it last joined (client.id).
-	ClientId string
-
-	// Address from which the member joined.
-	ClientHost string
-
-	// Data about the member for the current protocol, from its JoinGroup
-	// request; empty unless the group is Stable.
-	MemberMetadata []byte
-
-	// Assignment of the member, from the SyncGroup request of the leader. While
-	// the group is not Stable, it is empty or from the previous generation.
-	MemberAssignment []byte
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeGroupsResponseDescribedGroupMember returns a
-// DescribeGroupsResponseDescribedGroupMember with all fields set to their
-// defaults.
-func NewDescribeGroupsResponseDescribedGroupMember() *DescribeGroupsResponseDescribedGroupMember {
-	return new(DescribeGroupsResponseDescribedGroupMember)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeGroupsResponseDescribedGroupMember) SetDefaults() {
-	*m = DescribeGroupsResponseDescribedGroupMember{}
 }

@@ -21,6 +21,9 @@ import (
 //
 // Versions 3 to 5 change only the response.
 //
+// The zero value differs from the defaults in Topics; see
+// [NewDescribeLogDirsRequest].
+//
 //	field   versions  wire type
 //	Topics  1+        []DescribableLogDirTopic, nullable
 type DescribeLogDirsRequest struct {
@@ -29,6 +32,24 @@ type DescribeLogDirsRequest struct {
 	//
 	// Can be null, default empty.
 	Topics []DescribeLogDirsRequestDescribableLogDirTopic
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DescribeLogDirsRequestDescribableLogDirTopic is an element of
+// DescribeLogDirsRequest.Topics.
+//
+//	field       versions  wire type
+//	Topic       1+        string
+//	Partitions  1+        []int32
+type DescribeLogDirsRequestDescribableLogDirTopic struct {
+	// Name of a topic to report on.
+	//
+	// Key of the element.
+	Topic string
+
+	// Numbers of the partitions to report on within the topic.
+	Partitions []int32
 
 	UnknownTags kwire.Tags // not in the schema
 }
@@ -52,7 +73,7 @@ var describeLogDirsRequestInfo = kwire.Info{
 	Highest:        5,
 	FirstFlexible:  2,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -67,7 +88,7 @@ func (m *DescribeLogDirsRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeLogDirsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeLogDirsRequestInfo, version) {
+	if m == nil || version < 1 || version > 5 {
 		return dst, codec.Unsupported(&describeLogDirsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -87,7 +108,7 @@ func (m *DescribeLogDirsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeLogDirsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeLogDirsRequestInfo, version) {
+	if m == nil || version < 1 || version > 5 {
 		return codec.Unsupported(&describeLogDirsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -97,7 +118,19 @@ func (m *DescribeLogDirsRequest) DecodeWith(src []byte, version int16, flags kwi
 	return d.End(src, i, &describeLogDirsRequestInfo, version)
 }
 
-// describeLogDirsRequestSlabs allocates the slices inside array elements, many at once.
+// NewDescribeLogDirsRequestDescribableLogDirTopic returns a
+// DescribeLogDirsRequestDescribableLogDirTopic with all fields set to their
+// defaults.
+func NewDescribeLogDirsRequestDescribableLogDirTopic() *DescribeLogDirsRequestDescribableLogDirTopic {
+	return new(DescribeLogDirsRequestDescribableLogDirTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeLogDirsRequestDescribableLogDirTopic) SetDefaults() {
+	*m = DescribeLogDirsRequestDescribableLogDirTopic{}
+}
+
+// describeLogDirsRequestSlabs batches the allocations of nested slices.
 type describeLogDirsRequestSlabs struct {
 	int32s codec.Slab[int32]
 }
@@ -139,6 +172,8 @@ func (m *DescribeLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, versi
 	} else {
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = make([]DescribeLogDirsRequestDescribableLogDirTopic, n)
+		} else if n > len(m.Topics) {
+			clear(m.Topics[len(m.Topics):n])
 		}
 		m.Topics = m.Topics[:n]
 	}
@@ -165,34 +200,4 @@ func (m *DescribeLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, versi
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// DescribeLogDirsRequestDescribableLogDirTopic is an element of
-// DescribeLogDirsRequest.Topics.
-//
-//	field       versions  wire type
-//	Topic       1+        string
-//	Partitions  1+        []int32
-type DescribeLogDirsRequestDescribableLogDirTopic struct {
-	// Name of a topic to report on.
-	//
-	// Key of the element.
-	Topic string
-
-	// Numbers of the partitions to report on within the topic.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeLogDirsRequestDescribableLogDirTopic returns a
-// DescribeLogDirsRequestDescribableLogDirTopic with all fields set to their
-// defaults.
-func NewDescribeLogDirsRequestDescribableLogDirTopic() *DescribeLogDirsRequestDescribableLogDirTopic {
-	return new(DescribeLogDirsRequestDescribableLogDirTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeLogDirsRequestDescribableLogDirTopic) SetDefaults() {
-	*m = DescribeLogDirsRequestDescribableLogDirTopic{}
 }

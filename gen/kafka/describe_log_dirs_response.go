@@ -53,118 +53,11 @@ type DescribeLogDirsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewDescribeLogDirsResponse returns a DescribeLogDirsResponse with all fields
-// set to their defaults.
-func NewDescribeLogDirsResponse() *DescribeLogDirsResponse { return new(DescribeLogDirsResponse) }
-
-var describeLogDirsResponseInfo = kwire.Info{
-	Name:           "DescribeLogDirsResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         35,
-	Lowest:         1,
-	Highest:        5,
-	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*DescribeLogDirsResponse) Info() kwire.Info { return describeLogDirsResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeLogDirsResponse) SetDefaults() { *m = DescribeLogDirsResponse{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *DescribeLogDirsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeLogDirsResponseInfo, version) {
-		return dst, codec.Unsupported(&describeLogDirsResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &describeLogDirsResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *DescribeLogDirsResponse) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *DescribeLogDirsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *DescribeLogDirsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeLogDirsResponseInfo, version) {
-		return codec.Unsupported(&describeLogDirsResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs describeLogDirsResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &describeLogDirsResponseInfo, version)
-}
-
-// describeLogDirsResponseSlabs allocates the slices inside array elements, many at once.
-type describeLogDirsResponseSlabs struct {
-	describeLogDirsResponsePartitionList codec.Slab[DescribeLogDirsResponsePartition]
-	describeLogDirsResponseTopicList     codec.Slab[DescribeLogDirsResponseTopic]
-}
-
-func (m *DescribeLogDirsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	if version >= 3 {
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	}
-	b = codec.AppendLen(b, form, len(m.Results))
-	if version <= 1 {
-		for j := range m.Results {
-			if b = m.Results[j].encodeClassic(e, b, version); e.Failed() {
-				return e.InElement(b, "Results", j)
-			}
-		}
-	} else {
-		for j := range m.Results {
-			if b = m.Results[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Results", j)
-			}
-		}
-	}
-	return e.Tags(b, form, m.UnknownTags)
-}
-
-func (m *DescribeLogDirsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs) int {
-	form := codec.FormOf(version >= 2)
-	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	if version >= 3 {
-		m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	} else {
-		m.ErrorCode = 0
-	}
-	n, i := d.ArrayLen(b, i, form, 5, "Results")
-	if n > cap(m.Results) || m.Results == nil {
-		m.Results = make([]DescribeLogDirsResponseResult, n)
-	}
-	m.Results = m.Results[:n]
-	if version <= 1 {
-		for j := range m.Results {
-			if i = m.Results[j].decodeClassic(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
-				return d.InElement(i, "Results", j)
-			}
-		}
-	} else {
-		for j := range m.Results {
-			if i = m.Results[j].decodeFlexible(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
-				return d.InElement(i, "Results", j)
-			}
-		}
-	}
-	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
 // DescribeLogDirsResponseResult is an element of
 // DescribeLogDirsResponse.Results.
+//
+// The zero value differs from the defaults in TotalBytes and UsableBytes; see
+// [NewDescribeLogDirsResponseResult].
 //
 //	field        versions  wire type
 //	ErrorCode    1+        int16
@@ -206,6 +99,101 @@ type DescribeLogDirsResponseResult struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeLogDirsResponseTopic is an element of
+// DescribeLogDirsResponseResult.Topics.
+//
+//	field       versions  wire type
+//	Name        1+        string
+//	Partitions  1+        []DescribeLogDirsPartition
+type DescribeLogDirsResponseTopic struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// Replicas of the topic's partitions in this directory.
+	Partitions []DescribeLogDirsResponsePartition
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DescribeLogDirsResponsePartition is an element of
+// DescribeLogDirsResponseTopic.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  1+        int32
+//	PartitionSize   1+        int64
+//	OffsetLag       1+        int64
+//	IsFutureKey     1+        bool
+type DescribeLogDirsResponsePartition struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Bytes that the replica's log segments take up.
+	PartitionSize int64
+
+	// Number of offsets by which a current replica lags behind the high
+	// watermark (at least 0), or a future replica behind the current one; -1
+	// when unknown.
+	OffsetLag int64
+
+	// True for a future replica: a copy that is being filled here after
+	// AlterReplicaLogDirs and then replaces the current one.
+	IsFutureKey bool
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewDescribeLogDirsResponse returns a DescribeLogDirsResponse with all fields
+// set to their defaults.
+func NewDescribeLogDirsResponse() *DescribeLogDirsResponse { return new(DescribeLogDirsResponse) }
+
+var describeLogDirsResponseInfo = kwire.Info{
+	Name:           "DescribeLogDirsResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         35,
+	Lowest:         1,
+	Highest:        5,
+	FirstFlexible:  2,
+	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
+}
+
+// Info returns the name, API key and versions of the message.
+func (*DescribeLogDirsResponse) Info() kwire.Info { return describeLogDirsResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeLogDirsResponse) SetDefaults() { *m = DescribeLogDirsResponse{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *DescribeLogDirsResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 1 || version > 5 {
+		return dst, codec.Unsupported(&describeLogDirsResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &describeLogDirsResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *DescribeLogDirsResponse) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *DescribeLogDirsResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *DescribeLogDirsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 1 || version > 5 {
+		return codec.Unsupported(&describeLogDirsResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs describeLogDirsResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &describeLogDirsResponseInfo, version)
+}
+
 // NewDescribeLogDirsResponseResult returns a DescribeLogDirsResponseResult
 // with all fields set to their defaults.
 func NewDescribeLogDirsResponseResult() *DescribeLogDirsResponseResult {
@@ -220,6 +208,84 @@ func (m *DescribeLogDirsResponseResult) SetDefaults() {
 		TotalBytes:  -1,
 		UsableBytes: -1,
 	}
+}
+
+// NewDescribeLogDirsResponseTopic returns a DescribeLogDirsResponseTopic with
+// all fields set to their defaults.
+func NewDescribeLogDirsResponseTopic() *DescribeLogDirsResponseTopic {
+	return new(DescribeLogDirsResponseTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeLogDirsResponseTopic) SetDefaults() { *m = DescribeLogDirsResponseTopic{} }
+
+// NewDescribeLogDirsResponsePartition returns a
+// DescribeLogDirsResponsePartition with all fields set to their defaults.
+func NewDescribeLogDirsResponsePartition() *DescribeLogDirsResponsePartition {
+	return new(DescribeLogDirsResponsePartition)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeLogDirsResponsePartition) SetDefaults() { *m = DescribeLogDirsResponsePartition{} }
+
+// describeLogDirsResponseSlabs batches the allocations of nested slices.
+type describeLogDirsResponseSlabs struct {
+	describeLogDirsResponsePartitionList codec.Slab[DescribeLogDirsResponsePartition]
+	describeLogDirsResponseTopicList     codec.Slab[DescribeLogDirsResponseTopic]
+}
+
+func (m *DescribeLogDirsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	form := codec.FormOf(version >= 2)
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	if version >= 3 {
+		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	}
+	b = codec.AppendLen(b, form, len(m.Results))
+	if version <= 1 {
+		for j := range m.Results {
+			if b = m.Results[j].encodeClassic(e, b, version); e.Failed() {
+				return e.InElement(b, "Results", j)
+			}
+		}
+	} else {
+		for j := range m.Results {
+			if b = m.Results[j].encodeFlexible(e, b, version); e.Failed() {
+				return e.InElement(b, "Results", j)
+			}
+		}
+	}
+	return e.Tags(b, form, m.UnknownTags)
+}
+
+func (m *DescribeLogDirsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs) int {
+	form := codec.FormOf(version >= 2)
+	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	if version >= 3 {
+		m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
+	} else {
+		m.ErrorCode = 0
+	}
+	n, i := d.ArrayLen(b, i, form, 5, "Results")
+	if n > cap(m.Results) || m.Results == nil {
+		m.Results = make([]DescribeLogDirsResponseResult, n)
+	} else if n > len(m.Results) {
+		clear(m.Results[len(m.Results):n])
+	}
+	m.Results = m.Results[:n]
+	if version <= 1 {
+		for j := range m.Results {
+			if i = m.Results[j].decodeClassic(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
+				return d.InElement(i, "Results", j)
+			}
+		}
+	} else {
+		for j := range m.Results {
+			if i = m.Results[j].decodeFlexible(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
+				return d.InElement(i, "Results", j)
+			}
+		}
+	}
+	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
 func (m *DescribeLogDirsResponseResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
@@ -248,6 +314,8 @@ func (m *DescribeLogDirsResponseResult) decodeClassic(d *codec.Decoder, b []byte
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.describeLogDirsResponseTopicList.Make(n, groups, (len(b)-i)/6)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	topicsLeft := codec.Groups(groups, len(m.Topics))
@@ -297,6 +365,8 @@ func (m *DescribeLogDirsResponseResult) decodeFlexible(d *codec.Decoder, b []byt
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.describeLogDirsResponseTopicList.Make(n, groups, (len(b)-i)/3)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	topicsLeft := codec.Groups(groups, len(m.Topics))
@@ -328,31 +398,6 @@ func (m *DescribeLogDirsResponseResult) decodeFlexible(d *codec.Decoder, b []byt
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// DescribeLogDirsResponseTopic is an element of
-// DescribeLogDirsResponseResult.Topics.
-//
-//	field       versions  wire type
-//	Name        1+        string
-//	Partitions  1+        []DescribeLogDirsPartition
-type DescribeLogDirsResponseTopic struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// Replicas of the topic's partitions in this directory.
-	Partitions []DescribeLogDirsResponsePartition
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeLogDirsResponseTopic returns a DescribeLogDirsResponseTopic with
-// all fields set to their defaults.
-func NewDescribeLogDirsResponseTopic() *DescribeLogDirsResponseTopic {
-	return new(DescribeLogDirsResponseTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeLogDirsResponseTopic) SetDefaults() { *m = DescribeLogDirsResponseTopic{} }
 
 func (m *DescribeLogDirsResponseTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -449,39 +494,3 @@ func (m *DescribeLogDirsResponseTopic) decodeFlexible(d *codec.Decoder, b []byte
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// DescribeLogDirsResponsePartition is an element of
-// DescribeLogDirsResponseTopic.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  1+        int32
-//	PartitionSize   1+        int64
-//	OffsetLag       1+        int64
-//	IsFutureKey     1+        bool
-type DescribeLogDirsResponsePartition struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Bytes that the replica's log segments take up.
-	PartitionSize int64
-
-	// Number of offsets by which a current replica lags behind the high
-	// watermark (at least 0), or a future replica behind the current one; -1
-	// when unknown.
-	OffsetLag int64
-
-	// True for a future replica: a copy that is being filled here after
-	// AlterReplicaLogDirs and then replaces the current one.
-	IsFutureKey bool
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeLogDirsResponsePartition returns a
-// DescribeLogDirsResponsePartition with all fields set to their defaults.
-func NewDescribeLogDirsResponsePartition() *DescribeLogDirsResponsePartition {
-	return new(DescribeLogDirsResponsePartition)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeLogDirsResponsePartition) SetDefaults() { *m = DescribeLogDirsResponsePartition{} }

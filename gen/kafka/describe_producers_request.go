@@ -22,6 +22,24 @@ type DescribeProducersRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeProducersRequestTopicRequest is an element of
+// DescribeProducersRequest.Topics.
+//
+//	field             versions  wire type
+//	Name              0+        string
+//	PartitionIndexes  0+        []int32
+type DescribeProducersRequestTopicRequest struct {
+	// Name of the topic that this entry describes.
+	//
+	// Key of the element.
+	Name string
+
+	// Numbers of the partitions to report on within the topic.
+	PartitionIndexes []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDescribeProducersRequest returns a DescribeProducersRequest with all
 // fields set to their defaults.
 func NewDescribeProducersRequest() *DescribeProducersRequest { return new(DescribeProducersRequest) }
@@ -34,7 +52,7 @@ var describeProducersRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -45,7 +63,7 @@ func (m *DescribeProducersRequest) SetDefaults() { *m = DescribeProducersRequest
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeProducersRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeProducersRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&describeProducersRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -65,7 +83,7 @@ func (m *DescribeProducersRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeProducersRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeProducersRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&describeProducersRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -75,7 +93,18 @@ func (m *DescribeProducersRequest) DecodeWith(src []byte, version int16, flags k
 	return d.End(src, i, &describeProducersRequestInfo, version)
 }
 
-// describeProducersRequestSlabs allocates the slices inside array elements, many at once.
+// NewDescribeProducersRequestTopicRequest returns a
+// DescribeProducersRequestTopicRequest with all fields set to their defaults.
+func NewDescribeProducersRequestTopicRequest() *DescribeProducersRequestTopicRequest {
+	return new(DescribeProducersRequestTopicRequest)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeProducersRequestTopicRequest) SetDefaults() {
+	*m = DescribeProducersRequestTopicRequest{}
+}
+
+// describeProducersRequestSlabs batches the allocations of nested slices.
 type describeProducersRequestSlabs struct {
 	int32s codec.Slab[int32]
 }
@@ -98,6 +127,8 @@ func (m *DescribeProducersRequest) decode(d *codec.Decoder, b []byte, i int, ver
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]DescribeProducersRequestTopicRequest, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j, list := 0, m.Topics; j < len(list); j++ {
@@ -111,33 +142,4 @@ func (m *DescribeProducersRequest) decode(d *codec.Decoder, b []byte, i int, ver
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DescribeProducersRequestTopicRequest is an element of
-// DescribeProducersRequest.Topics.
-//
-//	field             versions  wire type
-//	Name              0+        string
-//	PartitionIndexes  0+        []int32
-type DescribeProducersRequestTopicRequest struct {
-	// Name of the topic that this entry describes.
-	//
-	// Key of the element.
-	Name string
-
-	// Numbers of the partitions to report on within the topic.
-	PartitionIndexes []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeProducersRequestTopicRequest returns a
-// DescribeProducersRequestTopicRequest with all fields set to their defaults.
-func NewDescribeProducersRequestTopicRequest() *DescribeProducersRequestTopicRequest {
-	return new(DescribeProducersRequestTopicRequest)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeProducersRequestTopicRequest) SetDefaults() {
-	*m = DescribeProducersRequestTopicRequest{}
 }

@@ -30,90 +30,6 @@ type DescribeProducersResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewDescribeProducersResponse returns a DescribeProducersResponse with all
-// fields set to their defaults.
-func NewDescribeProducersResponse() *DescribeProducersResponse { return new(DescribeProducersResponse) }
-
-var describeProducersResponseInfo = kwire.Info{
-	Name:           "DescribeProducersResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         61,
-	Lowest:         0,
-	Highest:        0,
-	FirstFlexible:  0,
-	HeaderVersions: "\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*DescribeProducersResponse) Info() kwire.Info { return describeProducersResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeProducersResponse) SetDefaults() { *m = DescribeProducersResponse{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *DescribeProducersResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeProducersResponseInfo, version) {
-		return dst, codec.Unsupported(&describeProducersResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &describeProducersResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *DescribeProducersResponse) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *DescribeProducersResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *DescribeProducersResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeProducersResponseInfo, version) {
-		return codec.Unsupported(&describeProducersResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs describeProducersResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &describeProducersResponseInfo, version)
-}
-
-// describeProducersResponseSlabs allocates the slices inside array elements, many at once.
-type describeProducersResponseSlabs struct {
-	describeProducersResponsePartitionResponseList codec.Slab[DescribeProducersResponsePartitionResponse]
-	describeProducersResponseProducerStateList     codec.Slab[DescribeProducersResponseProducerState]
-}
-
-func (m *DescribeProducersResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendCompactLen(b, len(m.Topics))
-	for j := range m.Topics {
-		if b = m.Topics[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Topics", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *DescribeProducersResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersResponseSlabs) int {
-	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]DescribeProducersResponseTopicResponse, n)
-	}
-	m.Topics = m.Topics[:n]
-	for j := range m.Topics {
-		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-			return d.InElement(i, "Topics", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // DescribeProducersResponseTopicResponse is an element of
 // DescribeProducersResponse.Topics.
 //
@@ -128,48 +44,6 @@ type DescribeProducersResponseTopicResponse struct {
 	Partitions []DescribeProducersResponsePartitionResponse
 
 	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeProducersResponseTopicResponse returns a
-// DescribeProducersResponseTopicResponse with all fields set to their
-// defaults.
-func NewDescribeProducersResponseTopicResponse() *DescribeProducersResponseTopicResponse {
-	return new(DescribeProducersResponseTopicResponse)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeProducersResponseTopicResponse) SetDefaults() {
-	*m = DescribeProducersResponseTopicResponse{}
-}
-
-func (m *DescribeProducersResponseTopicResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = codec.AppendCompactLen(b, len(m.Partitions))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Partitions", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *DescribeProducersResponseTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersResponseSlabs, groups int) int {
-	i = d.CompactString(b, i, &m.Name, "Name")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Partitions")
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.describeProducersResponsePartitionResponseList.Make(n, groups, (len(b)-i)/9)
-	}
-	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
-			return d.InElement(i, "Partitions", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 // DescribeProducersResponsePartitionResponse is an element of
@@ -200,6 +74,116 @@ type DescribeProducersResponsePartitionResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeProducersResponseProducerState is an element of
+// DescribeProducersResponsePartitionResponse.ActiveProducers.
+//
+// The zero value differs from the defaults in LastSequence, LastTimestamp and
+// CurrentTxnStartOffset; see [NewDescribeProducersResponseProducerState].
+//
+//	field                  versions  wire type
+//	ProducerId             0+        int64
+//	ProducerEpoch          0+        int32
+//	LastSequence           0+        int32
+//	LastTimestamp          0+        int64
+//	CoordinatorEpoch       0+        int32
+//	CurrentTxnStartOffset  0+        int64
+type DescribeProducersResponseProducerState struct {
+	// Producer ID that the cluster gave to the producer (KIP-98).
+	ProducerId int64
+
+	// Newest epoch of that ID seen in the partition; an int32 here, though
+	// epochs are int16 elsewhere.
+	ProducerEpoch int32
+
+	// Sequence number of the last record written by the producer; -1 when there
+	// is none.
+	//
+	// Default -1.
+	LastSequence int32
+
+	// Timestamp in milliseconds since 1970 of what was last appended for the
+	// producer; -1 when there is none.
+	//
+	// Default -1.
+	LastTimestamp int64
+
+	// Epoch of the transaction coordinator that wrote the producer's last
+	// transaction marker; -1 when there is none.
+	CoordinatorEpoch int32
+
+	// First offset of the producer's open transaction in this partition; -1
+	// when none is open.
+	//
+	// Default -1.
+	CurrentTxnStartOffset int64
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewDescribeProducersResponse returns a DescribeProducersResponse with all
+// fields set to their defaults.
+func NewDescribeProducersResponse() *DescribeProducersResponse { return new(DescribeProducersResponse) }
+
+var describeProducersResponseInfo = kwire.Info{
+	Name:           "DescribeProducersResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         61,
+	Lowest:         0,
+	Highest:        0,
+	FirstFlexible:  0,
+	HeaderVersions: "\x01", // header v1
+}
+
+// Info returns the name, API key and versions of the message.
+func (*DescribeProducersResponse) Info() kwire.Info { return describeProducersResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeProducersResponse) SetDefaults() { *m = DescribeProducersResponse{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *DescribeProducersResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version != 0 {
+		return dst, codec.Unsupported(&describeProducersResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &describeProducersResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *DescribeProducersResponse) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *DescribeProducersResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *DescribeProducersResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version != 0 {
+		return codec.Unsupported(&describeProducersResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs describeProducersResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &describeProducersResponseInfo, version)
+}
+
+// NewDescribeProducersResponseTopicResponse returns a
+// DescribeProducersResponseTopicResponse with all fields set to their
+// defaults.
+func NewDescribeProducersResponseTopicResponse() *DescribeProducersResponseTopicResponse {
+	return new(DescribeProducersResponseTopicResponse)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeProducersResponseTopicResponse) SetDefaults() {
+	*m = DescribeProducersResponseTopicResponse{}
+}
+
 // NewDescribeProducersResponsePartitionResponse returns a
 // DescribeProducersResponsePartitionResponse with all fields set to their
 // defaults.
@@ -212,12 +196,96 @@ func (m *DescribeProducersResponsePartitionResponse) SetDefaults() {
 	*m = DescribeProducersResponsePartitionResponse{}
 }
 
+// NewDescribeProducersResponseProducerState returns a
+// DescribeProducersResponseProducerState with all fields set to their
+// defaults.
+func NewDescribeProducersResponseProducerState() *DescribeProducersResponseProducerState {
+	m := new(DescribeProducersResponseProducerState)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeProducersResponseProducerState) SetDefaults() {
+	*m = DescribeProducersResponseProducerState{
+		LastSequence:          -1,
+		LastTimestamp:         -1,
+		CurrentTxnStartOffset: -1,
+	}
+}
+
+// describeProducersResponseSlabs batches the allocations of nested slices.
+type describeProducersResponseSlabs struct {
+	describeProducersResponsePartitionResponseList codec.Slab[DescribeProducersResponsePartitionResponse]
+	describeProducersResponseProducerStateList     codec.Slab[DescribeProducersResponseProducerState]
+}
+
+func (m *DescribeProducersResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	for j := range m.Topics {
+		if b = m.Topics[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *DescribeProducersResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersResponseSlabs) int {
+	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+	if n > cap(m.Topics) || m.Topics == nil {
+		m.Topics = make([]DescribeProducersResponseTopicResponse, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
+	}
+	m.Topics = m.Topics[:n]
+	for j := range m.Topics {
+		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+			return d.InElement(i, "Topics", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+func (m *DescribeProducersResponseTopicResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+	b = codec.AppendCompactLen(b, len(m.Partitions))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Partitions {
+		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Partitions", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *DescribeProducersResponseTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersResponseSlabs, groups int) int {
+	i = d.CompactString(b, i, &m.Name, "Name")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Partitions")
+	if n > cap(m.Partitions) || m.Partitions == nil {
+		m.Partitions = slabs.describeProducersResponsePartitionResponseList.Make(n, groups, (len(b)-i)/9)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
+	}
+	m.Partitions = m.Partitions[:n]
+	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	for j := range m.Partitions {
+		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
 func (m *DescribeProducersResponsePartitionResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	b = codec.AppendCompactLen(b, len(m.ActiveProducers))
 	if e.Failed() {
 		return b
@@ -275,65 +343,4 @@ func (m *DescribeProducersResponsePartitionResponse) decode(d *codec.Decoder, b 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DescribeProducersResponseProducerState is an element of
-// DescribeProducersResponsePartitionResponse.ActiveProducers.
-//
-//	field                  versions  wire type
-//	ProducerId             0+        int64
-//	ProducerEpoch          0+        int32
-//	LastSequence           0+        int32
-//	LastTimestamp          0+        int64
-//	CoordinatorEpoch       0+        int32
-//	CurrentTxnStartOffset  0+        int64
-type DescribeProducersResponseProducerState struct {
-	// Producer ID that the cluster gave to the producer (KIP-98).
-	ProducerId int64
-
-	// Newest epoch of that ID seen in the partition; an int32 here, though
-	// epochs are int16 elsewhere.
-	ProducerEpoch int32
-
-	// Sequence number of the last record written by the producer; -1 when there
-	// is none.
-	//
-	// Default -1.
-	LastSequence int32
-
-	// Timestamp in milliseconds since 1970 of what was last appended for the
-	// producer; -1 when there is none.
-	//
-	// Default -1.
-	LastTimestamp int64
-
-	// Epoch of the transaction coordinator that wrote the producer's last
-	// transaction marker; -1 when there is none.
-	CoordinatorEpoch int32
-
-	// First offset of the producer's open transaction in this partition; -1
-	// when none is open.
-	//
-	// Default -1.
-	CurrentTxnStartOffset int64
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeProducersResponseProducerState returns a
-// DescribeProducersResponseProducerState with all fields set to their
-// defaults.
-func NewDescribeProducersResponseProducerState() *DescribeProducersResponseProducerState {
-	m := new(DescribeProducersResponseProducerState)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeProducersResponseProducerState) SetDefaults() {
-	*m = DescribeProducersResponseProducerState{
-		LastSequence:          -1,
-		LastTimestamp:         -1,
-		CurrentTxnStartOffset: -1,
-	}
 }

@@ -27,6 +27,34 @@ type DescribeQuorumRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeQuorumRequestTopicData is an element of
+// DescribeQuorumRequest.Topics.
+//
+//	field       versions  wire type
+//	TopicName   0+        string
+//	Partitions  0+        []PartitionData
+type DescribeQuorumRequestTopicData struct {
+	// Name of the topic that this entry describes.
+	TopicName string
+
+	// Partitions of this topic to describe.
+	Partitions []DescribeQuorumRequestPartitionData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DescribeQuorumRequestPartitionData is an element of
+// DescribeQuorumRequestTopicData.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  0+        int32
+type DescribeQuorumRequestPartitionData struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDescribeQuorumRequest returns a DescribeQuorumRequest with all fields set
 // to their defaults.
 func NewDescribeQuorumRequest() *DescribeQuorumRequest { return new(DescribeQuorumRequest) }
@@ -39,7 +67,7 @@ var describeQuorumRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  0,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -50,7 +78,7 @@ func (m *DescribeQuorumRequest) SetDefaults() { *m = DescribeQuorumRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeQuorumRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeQuorumRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&describeQuorumRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -70,7 +98,7 @@ func (m *DescribeQuorumRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeQuorumRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeQuorumRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&describeQuorumRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -80,7 +108,25 @@ func (m *DescribeQuorumRequest) DecodeWith(src []byte, version int16, flags kwir
 	return d.End(src, i, &describeQuorumRequestInfo, version)
 }
 
-// describeQuorumRequestSlabs allocates the slices inside array elements, many at once.
+// NewDescribeQuorumRequestTopicData returns a DescribeQuorumRequestTopicData
+// with all fields set to their defaults.
+func NewDescribeQuorumRequestTopicData() *DescribeQuorumRequestTopicData {
+	return new(DescribeQuorumRequestTopicData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeQuorumRequestTopicData) SetDefaults() { *m = DescribeQuorumRequestTopicData{} }
+
+// NewDescribeQuorumRequestPartitionData returns a
+// DescribeQuorumRequestPartitionData with all fields set to their defaults.
+func NewDescribeQuorumRequestPartitionData() *DescribeQuorumRequestPartitionData {
+	return new(DescribeQuorumRequestPartitionData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeQuorumRequestPartitionData) SetDefaults() { *m = DescribeQuorumRequestPartitionData{} }
+
+// describeQuorumRequestSlabs batches the allocations of nested slices.
 type describeQuorumRequestSlabs struct {
 	describeQuorumRequestPartitionDataList codec.Slab[DescribeQuorumRequestPartitionData]
 }
@@ -99,6 +145,8 @@ func (m *DescribeQuorumRequest) decode(d *codec.Decoder, b []byte, i int, versio
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]DescribeQuorumRequestTopicData, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -108,31 +156,6 @@ func (m *DescribeQuorumRequest) decode(d *codec.Decoder, b []byte, i int, versio
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// DescribeQuorumRequestTopicData is an element of
-// DescribeQuorumRequest.Topics.
-//
-//	field       versions  wire type
-//	TopicName   0+        string
-//	Partitions  0+        []PartitionData
-type DescribeQuorumRequestTopicData struct {
-	// Name of the topic that this entry describes.
-	TopicName string
-
-	// Partitions of this topic to describe.
-	Partitions []DescribeQuorumRequestPartitionData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeQuorumRequestTopicData returns a DescribeQuorumRequestTopicData
-// with all fields set to their defaults.
-func NewDescribeQuorumRequestTopicData() *DescribeQuorumRequestTopicData {
-	return new(DescribeQuorumRequestTopicData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeQuorumRequestTopicData) SetDefaults() { *m = DescribeQuorumRequestTopicData{} }
 
 func (m *DescribeQuorumRequestTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
@@ -174,24 +197,3 @@ func (m *DescribeQuorumRequestTopicData) decode(d *codec.Decoder, b []byte, i in
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// DescribeQuorumRequestPartitionData is an element of
-// DescribeQuorumRequestTopicData.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  0+        int32
-type DescribeQuorumRequestPartitionData struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeQuorumRequestPartitionData returns a
-// DescribeQuorumRequestPartitionData with all fields set to their defaults.
-func NewDescribeQuorumRequestPartitionData() *DescribeQuorumRequestPartitionData {
-	return new(DescribeQuorumRequestPartitionData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeQuorumRequestPartitionData) SetDefaults() { *m = DescribeQuorumRequestPartitionData{} }

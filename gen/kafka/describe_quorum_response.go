@@ -22,6 +22,9 @@ import (
 // Version 2 adds the error messages, ReplicaDirectoryId and Nodes, the
 // addresses of the voters (KIP-853).
 //
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewDescribeQuorumResponse].
+//
 //	field         versions  wire type
 //	ErrorCode     0+        int16
 //	ErrorMessage  2+        string, nullable
@@ -48,134 +51,6 @@ type DescribeQuorumResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewDescribeQuorumResponse returns a DescribeQuorumResponse with all fields
-// set to their defaults.
-func NewDescribeQuorumResponse() *DescribeQuorumResponse {
-	m := new(DescribeQuorumResponse)
-	m.SetDefaults()
-	return m
-}
-
-var describeQuorumResponseInfo = kwire.Info{
-	Name:           "DescribeQuorumResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         55,
-	Lowest:         0,
-	Highest:        2,
-	FirstFlexible:  0,
-	HeaderVersions: "\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*DescribeQuorumResponse) Info() kwire.Info { return describeQuorumResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeQuorumResponse) SetDefaults() {
-	*m = DescribeQuorumResponse{
-		ErrorMessage: kwire.StringOf(""),
-	}
-}
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *DescribeQuorumResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeQuorumResponseInfo, version) {
-		return dst, codec.Unsupported(&describeQuorumResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &describeQuorumResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *DescribeQuorumResponse) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *DescribeQuorumResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *DescribeQuorumResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeQuorumResponseInfo, version) {
-		return codec.Unsupported(&describeQuorumResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs describeQuorumResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &describeQuorumResponseInfo, version)
-}
-
-// describeQuorumResponseSlabs allocates the slices inside array elements, many at once.
-type describeQuorumResponseSlabs struct {
-	describeQuorumResponseListenerList      codec.Slab[DescribeQuorumResponseListener]
-	describeQuorumResponsePartitionDataList codec.Slab[DescribeQuorumResponsePartitionData]
-	describeQuorumResponseReplicaStateList  codec.Slab[DescribeQuorumResponseReplicaState]
-}
-
-func (m *DescribeQuorumResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	if version >= 2 {
-		b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
-	}
-	b = codec.AppendCompactLen(b, len(m.Topics))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.Topics {
-		if b = m.Topics[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Topics", j)
-		}
-	}
-	if version >= 2 {
-		b = codec.AppendCompactLen(b, len(m.Nodes))
-		for j := range m.Nodes {
-			if b = m.Nodes[j].encode(e, b, version); e.Failed() {
-				return e.InElement(b, "Nodes", j)
-			}
-		}
-	} else {
-		e.Absent(len(m.Nodes) != 0, "Nodes")
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *DescribeQuorumResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumResponseSlabs) int {
-	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	if version >= 2 {
-		i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	} else {
-		m.ErrorMessage = kwire.StringOf("")
-	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]DescribeQuorumResponseTopicData, n)
-	}
-	m.Topics = m.Topics[:n]
-	for j := range m.Topics {
-		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-			return d.InElement(i, "Topics", j)
-		}
-	}
-	if version >= 2 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Nodes")
-		if n > cap(m.Nodes) || m.Nodes == nil {
-			m.Nodes = make([]DescribeQuorumResponseNode, n)
-		}
-		m.Nodes = m.Nodes[:n]
-		for j := range m.Nodes {
-			if i = m.Nodes[j].decode(d, b, i, version, slabs, len(m.Nodes)-j); i < 0 {
-				return d.InElement(i, "Nodes", j)
-			}
-		}
-	} else {
-		m.Nodes = nil
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // DescribeQuorumResponseTopicData is an element of
 // DescribeQuorumResponse.Topics.
 //
@@ -192,47 +67,11 @@ type DescribeQuorumResponseTopicData struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewDescribeQuorumResponseTopicData returns a DescribeQuorumResponseTopicData
-// with all fields set to their defaults.
-func NewDescribeQuorumResponseTopicData() *DescribeQuorumResponseTopicData {
-	return new(DescribeQuorumResponseTopicData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeQuorumResponseTopicData) SetDefaults() { *m = DescribeQuorumResponseTopicData{} }
-
-func (m *DescribeQuorumResponseTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
-	b = codec.AppendCompactLen(b, len(m.Partitions))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Partitions", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *DescribeQuorumResponseTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumResponseSlabs, groups int) int {
-	i = d.CompactString(b, i, &m.TopicName, "TopicName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 25, "Partitions")
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.describeQuorumResponsePartitionDataList.Make(n, groups, (len(b)-i)/25)
-	}
-	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
-			return d.InElement(i, "Partitions", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // DescribeQuorumResponsePartitionData is an element of
 // DescribeQuorumResponseTopicData.Partitions.
+//
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewDescribeQuorumResponsePartitionData].
 //
 //	field           versions  wire type
 //	PartitionIndex  0+        int32
@@ -278,6 +117,163 @@ type DescribeQuorumResponsePartitionData struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeQuorumResponseNode is an element of DescribeQuorumResponse.Nodes.
+//
+//	field      versions  wire type
+//	NodeId     2+        int32
+//	Listeners  2+        []Listener
+type DescribeQuorumResponseNode struct {
+	// Node ID of the controller, the node.id of its configuration.
+	//
+	// Versions 2+, key of the element.
+	NodeId int32
+
+	// Listeners on which the controller takes requests.
+	//
+	// Versions 2+.
+	Listeners []DescribeQuorumResponseListener
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DescribeQuorumResponseListener is an element of
+// DescribeQuorumResponseNode.Listeners.
+//
+//	field  versions  wire type
+//	Name   2+        string
+//	Host   2+        string
+//	Port   2+        uint16
+type DescribeQuorumResponseListener struct {
+	// Listener name, as in controller.listener.names.
+	//
+	// Versions 2+, key of the element.
+	Name string
+
+	// Host name or IP address at which this node is reached.
+	//
+	// Versions 2+.
+	Host string
+
+	// TCP port at which this node is reached.
+	//
+	// Versions 2+.
+	Port uint16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DescribeQuorumResponseReplicaState is an element of
+// DescribeQuorumResponsePartitionData.CurrentVoters, and an element of
+// DescribeQuorumResponsePartitionData.Observers.
+//
+// The zero value differs from the defaults in LastFetchTimestamp and
+// LastCaughtUpTimestamp; see [NewDescribeQuorumResponseReplicaState].
+//
+//	field                  versions  wire type
+//	ReplicaId              0+        int32
+//	ReplicaDirectoryId     2+        uuid
+//	LogEndOffset           0+        int64
+//	LastFetchTimestamp     1+        int64
+//	LastCaughtUpTimestamp  1+        int64
+type DescribeQuorumResponseReplicaState struct {
+	// Node ID of the controller or broker that keeps the replica.
+	ReplicaId int32
+
+	// UUID of the log directory that holds the replica (KIP-853); zero when
+	// unknown.
+	//
+	// Versions 2+.
+	ReplicaDirectoryId kwire.UUID
+
+	// Offset after the last record of the replica's log, as far as the leader
+	// knows; -1 when it does not.
+	LogEndOffset int64
+
+	// When the replica last fetched, in milliseconds since 1970 by the leader's
+	// clock (KIP-836); -1 when unknown. The leader's own entry has no meaning.
+	//
+	// Versions 1+ (omitted in others), default -1.
+	LastFetchTimestamp int64
+
+	// When the replica last had the whole log of the leader, in milliseconds
+	// since 1970 by the leader's clock (KIP-836); -1 when unknown. For the
+	// leader itself, it is the current time.
+	//
+	// Versions 1+ (omitted in others), default -1.
+	LastCaughtUpTimestamp int64
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewDescribeQuorumResponse returns a DescribeQuorumResponse with all fields
+// set to their defaults.
+func NewDescribeQuorumResponse() *DescribeQuorumResponse {
+	m := new(DescribeQuorumResponse)
+	m.SetDefaults()
+	return m
+}
+
+var describeQuorumResponseInfo = kwire.Info{
+	Name:           "DescribeQuorumResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         55,
+	Lowest:         0,
+	Highest:        2,
+	FirstFlexible:  0,
+	HeaderVersions: "\x01", // header v1
+}
+
+// Info returns the name, API key and versions of the message.
+func (*DescribeQuorumResponse) Info() kwire.Info { return describeQuorumResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeQuorumResponse) SetDefaults() {
+	*m = DescribeQuorumResponse{
+		ErrorMessage: kwire.StringOf(""),
+	}
+}
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *DescribeQuorumResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 0 || version > 2 {
+		return dst, codec.Unsupported(&describeQuorumResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &describeQuorumResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *DescribeQuorumResponse) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *DescribeQuorumResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *DescribeQuorumResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 0 || version > 2 {
+		return codec.Unsupported(&describeQuorumResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs describeQuorumResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &describeQuorumResponseInfo, version)
+}
+
+// NewDescribeQuorumResponseTopicData returns a DescribeQuorumResponseTopicData
+// with all fields set to their defaults.
+func NewDescribeQuorumResponseTopicData() *DescribeQuorumResponseTopicData {
+	return new(DescribeQuorumResponseTopicData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeQuorumResponseTopicData) SetDefaults() { *m = DescribeQuorumResponseTopicData{} }
+
 // NewDescribeQuorumResponsePartitionData returns a
 // DescribeQuorumResponsePartitionData with all fields set to their defaults.
 func NewDescribeQuorumResponsePartitionData() *DescribeQuorumResponsePartitionData {
@@ -293,13 +289,151 @@ func (m *DescribeQuorumResponsePartitionData) SetDefaults() {
 	}
 }
 
+// NewDescribeQuorumResponseNode returns a DescribeQuorumResponseNode with all
+// fields set to their defaults.
+func NewDescribeQuorumResponseNode() *DescribeQuorumResponseNode {
+	return new(DescribeQuorumResponseNode)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeQuorumResponseNode) SetDefaults() { *m = DescribeQuorumResponseNode{} }
+
+// NewDescribeQuorumResponseListener returns a DescribeQuorumResponseListener
+// with all fields set to their defaults.
+func NewDescribeQuorumResponseListener() *DescribeQuorumResponseListener {
+	return new(DescribeQuorumResponseListener)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeQuorumResponseListener) SetDefaults() { *m = DescribeQuorumResponseListener{} }
+
+// NewDescribeQuorumResponseReplicaState returns a
+// DescribeQuorumResponseReplicaState with all fields set to their defaults.
+func NewDescribeQuorumResponseReplicaState() *DescribeQuorumResponseReplicaState {
+	m := new(DescribeQuorumResponseReplicaState)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeQuorumResponseReplicaState) SetDefaults() {
+	*m = DescribeQuorumResponseReplicaState{
+		LastFetchTimestamp:    -1,
+		LastCaughtUpTimestamp: -1,
+	}
+}
+
+// describeQuorumResponseSlabs batches the allocations of nested slices.
+type describeQuorumResponseSlabs struct {
+	describeQuorumResponseListenerList      codec.Slab[DescribeQuorumResponseListener]
+	describeQuorumResponsePartitionDataList codec.Slab[DescribeQuorumResponsePartitionData]
+	describeQuorumResponseReplicaStateList  codec.Slab[DescribeQuorumResponseReplicaState]
+}
+
+func (m *DescribeQuorumResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	if version >= 2 {
+		b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
+	}
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Topics {
+		if b = m.Topics[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+	}
+	if version >= 2 {
+		b = codec.AppendCompactLen(b, len(m.Nodes))
+		for j := range m.Nodes {
+			if b = m.Nodes[j].encode(e, b, version); e.Failed() {
+				return e.InElement(b, "Nodes", j)
+			}
+		}
+	} else {
+		e.Absent(len(m.Nodes) != 0, "Nodes")
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *DescribeQuorumResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumResponseSlabs) int {
+	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
+	if version >= 2 {
+		i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
+	} else {
+		m.ErrorMessage = kwire.StringOf("")
+	}
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+	if n > cap(m.Topics) || m.Topics == nil {
+		m.Topics = make([]DescribeQuorumResponseTopicData, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
+	}
+	m.Topics = m.Topics[:n]
+	for j := range m.Topics {
+		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+			return d.InElement(i, "Topics", j)
+		}
+	}
+	if version >= 2 {
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Nodes")
+		if n > cap(m.Nodes) || m.Nodes == nil {
+			m.Nodes = make([]DescribeQuorumResponseNode, n)
+		} else if n > len(m.Nodes) {
+			clear(m.Nodes[len(m.Nodes):n])
+		}
+		m.Nodes = m.Nodes[:n]
+		for j := range m.Nodes {
+			if i = m.Nodes[j].decode(d, b, i, version, slabs, len(m.Nodes)-j); i < 0 {
+				return d.InElement(i, "Nodes", j)
+			}
+		}
+	} else {
+		m.Nodes = nil
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+func (m *DescribeQuorumResponseTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
+	b = codec.AppendCompactLen(b, len(m.Partitions))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Partitions {
+		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Partitions", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *DescribeQuorumResponseTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumResponseSlabs, groups int) int {
+	i = d.CompactString(b, i, &m.TopicName, "TopicName")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 25, "Partitions")
+	if n > cap(m.Partitions) || m.Partitions == nil {
+		m.Partitions = slabs.describeQuorumResponsePartitionDataList.Make(n, groups, (len(b)-i)/25)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
+	}
+	m.Partitions = m.Partitions[:n]
+	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	for j := range m.Partitions {
+		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
 func (m *DescribeQuorumResponsePartitionData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
 	if version >= 2 {
-		b = append(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	}
 	b = codec.Extend(b, 16)
 	p = b[len(b)-16:]
@@ -368,34 +502,6 @@ func (m *DescribeQuorumResponsePartitionData) decode(d *codec.Decoder, b []byte,
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// DescribeQuorumResponseNode is an element of DescribeQuorumResponse.Nodes.
-//
-//	field      versions  wire type
-//	NodeId     2+        int32
-//	Listeners  2+        []Listener
-type DescribeQuorumResponseNode struct {
-	// Node ID of the controller, the node.id of its configuration.
-	//
-	// Versions 2+, key of the element.
-	NodeId int32
-
-	// Listeners on which the controller takes requests.
-	//
-	// Versions 2+.
-	Listeners []DescribeQuorumResponseListener
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeQuorumResponseNode returns a DescribeQuorumResponseNode with all
-// fields set to their defaults.
-func NewDescribeQuorumResponseNode() *DescribeQuorumResponseNode {
-	return new(DescribeQuorumResponseNode)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeQuorumResponseNode) SetDefaults() { *m = DescribeQuorumResponseNode{} }
-
 func (m *DescribeQuorumResponseNode) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
 	b = codec.AppendCompactLen(b, len(m.Listeners))
@@ -439,97 +545,6 @@ func (m *DescribeQuorumResponseNode) decode(d *codec.Decoder, b []byte, i int, v
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DescribeQuorumResponseListener is an element of
-// DescribeQuorumResponseNode.Listeners.
-//
-//	field  versions  wire type
-//	Name   2+        string
-//	Host   2+        string
-//	Port   2+        uint16
-type DescribeQuorumResponseListener struct {
-	// Listener name, as in controller.listener.names.
-	//
-	// Versions 2+, key of the element.
-	Name string
-
-	// Host name or IP address at which this node is reached.
-	//
-	// Versions 2+.
-	Host string
-
-	// TCP port at which this node is reached.
-	//
-	// Versions 2+.
-	Port uint16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeQuorumResponseListener returns a DescribeQuorumResponseListener
-// with all fields set to their defaults.
-func NewDescribeQuorumResponseListener() *DescribeQuorumResponseListener {
-	return new(DescribeQuorumResponseListener)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeQuorumResponseListener) SetDefaults() { *m = DescribeQuorumResponseListener{} }
-
-// DescribeQuorumResponseReplicaState is an element of
-// DescribeQuorumResponsePartitionData.CurrentVoters, and an element of
-// DescribeQuorumResponsePartitionData.Observers.
-//
-//	field                  versions  wire type
-//	ReplicaId              0+        int32
-//	ReplicaDirectoryId     2+        uuid
-//	LogEndOffset           0+        int64
-//	LastFetchTimestamp     1+        int64
-//	LastCaughtUpTimestamp  1+        int64
-type DescribeQuorumResponseReplicaState struct {
-	// Node ID of the controller or broker that keeps the replica.
-	ReplicaId int32
-
-	// UUID of the log directory that holds the replica (KIP-853); zero when
-	// unknown.
-	//
-	// Versions 2+.
-	ReplicaDirectoryId kwire.UUID
-
-	// Offset after the last record of the replica's log, as far as the leader
-	// knows; -1 when it does not.
-	LogEndOffset int64
-
-	// When the replica last fetched, in milliseconds since 1970 by the leader's
-	// clock (KIP-836); -1 when unknown. The leader's own entry has no meaning.
-	//
-	// Versions 1+ (omitted in others), default -1.
-	LastFetchTimestamp int64
-
-	// When the replica last had the whole log of the leader, in milliseconds
-	// since 1970 by the leader's clock (KIP-836); -1 when unknown. For the
-	// leader itself, it is the current time.
-	//
-	// Versions 1+ (omitted in others), default -1.
-	LastCaughtUpTimestamp int64
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeQuorumResponseReplicaState returns a
-// DescribeQuorumResponseReplicaState with all fields set to their defaults.
-func NewDescribeQuorumResponseReplicaState() *DescribeQuorumResponseReplicaState {
-	m := new(DescribeQuorumResponseReplicaState)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeQuorumResponseReplicaState) SetDefaults() {
-	*m = DescribeQuorumResponseReplicaState{
-		LastFetchTimestamp:    -1,
-		LastCaughtUpTimestamp: -1,
-	}
 }
 
 func (m *DescribeQuorumResponseReplicaState) encode(e *codec.Encoder, b []byte, version int16) []byte {

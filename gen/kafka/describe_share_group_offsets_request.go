@@ -23,6 +23,44 @@ type DescribeShareGroupOffsetsRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeShareGroupOffsetsRequestGroup is an element of
+// DescribeShareGroupOffsetsRequest.Groups.
+//
+// The zero value differs from the defaults in Topics; see
+// [NewDescribeShareGroupOffsetsRequestGroup].
+//
+//	field    versions  wire type
+//	GroupId  0+        string
+//	Topics   0+        []DescribeShareGroupOffsetsRequestTopic, nullable
+type DescribeShareGroupOffsetsRequestGroup struct {
+	// Group ID of the share group (KIP-932).
+	GroupId string
+
+	// Partitions to report on, grouped by topic; null means all that the group
+	// has a state for.
+	//
+	// Can be null, default empty.
+	Topics []DescribeShareGroupOffsetsRequestTopic
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DescribeShareGroupOffsetsRequestTopic is an element of
+// DescribeShareGroupOffsetsRequestGroup.Topics.
+//
+//	field       versions  wire type
+//	TopicName   0+        string
+//	Partitions  0+        []int32
+type DescribeShareGroupOffsetsRequestTopic struct {
+	// Name of the topic that this entry describes.
+	TopicName string
+
+	// Numbers of the partitions to report on within the topic.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDescribeShareGroupOffsetsRequest returns a
 // DescribeShareGroupOffsetsRequest with all fields set to their defaults.
 func NewDescribeShareGroupOffsetsRequest() *DescribeShareGroupOffsetsRequest {
@@ -37,7 +75,7 @@ var describeShareGroupOffsetsRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -50,7 +88,7 @@ func (m *DescribeShareGroupOffsetsRequest) SetDefaults() { *m = DescribeShareGro
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeShareGroupOffsetsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeShareGroupOffsetsRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&describeShareGroupOffsetsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -70,7 +108,7 @@ func (m *DescribeShareGroupOffsetsRequest) Decode(src []byte, version int16) err
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeShareGroupOffsetsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeShareGroupOffsetsRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&describeShareGroupOffsetsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -80,7 +118,36 @@ func (m *DescribeShareGroupOffsetsRequest) DecodeWith(src []byte, version int16,
 	return d.End(src, i, &describeShareGroupOffsetsRequestInfo, version)
 }
 
-// describeShareGroupOffsetsRequestSlabs allocates the slices inside array elements, many at once.
+// NewDescribeShareGroupOffsetsRequestGroup returns a
+// DescribeShareGroupOffsetsRequestGroup with all fields set to their defaults.
+//
+// By default, Topics is an empty array. To send null, which can mean all
+// instead of none, set it to nil.
+func NewDescribeShareGroupOffsetsRequestGroup() *DescribeShareGroupOffsetsRequestGroup {
+	m := new(DescribeShareGroupOffsetsRequestGroup)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeShareGroupOffsetsRequestGroup) SetDefaults() {
+	*m = DescribeShareGroupOffsetsRequestGroup{
+		Topics: []DescribeShareGroupOffsetsRequestTopic{},
+	}
+}
+
+// NewDescribeShareGroupOffsetsRequestTopic returns a
+// DescribeShareGroupOffsetsRequestTopic with all fields set to their defaults.
+func NewDescribeShareGroupOffsetsRequestTopic() *DescribeShareGroupOffsetsRequestTopic {
+	return new(DescribeShareGroupOffsetsRequestTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeShareGroupOffsetsRequestTopic) SetDefaults() {
+	*m = DescribeShareGroupOffsetsRequestTopic{}
+}
+
+// describeShareGroupOffsetsRequestSlabs batches the allocations of nested slices.
 type describeShareGroupOffsetsRequestSlabs struct {
 	describeShareGroupOffsetsRequestTopicList codec.Slab[DescribeShareGroupOffsetsRequestTopic]
 	int32s                                    codec.Slab[int32]
@@ -100,6 +167,8 @@ func (m *DescribeShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i 
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Groups")
 	if n > cap(m.Groups) || m.Groups == nil {
 		m.Groups = make([]DescribeShareGroupOffsetsRequestGroup, n)
+	} else if n > len(m.Groups) {
+		clear(m.Groups[len(m.Groups):n])
 	}
 	m.Groups = m.Groups[:n]
 	for j := range m.Groups {
@@ -108,43 +177,6 @@ func (m *DescribeShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DescribeShareGroupOffsetsRequestGroup is an element of
-// DescribeShareGroupOffsetsRequest.Groups.
-//
-//	field    versions  wire type
-//	GroupId  0+        string
-//	Topics   0+        []DescribeShareGroupOffsetsRequestTopic, nullable
-type DescribeShareGroupOffsetsRequestGroup struct {
-	// Group ID of the share group (KIP-932).
-	GroupId string
-
-	// Partitions to report on, grouped by topic; null means all that the group
-	// has a state for.
-	//
-	// Can be null, default empty.
-	Topics []DescribeShareGroupOffsetsRequestTopic
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeShareGroupOffsetsRequestGroup returns a
-// DescribeShareGroupOffsetsRequestGroup with all fields set to their defaults.
-//
-// By default, Topics is an empty array. To send null, which can mean all
-// instead of none, set it to nil.
-func NewDescribeShareGroupOffsetsRequestGroup() *DescribeShareGroupOffsetsRequestGroup {
-	m := new(DescribeShareGroupOffsetsRequestGroup)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeShareGroupOffsetsRequestGroup) SetDefaults() {
-	*m = DescribeShareGroupOffsetsRequestGroup{
-		Topics: []DescribeShareGroupOffsetsRequestTopic{},
-	}
 }
 
 func (m *DescribeShareGroupOffsetsRequestGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -173,6 +205,8 @@ func (m *DescribeShareGroupOffsetsRequestGroup) decode(d *codec.Decoder, b []byt
 	} else {
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = slabs.describeShareGroupOffsetsRequestTopicList.Make(n, groups, (len(b)-i)/3)
+		} else if n > len(m.Topics) {
+			clear(m.Topics[len(m.Topics):n])
 		}
 		m.Topics = m.Topics[:n]
 	}
@@ -188,31 +222,4 @@ func (m *DescribeShareGroupOffsetsRequestGroup) decode(d *codec.Decoder, b []byt
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DescribeShareGroupOffsetsRequestTopic is an element of
-// DescribeShareGroupOffsetsRequestGroup.Topics.
-//
-//	field       versions  wire type
-//	TopicName   0+        string
-//	Partitions  0+        []int32
-type DescribeShareGroupOffsetsRequestTopic struct {
-	// Name of the topic that this entry describes.
-	TopicName string
-
-	// Numbers of the partitions to report on within the topic.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeShareGroupOffsetsRequestTopic returns a
-// DescribeShareGroupOffsetsRequestTopic with all fields set to their defaults.
-func NewDescribeShareGroupOffsetsRequestTopic() *DescribeShareGroupOffsetsRequestTopic {
-	return new(DescribeShareGroupOffsetsRequestTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeShareGroupOffsetsRequestTopic) SetDefaults() {
-	*m = DescribeShareGroupOffsetsRequestTopic{}
 }

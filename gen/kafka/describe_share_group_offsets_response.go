@@ -36,94 +36,6 @@ type DescribeShareGroupOffsetsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewDescribeShareGroupOffsetsResponse returns a
-// DescribeShareGroupOffsetsResponse with all fields set to their defaults.
-func NewDescribeShareGroupOffsetsResponse() *DescribeShareGroupOffsetsResponse {
-	return new(DescribeShareGroupOffsetsResponse)
-}
-
-var describeShareGroupOffsetsResponseInfo = kwire.Info{
-	Name:           "DescribeShareGroupOffsetsResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         90,
-	Lowest:         0,
-	Highest:        1,
-	FirstFlexible:  0,
-	HeaderVersions: "\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*DescribeShareGroupOffsetsResponse) Info() kwire.Info {
-	return describeShareGroupOffsetsResponseInfo
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeShareGroupOffsetsResponse) SetDefaults() { *m = DescribeShareGroupOffsetsResponse{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *DescribeShareGroupOffsetsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeShareGroupOffsetsResponseInfo, version) {
-		return dst, codec.Unsupported(&describeShareGroupOffsetsResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &describeShareGroupOffsetsResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *DescribeShareGroupOffsetsResponse) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *DescribeShareGroupOffsetsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *DescribeShareGroupOffsetsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeShareGroupOffsetsResponseInfo, version) {
-		return codec.Unsupported(&describeShareGroupOffsetsResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs describeShareGroupOffsetsResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &describeShareGroupOffsetsResponseInfo, version)
-}
-
-// describeShareGroupOffsetsResponseSlabs allocates the slices inside array elements, many at once.
-type describeShareGroupOffsetsResponseSlabs struct {
-	describeShareGroupOffsetsResponsePartitionList codec.Slab[DescribeShareGroupOffsetsResponsePartition]
-	describeShareGroupOffsetsResponseTopicList     codec.Slab[DescribeShareGroupOffsetsResponseTopic]
-}
-
-func (m *DescribeShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendCompactLen(b, len(m.Groups))
-	for j := range m.Groups {
-		if b = m.Groups[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Groups", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *DescribeShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsResponseSlabs) int {
-	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Groups")
-	if n > cap(m.Groups) || m.Groups == nil {
-		m.Groups = make([]DescribeShareGroupOffsetsResponseGroup, n)
-	}
-	m.Groups = m.Groups[:n]
-	for j := range m.Groups {
-		if i = m.Groups[j].decode(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
-			return d.InElement(i, "Groups", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // DescribeShareGroupOffsetsResponseGroup is an element of
 // DescribeShareGroupOffsetsResponse.Groups.
 //
@@ -152,56 +64,6 @@ type DescribeShareGroupOffsetsResponseGroup struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewDescribeShareGroupOffsetsResponseGroup returns a
-// DescribeShareGroupOffsetsResponseGroup with all fields set to their
-// defaults.
-func NewDescribeShareGroupOffsetsResponseGroup() *DescribeShareGroupOffsetsResponseGroup {
-	return new(DescribeShareGroupOffsetsResponseGroup)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeShareGroupOffsetsResponseGroup) SetDefaults() {
-	*m = DescribeShareGroupOffsetsResponseGroup{}
-}
-
-func (m *DescribeShareGroupOffsetsResponseGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
-	b = codec.AppendCompactLen(b, len(m.Topics))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.Topics {
-		if b = m.Topics[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Topics", j)
-		}
-	}
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *DescribeShareGroupOffsetsResponseGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsResponseSlabs, groups int) int {
-	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Topics")
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.describeShareGroupOffsetsResponseTopicList.Make(n, groups, (len(b)-i)/19)
-	}
-	m.Topics = m.Topics[:n]
-	topicsLeft := codec.Groups(groups, len(m.Topics))
-	for j := range m.Topics {
-		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
-			return d.InElement(i, "Topics", j)
-		}
-	}
-	if i < 0 || len(b)-i < 2 {
-		return d.ShortRun(b, i, "ErrorCode:2")
-	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
-	i += 2
-	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // DescribeShareGroupOffsetsResponseTopic is an element of
 // DescribeShareGroupOffsetsResponseGroup.Topics.
 //
@@ -222,6 +84,116 @@ type DescribeShareGroupOffsetsResponseTopic struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeShareGroupOffsetsResponsePartition is an element of
+// DescribeShareGroupOffsetsResponseTopic.Partitions.
+//
+// The zero value differs from the defaults in Lag; see
+// [NewDescribeShareGroupOffsetsResponsePartition].
+//
+//	field           versions  wire type
+//	PartitionIndex  0+        int32
+//	StartOffset     0+        int64
+//	LeaderEpoch     0+        int32
+//	Lag             1+        int64
+//	ErrorCode       0+        int16
+//	ErrorMessage    0+        string, nullable
+type DescribeShareGroupOffsetsResponsePartition struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Share-partition start offset: delivery of all records before it is
+	// complete. -1 when the group has no state for the partition.
+	StartOffset int64
+
+	// Leader epoch of the partition, as stored together with the start offset.
+	LeaderEpoch int32
+
+	// Number of records from StartOffset to the end of the partition whose
+	// delivery is not complete yet (KIP-1226); -1 when unknown.
+	//
+	// Versions 1+ (omitted in others), default -1.
+	Lag int64
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Can be null, default null.
+	ErrorMessage kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewDescribeShareGroupOffsetsResponse returns a
+// DescribeShareGroupOffsetsResponse with all fields set to their defaults.
+func NewDescribeShareGroupOffsetsResponse() *DescribeShareGroupOffsetsResponse {
+	return new(DescribeShareGroupOffsetsResponse)
+}
+
+var describeShareGroupOffsetsResponseInfo = kwire.Info{
+	Name:           "DescribeShareGroupOffsetsResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         90,
+	Lowest:         0,
+	Highest:        1,
+	FirstFlexible:  0,
+	HeaderVersions: "\x01", // header v1
+}
+
+// Info returns the name, API key and versions of the message.
+func (*DescribeShareGroupOffsetsResponse) Info() kwire.Info {
+	return describeShareGroupOffsetsResponseInfo
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeShareGroupOffsetsResponse) SetDefaults() { *m = DescribeShareGroupOffsetsResponse{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *DescribeShareGroupOffsetsResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 0 || version > 1 {
+		return dst, codec.Unsupported(&describeShareGroupOffsetsResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &describeShareGroupOffsetsResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *DescribeShareGroupOffsetsResponse) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *DescribeShareGroupOffsetsResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *DescribeShareGroupOffsetsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 0 || version > 1 {
+		return codec.Unsupported(&describeShareGroupOffsetsResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs describeShareGroupOffsetsResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &describeShareGroupOffsetsResponseInfo, version)
+}
+
+// NewDescribeShareGroupOffsetsResponseGroup returns a
+// DescribeShareGroupOffsetsResponseGroup with all fields set to their
+// defaults.
+func NewDescribeShareGroupOffsetsResponseGroup() *DescribeShareGroupOffsetsResponseGroup {
+	return new(DescribeShareGroupOffsetsResponseGroup)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeShareGroupOffsetsResponseGroup) SetDefaults() {
+	*m = DescribeShareGroupOffsetsResponseGroup{}
+}
+
 // NewDescribeShareGroupOffsetsResponseTopic returns a
 // DescribeShareGroupOffsetsResponseTopic with all fields set to their
 // defaults.
@@ -232,6 +204,96 @@ func NewDescribeShareGroupOffsetsResponseTopic() *DescribeShareGroupOffsetsRespo
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeShareGroupOffsetsResponseTopic) SetDefaults() {
 	*m = DescribeShareGroupOffsetsResponseTopic{}
+}
+
+// NewDescribeShareGroupOffsetsResponsePartition returns a
+// DescribeShareGroupOffsetsResponsePartition with all fields set to their
+// defaults.
+func NewDescribeShareGroupOffsetsResponsePartition() *DescribeShareGroupOffsetsResponsePartition {
+	m := new(DescribeShareGroupOffsetsResponsePartition)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeShareGroupOffsetsResponsePartition) SetDefaults() {
+	*m = DescribeShareGroupOffsetsResponsePartition{
+		Lag: -1,
+	}
+}
+
+// describeShareGroupOffsetsResponseSlabs batches the allocations of nested slices.
+type describeShareGroupOffsetsResponseSlabs struct {
+	describeShareGroupOffsetsResponsePartitionList codec.Slab[DescribeShareGroupOffsetsResponsePartition]
+	describeShareGroupOffsetsResponseTopicList     codec.Slab[DescribeShareGroupOffsetsResponseTopic]
+}
+
+func (m *DescribeShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Groups))
+	for j := range m.Groups {
+		if b = m.Groups[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Groups", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *DescribeShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsResponseSlabs) int {
+	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Groups")
+	if n > cap(m.Groups) || m.Groups == nil {
+		m.Groups = make([]DescribeShareGroupOffsetsResponseGroup, n)
+	} else if n > len(m.Groups) {
+		clear(m.Groups[len(m.Groups):n])
+	}
+	m.Groups = m.Groups[:n]
+	for j := range m.Groups {
+		if i = m.Groups[j].decode(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
+			return d.InElement(i, "Groups", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+func (m *DescribeShareGroupOffsetsResponseGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Topics {
+		if b = m.Topics[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+	}
+	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *DescribeShareGroupOffsetsResponseGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsResponseSlabs, groups int) int {
+	i = d.CompactString(b, i, &m.GroupId, "GroupId")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Topics")
+	if n > cap(m.Topics) || m.Topics == nil {
+		m.Topics = slabs.describeShareGroupOffsetsResponseTopicList.Make(n, groups, (len(b)-i)/19)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
+	}
+	m.Topics = m.Topics[:n]
+	topicsLeft := codec.Groups(groups, len(m.Topics))
+	for j := range m.Topics {
+		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
+			return d.InElement(i, "Topics", j)
+		}
+	}
+	if i < 0 || len(b)-i < 2 {
+		return d.ShortRun(b, i, "ErrorCode:2")
+	}
+	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	i += 2
+	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *DescribeShareGroupOffsetsResponseTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -252,7 +314,7 @@ func (m *DescribeShareGroupOffsetsResponseTopic) encode(e *codec.Encoder, b []by
 			b = binary.BigEndian.AppendUint64(b, uint64(elem.Lag))
 		}
 		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
@@ -305,59 +367,4 @@ func (m *DescribeShareGroupOffsetsResponseTopic) decode(d *codec.Decoder, b []by
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DescribeShareGroupOffsetsResponsePartition is an element of
-// DescribeShareGroupOffsetsResponseTopic.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  0+        int32
-//	StartOffset     0+        int64
-//	LeaderEpoch     0+        int32
-//	Lag             1+        int64
-//	ErrorCode       0+        int16
-//	ErrorMessage    0+        string, nullable
-type DescribeShareGroupOffsetsResponsePartition struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Share-partition start offset: delivery of all records before it is
-	// complete. -1 when the group has no state for the partition.
-	StartOffset int64
-
-	// Leader epoch of the partition, as stored together with the start offset.
-	LeaderEpoch int32
-
-	// Number of records from StartOffset to the end of the partition whose
-	// delivery is not complete yet (KIP-1226); -1 when unknown.
-	//
-	// Versions 1+ (omitted in others), default -1.
-	Lag int64
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Can be null, default null.
-	ErrorMessage kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeShareGroupOffsetsResponsePartition returns a
-// DescribeShareGroupOffsetsResponsePartition with all fields set to their
-// defaults.
-func NewDescribeShareGroupOffsetsResponsePartition() *DescribeShareGroupOffsetsResponsePartition {
-	m := new(DescribeShareGroupOffsetsResponsePartition)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeShareGroupOffsetsResponsePartition) SetDefaults() {
-	*m = DescribeShareGroupOffsetsResponsePartition{
-		Lag: -1,
-	}
 }

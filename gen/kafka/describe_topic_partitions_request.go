@@ -15,6 +15,9 @@ import (
 // Asks for topics and their partitions page by page, for clusters with too
 // many partitions for a single Metadata response (KIP-966).
 //
+// The zero value differs from the defaults in ResponsePartitionLimit; see
+// [NewDescribeTopicPartitionsRequest].
+//
 //	field                   versions  wire type
 //	Topics                  0+        []TopicRequest
 //	ResponsePartitionLimit  0+        int32
@@ -38,6 +41,35 @@ type DescribeTopicPartitionsRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeTopicPartitionsRequestTopicRequest is an element of
+// DescribeTopicPartitionsRequest.Topics.
+//
+//	field  versions  wire type
+//	Name   0+        string
+type DescribeTopicPartitionsRequestTopicRequest struct {
+	// Name of a topic to describe.
+	Name string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DescribeTopicPartitionsRequestCursor is the type of
+// DescribeTopicPartitionsRequest.Cursor.
+//
+//	field           versions  wire type
+//	TopicName       0+        string
+//	PartitionIndex  0+        int32
+type DescribeTopicPartitionsRequestCursor struct {
+	// Topic of the next partition to describe; topics are visited in the order
+	// of their names.
+	TopicName string
+
+	// Number of the next partition to describe within that topic.
+	PartitionIndex int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDescribeTopicPartitionsRequest returns a DescribeTopicPartitionsRequest
 // with all fields set to their defaults.
 func NewDescribeTopicPartitionsRequest() *DescribeTopicPartitionsRequest {
@@ -54,7 +86,7 @@ var describeTopicPartitionsRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -78,7 +110,7 @@ func (m *DescribeTopicPartitionsRequest) GetCursor() (s DescribeTopicPartitionsR
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeTopicPartitionsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeTopicPartitionsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&describeTopicPartitionsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -98,13 +130,36 @@ func (m *DescribeTopicPartitionsRequest) Decode(src []byte, version int16) error
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeTopicPartitionsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeTopicPartitionsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&describeTopicPartitionsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeTopicPartitionsRequestInfo, version)
+}
+
+// NewDescribeTopicPartitionsRequestTopicRequest returns a
+// DescribeTopicPartitionsRequestTopicRequest with all fields set to their
+// defaults.
+func NewDescribeTopicPartitionsRequestTopicRequest() *DescribeTopicPartitionsRequestTopicRequest {
+	return new(DescribeTopicPartitionsRequestTopicRequest)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeTopicPartitionsRequestTopicRequest) SetDefaults() {
+	*m = DescribeTopicPartitionsRequestTopicRequest{}
+}
+
+// NewDescribeTopicPartitionsRequestCursor returns a
+// DescribeTopicPartitionsRequestCursor with all fields set to their defaults.
+func NewDescribeTopicPartitionsRequestCursor() *DescribeTopicPartitionsRequestCursor {
+	return new(DescribeTopicPartitionsRequestCursor)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeTopicPartitionsRequestCursor) SetDefaults() {
+	*m = DescribeTopicPartitionsRequestCursor{}
 }
 
 func (m *DescribeTopicPartitionsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -152,58 +207,6 @@ func (m *DescribeTopicPartitionsRequest) decode(d *codec.Decoder, b []byte, i in
 		i = d.InField(m.Cursor.decode(d, b, i, version), "Cursor")
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DescribeTopicPartitionsRequestTopicRequest is an element of
-// DescribeTopicPartitionsRequest.Topics.
-//
-//	field  versions  wire type
-//	Name   0+        string
-type DescribeTopicPartitionsRequestTopicRequest struct {
-	// Name of a topic to describe.
-	Name string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeTopicPartitionsRequestTopicRequest returns a
-// DescribeTopicPartitionsRequestTopicRequest with all fields set to their
-// defaults.
-func NewDescribeTopicPartitionsRequestTopicRequest() *DescribeTopicPartitionsRequestTopicRequest {
-	return new(DescribeTopicPartitionsRequestTopicRequest)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeTopicPartitionsRequestTopicRequest) SetDefaults() {
-	*m = DescribeTopicPartitionsRequestTopicRequest{}
-}
-
-// DescribeTopicPartitionsRequestCursor is the type of
-// DescribeTopicPartitionsRequest.Cursor.
-//
-//	field           versions  wire type
-//	TopicName       0+        string
-//	PartitionIndex  0+        int32
-type DescribeTopicPartitionsRequestCursor struct {
-	// Topic of the next partition to describe; topics are visited in the order
-	// of their names.
-	TopicName string
-
-	// Number of the next partition to describe within that topic.
-	PartitionIndex int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeTopicPartitionsRequestCursor returns a
-// DescribeTopicPartitionsRequestCursor with all fields set to their defaults.
-func NewDescribeTopicPartitionsRequestCursor() *DescribeTopicPartitionsRequestCursor {
-	return new(DescribeTopicPartitionsRequestCursor)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeTopicPartitionsRequestCursor) SetDefaults() {
-	*m = DescribeTopicPartitionsRequestCursor{}
 }
 
 func (m *DescribeTopicPartitionsRequestCursor) encode(e *codec.Encoder, b []byte, version int16) []byte {

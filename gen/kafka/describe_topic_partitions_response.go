@@ -37,117 +37,11 @@ type DescribeTopicPartitionsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewDescribeTopicPartitionsResponse returns a DescribeTopicPartitionsResponse
-// with all fields set to their defaults.
-func NewDescribeTopicPartitionsResponse() *DescribeTopicPartitionsResponse {
-	return new(DescribeTopicPartitionsResponse)
-}
-
-var describeTopicPartitionsResponseInfo = kwire.Info{
-	Name:           "DescribeTopicPartitionsResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         75,
-	Lowest:         0,
-	Highest:        0,
-	FirstFlexible:  0,
-	HeaderVersions: "\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*DescribeTopicPartitionsResponse) Info() kwire.Info { return describeTopicPartitionsResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeTopicPartitionsResponse) SetDefaults() { *m = DescribeTopicPartitionsResponse{} }
-
-// GetNextCursor returns NextCursor, or its defaults if it is nil.
-func (m *DescribeTopicPartitionsResponse) GetNextCursor() (s DescribeTopicPartitionsResponseCursor) {
-	if m.NextCursor != nil {
-		return *m.NextCursor
-	}
-	s.SetDefaults()
-	return s
-}
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *DescribeTopicPartitionsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeTopicPartitionsResponseInfo, version) {
-		return dst, codec.Unsupported(&describeTopicPartitionsResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &describeTopicPartitionsResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *DescribeTopicPartitionsResponse) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *DescribeTopicPartitionsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *DescribeTopicPartitionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeTopicPartitionsResponseInfo, version) {
-		return codec.Unsupported(&describeTopicPartitionsResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs describeTopicPartitionsResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &describeTopicPartitionsResponseInfo, version)
-}
-
-// describeTopicPartitionsResponseSlabs allocates the slices inside array elements, many at once.
-type describeTopicPartitionsResponseSlabs struct {
-	describeTopicPartitionsResponsePartitionList codec.Slab[DescribeTopicPartitionsResponsePartition]
-	int32s                                       codec.Slab[int32]
-}
-
-func (m *DescribeTopicPartitionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendCompactLen(b, len(m.Topics))
-	for j := range m.Topics {
-		if b = m.Topics[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Topics", j)
-		}
-	}
-	if m.NextCursor == nil {
-		b = append(b, 0xff)
-	} else if b = append(b, 1); !e.Failed() {
-		b = e.InField(m.NextCursor.encode(e, b, version), "NextCursor")
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *DescribeTopicPartitionsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeTopicPartitionsResponseSlabs) int {
-	var present bool
-	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 26, "Topics")
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]DescribeTopicPartitionsResponseTopic, n)
-	}
-	m.Topics = m.Topics[:n]
-	for j := range m.Topics {
-		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-			return d.InElement(i, "Topics", j)
-		}
-	}
-	if present, i = d.Present(b, i, "NextCursor"); !present {
-		m.NextCursor = nil
-	} else {
-		if m.NextCursor == nil {
-			m.NextCursor = new(DescribeTopicPartitionsResponseCursor)
-		}
-		i = d.InField(m.NextCursor.decode(d, b, i, version), "NextCursor")
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // DescribeTopicPartitionsResponseTopic is an element of
 // DescribeTopicPartitionsResponse.Topics.
+//
+// The zero value differs from the defaults in Name and
+// TopicAuthorizedOperations; see [NewDescribeTopicPartitionsResponseTopic].
 //
 //	field                      versions  wire type
 //	ErrorCode                  0+        int16
@@ -184,108 +78,11 @@ type DescribeTopicPartitionsResponseTopic struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewDescribeTopicPartitionsResponseTopic returns a
-// DescribeTopicPartitionsResponseTopic with all fields set to their defaults.
-func NewDescribeTopicPartitionsResponseTopic() *DescribeTopicPartitionsResponseTopic {
-	m := new(DescribeTopicPartitionsResponseTopic)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeTopicPartitionsResponseTopic) SetDefaults() {
-	*m = DescribeTopicPartitionsResponseTopic{
-		Name:                      kwire.StringOf(""),
-		TopicAuthorizedOperations: -2147483648,
-	}
-}
-
-func (m *DescribeTopicPartitionsResponseTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.Name), "Name"), m.Name.Value...)
-	b = codec.Extend(b, 17)
-	p := b[len(b)-17:]
-	copy(p, m.TopicId[:])
-	p[16] = codec.BoolByte(m.IsInternal)
-	b = codec.AppendCompactLen(b, len(m.Partitions))
-	if e.Failed() {
-		return b
-	}
-	for j, list := 0, m.Partitions; j < len(list); j++ {
-		elem := &list[j]
-		b = codec.Extend(b, 14)
-		p := b[len(b)-14:]
-		binary.BigEndian.PutUint16(p, uint16(elem.ErrorCode))
-		binary.BigEndian.PutUint32(p[2:], uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
-		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
-		b = codec.AppendCompactInt32s(b, elem.ReplicaNodes)
-		b = codec.AppendCompactInt32s(b, elem.IsrNodes)
-		b = codec.AppendInts(b, codec.Compact|codec.Nullable, elem.EligibleLeaderReplicas)
-		b = codec.AppendInts(b, codec.Compact|codec.Nullable, elem.LastKnownElr)
-		b = codec.AppendCompactInt32s(b, elem.OfflineReplicas)
-		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
-		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
-			return e.InElement(b, "Partitions", j)
-		}
-	}
-	b = binary.BigEndian.AppendUint32(b, uint32(m.TopicAuthorizedOperations))
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *DescribeTopicPartitionsResponseTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeTopicPartitionsResponseSlabs, groups int) int {
-	if len(b)-i < 2 {
-		return d.ShortRun(b, i, "ErrorCode:2")
-	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
-	i += 2
-	i = d.CompactNullString(b, i, &m.Name, "Name")
-	if i < 0 || len(b)-i < 17 {
-		return d.ShortRun(b, i, "TopicId:16 IsInternal:1")
-	}
-	p := b[i : i+17]
-	m.TopicId = kwire.UUID(p)
-	m.IsInternal = p[16] != 0
-	i += 17
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions")
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.describeTopicPartitionsResponsePartitionList.Make(n, groups, (len(b)-i)/20)
-	}
-	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
-	for j, list := 0, m.Partitions; j < len(list); j++ {
-		elem := &list[j]
-		if len(b)-i < 14 {
-			return d.InElement(d.ShortRun(b, i, "ErrorCode:2 PartitionIndex:4 LeaderId:4 LeaderEpoch:4"), "Partitions", j)
-		}
-		p := b[i : i+14]
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p))
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p[2:]))
-		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
-		i += 14
-		i = d.CompactInt32s(b, i, &elem.ReplicaNodes, &slabs.int32s, 5*(partitionsLeft-j), "ReplicaNodes")
-		i = d.CompactInt32s(b, i, &elem.IsrNodes, &slabs.int32s, 5*(partitionsLeft-j), "IsrNodes")
-		i = codec.Ints(d, b, i, codec.Compact|codec.Nullable, &elem.EligibleLeaderReplicas, &slabs.int32s, 5*(partitionsLeft-j), "EligibleLeaderReplicas")
-		i = codec.Ints(d, b, i, codec.Compact|codec.Nullable, &elem.LastKnownElr, &slabs.int32s, 5*(partitionsLeft-j), "LastKnownElr")
-		i = d.CompactInt32s(b, i, &elem.OfflineReplicas, &slabs.int32s, 5*(partitionsLeft-j), "OfflineReplicas")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
-		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
-			return d.InElement(i, "Partitions", j)
-		}
-	}
-	if i < 0 || len(b)-i < 4 {
-		return d.ShortRun(b, i, "TopicAuthorizedOperations:4")
-	}
-	m.TopicAuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
-	i += 4
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // DescribeTopicPartitionsResponsePartition is an element of
 // DescribeTopicPartitionsResponseTopic.Partitions.
+//
+// The zero value differs from the defaults in LeaderEpoch; see
+// [NewDescribeTopicPartitionsResponsePartition].
 //
 //	field                   versions  wire type
 //	ErrorCode               0+        int16
@@ -344,22 +141,6 @@ type DescribeTopicPartitionsResponsePartition struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewDescribeTopicPartitionsResponsePartition returns a
-// DescribeTopicPartitionsResponsePartition with all fields set to their
-// defaults.
-func NewDescribeTopicPartitionsResponsePartition() *DescribeTopicPartitionsResponsePartition {
-	m := new(DescribeTopicPartitionsResponsePartition)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeTopicPartitionsResponsePartition) SetDefaults() {
-	*m = DescribeTopicPartitionsResponsePartition{
-		LeaderEpoch: -1,
-	}
-}
-
 // DescribeTopicPartitionsResponseCursor is the type of
 // DescribeTopicPartitionsResponse.NextCursor.
 //
@@ -377,6 +158,101 @@ type DescribeTopicPartitionsResponseCursor struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// NewDescribeTopicPartitionsResponse returns a DescribeTopicPartitionsResponse
+// with all fields set to their defaults.
+func NewDescribeTopicPartitionsResponse() *DescribeTopicPartitionsResponse {
+	return new(DescribeTopicPartitionsResponse)
+}
+
+var describeTopicPartitionsResponseInfo = kwire.Info{
+	Name:           "DescribeTopicPartitionsResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         75,
+	Lowest:         0,
+	Highest:        0,
+	FirstFlexible:  0,
+	HeaderVersions: "\x01", // header v1
+}
+
+// Info returns the name, API key and versions of the message.
+func (*DescribeTopicPartitionsResponse) Info() kwire.Info { return describeTopicPartitionsResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeTopicPartitionsResponse) SetDefaults() { *m = DescribeTopicPartitionsResponse{} }
+
+// GetNextCursor returns NextCursor, or its defaults if it is nil.
+func (m *DescribeTopicPartitionsResponse) GetNextCursor() (s DescribeTopicPartitionsResponseCursor) {
+	if m.NextCursor != nil {
+		return *m.NextCursor
+	}
+	s.SetDefaults()
+	return s
+}
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *DescribeTopicPartitionsResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version != 0 {
+		return dst, codec.Unsupported(&describeTopicPartitionsResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &describeTopicPartitionsResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *DescribeTopicPartitionsResponse) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *DescribeTopicPartitionsResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *DescribeTopicPartitionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version != 0 {
+		return codec.Unsupported(&describeTopicPartitionsResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs describeTopicPartitionsResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &describeTopicPartitionsResponseInfo, version)
+}
+
+// NewDescribeTopicPartitionsResponseTopic returns a
+// DescribeTopicPartitionsResponseTopic with all fields set to their defaults.
+func NewDescribeTopicPartitionsResponseTopic() *DescribeTopicPartitionsResponseTopic {
+	m := new(DescribeTopicPartitionsResponseTopic)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeTopicPartitionsResponseTopic) SetDefaults() {
+	*m = DescribeTopicPartitionsResponseTopic{
+		Name:                      kwire.StringOf(""),
+		TopicAuthorizedOperations: -2147483648,
+	}
+}
+
+// NewDescribeTopicPartitionsResponsePartition returns a
+// DescribeTopicPartitionsResponsePartition with all fields set to their
+// defaults.
+func NewDescribeTopicPartitionsResponsePartition() *DescribeTopicPartitionsResponsePartition {
+	m := new(DescribeTopicPartitionsResponsePartition)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeTopicPartitionsResponsePartition) SetDefaults() {
+	*m = DescribeTopicPartitionsResponsePartition{
+		LeaderEpoch: -1,
+	}
+}
+
 // NewDescribeTopicPartitionsResponseCursor returns a
 // DescribeTopicPartitionsResponseCursor with all fields set to their defaults.
 func NewDescribeTopicPartitionsResponseCursor() *DescribeTopicPartitionsResponseCursor {
@@ -386,6 +262,140 @@ func NewDescribeTopicPartitionsResponseCursor() *DescribeTopicPartitionsResponse
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeTopicPartitionsResponseCursor) SetDefaults() {
 	*m = DescribeTopicPartitionsResponseCursor{}
+}
+
+// describeTopicPartitionsResponseSlabs batches the allocations of nested slices.
+type describeTopicPartitionsResponseSlabs struct {
+	describeTopicPartitionsResponsePartitionList codec.Slab[DescribeTopicPartitionsResponsePartition]
+	int32s                                       codec.Slab[int32]
+}
+
+func (m *DescribeTopicPartitionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	for j := range m.Topics {
+		if b = m.Topics[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+	}
+	if m.NextCursor == nil {
+		b = append(b, 0xff)
+	} else if b = append(b, 1); !e.Failed() {
+		b = e.InField(m.NextCursor.encode(e, b, version), "NextCursor")
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *DescribeTopicPartitionsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeTopicPartitionsResponseSlabs) int {
+	var present bool
+	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 26, "Topics")
+	if n > cap(m.Topics) || m.Topics == nil {
+		m.Topics = make([]DescribeTopicPartitionsResponseTopic, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
+	}
+	m.Topics = m.Topics[:n]
+	for j := range m.Topics {
+		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+			return d.InElement(i, "Topics", j)
+		}
+	}
+	if present, i = d.Present(b, i, "NextCursor"); !present {
+		m.NextCursor = nil
+	} else {
+		if m.NextCursor == nil {
+			m.NextCursor = new(DescribeTopicPartitionsResponseCursor)
+		}
+		i = d.InField(m.NextCursor.decode(d, b, i, version), "NextCursor")
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+func (m *DescribeTopicPartitionsResponseTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Name), "Name"), m.Name)
+	b = codec.Extend(b, 17)
+	p := b[len(b)-17:]
+	copy(p, m.TopicId[:])
+	p[16] = codec.BoolByte(m.IsInternal)
+	b = codec.AppendCompactLen(b, len(m.Partitions))
+	if e.Failed() {
+		return b
+	}
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 14)
+		p := b[len(b)-14:]
+		binary.BigEndian.PutUint16(p, uint16(elem.ErrorCode))
+		binary.BigEndian.PutUint32(p[2:], uint32(elem.PartitionIndex))
+		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
+		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
+		b = codec.AppendCompactInt32s(b, elem.ReplicaNodes)
+		b = codec.AppendCompactInt32s(b, elem.IsrNodes)
+		b = codec.AppendInts(b, codec.Compact|codec.Nullable, elem.EligibleLeaderReplicas)
+		b = codec.AppendInts(b, codec.Compact|codec.Nullable, elem.LastKnownElr)
+		b = codec.AppendCompactInt32s(b, elem.OfflineReplicas)
+		if elem.UnknownTags.IsEmpty() {
+			b = append(b, 0)
+		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
+			return e.InElement(b, "Partitions", j)
+		}
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.TopicAuthorizedOperations))
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *DescribeTopicPartitionsResponseTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeTopicPartitionsResponseSlabs, groups int) int {
+	if len(b)-i < 2 {
+		return d.ShortRun(b, i, "ErrorCode:2")
+	}
+	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	i += 2
+	i = d.CompactNullString(b, i, &m.Name, "Name")
+	if i < 0 || len(b)-i < 17 {
+		return d.ShortRun(b, i, "TopicId:16 IsInternal:1")
+	}
+	p := b[i : i+17]
+	m.TopicId = kwire.UUID(p)
+	m.IsInternal = p[16] != 0
+	i += 17
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions")
+	if n > cap(m.Partitions) || m.Partitions == nil {
+		m.Partitions = slabs.describeTopicPartitionsResponsePartitionList.Make(n, groups, (len(b)-i)/20)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
+	}
+	m.Partitions = m.Partitions[:n]
+	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 14 {
+			return d.InElement(d.ShortRun(b, i, "ErrorCode:2 PartitionIndex:4 LeaderId:4 LeaderEpoch:4"), "Partitions", j)
+		}
+		p := b[i : i+14]
+		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p))
+		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p[2:]))
+		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
+		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
+		i += 14
+		i = d.CompactInt32s(b, i, &elem.ReplicaNodes, &slabs.int32s, 5*(partitionsLeft-j), "ReplicaNodes")
+		i = d.CompactInt32s(b, i, &elem.IsrNodes, &slabs.int32s, 5*(partitionsLeft-j), "IsrNodes")
+		i = codec.Ints(d, b, i, codec.Compact|codec.Nullable, &elem.EligibleLeaderReplicas, &slabs.int32s, 5*(partitionsLeft-j), "EligibleLeaderReplicas")
+		i = codec.Ints(d, b, i, codec.Compact|codec.Nullable, &elem.LastKnownElr, &slabs.int32s, 5*(partitionsLeft-j), "LastKnownElr")
+		i = d.CompactInt32s(b, i, &elem.OfflineReplicas, &slabs.int32s, 5*(partitionsLeft-j), "OfflineReplicas")
+		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			i++
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+	}
+	if i < 0 || len(b)-i < 4 {
+		return d.ShortRun(b, i, "TopicAuthorizedOperations:4")
+	}
+	m.TopicAuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
+	i += 4
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *DescribeTopicPartitionsResponseCursor) encode(e *codec.Encoder, b []byte, version int16) []byte {

@@ -37,7 +37,7 @@ var describeTransactionsRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -48,7 +48,7 @@ func (m *DescribeTransactionsRequest) SetDefaults() { *m = DescribeTransactionsR
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeTransactionsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeTransactionsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&describeTransactionsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -68,7 +68,7 @@ func (m *DescribeTransactionsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeTransactionsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeTransactionsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&describeTransactionsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

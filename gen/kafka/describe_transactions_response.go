@@ -30,92 +30,6 @@ type DescribeTransactionsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewDescribeTransactionsResponse returns a DescribeTransactionsResponse with
-// all fields set to their defaults.
-func NewDescribeTransactionsResponse() *DescribeTransactionsResponse {
-	return new(DescribeTransactionsResponse)
-}
-
-var describeTransactionsResponseInfo = kwire.Info{
-	Name:           "DescribeTransactionsResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         65,
-	Lowest:         0,
-	Highest:        0,
-	FirstFlexible:  0,
-	HeaderVersions: "\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*DescribeTransactionsResponse) Info() kwire.Info { return describeTransactionsResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeTransactionsResponse) SetDefaults() { *m = DescribeTransactionsResponse{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *DescribeTransactionsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeTransactionsResponseInfo, version) {
-		return dst, codec.Unsupported(&describeTransactionsResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &describeTransactionsResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *DescribeTransactionsResponse) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *DescribeTransactionsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *DescribeTransactionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeTransactionsResponseInfo, version) {
-		return codec.Unsupported(&describeTransactionsResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs describeTransactionsResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &describeTransactionsResponseInfo, version)
-}
-
-// describeTransactionsResponseSlabs allocates the slices inside array elements, many at once.
-type describeTransactionsResponseSlabs struct {
-	describeTransactionsResponseTopicDataList codec.Slab[DescribeTransactionsResponseTopicData]
-	int32s                                    codec.Slab[int32]
-}
-
-func (m *DescribeTransactionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendCompactLen(b, len(m.TransactionStates))
-	for j := range m.TransactionStates {
-		if b = m.TransactionStates[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "TransactionStates", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *DescribeTransactionsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeTransactionsResponseSlabs) int {
-	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 28, "TransactionStates")
-	if n > cap(m.TransactionStates) || m.TransactionStates == nil {
-		m.TransactionStates = make([]DescribeTransactionsResponseTransactionState, n)
-	}
-	m.TransactionStates = m.TransactionStates[:n]
-	for j := range m.TransactionStates {
-		if i = m.TransactionStates[j].decode(d, b, i, version, slabs, len(m.TransactionStates)-j); i < 0 {
-			return d.InElement(i, "TransactionStates", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // DescribeTransactionsResponseTransactionState is an element of
 // DescribeTransactionsResponse.TransactionStates.
 //
@@ -138,6 +52,8 @@ type DescribeTransactionsResponseTransactionState struct {
 
 	// State by name, such as Empty, Ongoing, PrepareCommit, PrepareAbort,
 	// CompleteCommit or CompleteAbort; empty with an error.
+	//
+	// See kenum.TransactionState for the values.
 	TransactionState string
 
 	// Time in milliseconds after which the coordinator aborts a transaction of
@@ -162,6 +78,78 @@ type DescribeTransactionsResponseTransactionState struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeTransactionsResponseTopicData is an element of
+// DescribeTransactionsResponseTransactionState.Topics.
+//
+//	field       versions  wire type
+//	Topic       0+        string
+//	Partitions  0+        []int32
+type DescribeTransactionsResponseTopicData struct {
+	// Name of the topic that this entry describes.
+	//
+	// Key of the element.
+	Topic string
+
+	// Numbers of this topic's partitions in the transaction.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewDescribeTransactionsResponse returns a DescribeTransactionsResponse with
+// all fields set to their defaults.
+func NewDescribeTransactionsResponse() *DescribeTransactionsResponse {
+	return new(DescribeTransactionsResponse)
+}
+
+var describeTransactionsResponseInfo = kwire.Info{
+	Name:           "DescribeTransactionsResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         65,
+	Lowest:         0,
+	Highest:        0,
+	FirstFlexible:  0,
+	HeaderVersions: "\x01", // header v1
+}
+
+// Info returns the name, API key and versions of the message.
+func (*DescribeTransactionsResponse) Info() kwire.Info { return describeTransactionsResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeTransactionsResponse) SetDefaults() { *m = DescribeTransactionsResponse{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *DescribeTransactionsResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version != 0 {
+		return dst, codec.Unsupported(&describeTransactionsResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &describeTransactionsResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *DescribeTransactionsResponse) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *DescribeTransactionsResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *DescribeTransactionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version != 0 {
+		return codec.Unsupported(&describeTransactionsResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs describeTransactionsResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &describeTransactionsResponseInfo, version)
+}
+
 // NewDescribeTransactionsResponseTransactionState returns a
 // DescribeTransactionsResponseTransactionState with all fields set to their
 // defaults.
@@ -172,6 +160,51 @@ func NewDescribeTransactionsResponseTransactionState() *DescribeTransactionsResp
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeTransactionsResponseTransactionState) SetDefaults() {
 	*m = DescribeTransactionsResponseTransactionState{}
+}
+
+// NewDescribeTransactionsResponseTopicData returns a
+// DescribeTransactionsResponseTopicData with all fields set to their defaults.
+func NewDescribeTransactionsResponseTopicData() *DescribeTransactionsResponseTopicData {
+	return new(DescribeTransactionsResponseTopicData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeTransactionsResponseTopicData) SetDefaults() {
+	*m = DescribeTransactionsResponseTopicData{}
+}
+
+// describeTransactionsResponseSlabs batches the allocations of nested slices.
+type describeTransactionsResponseSlabs struct {
+	describeTransactionsResponseTopicDataList codec.Slab[DescribeTransactionsResponseTopicData]
+	int32s                                    codec.Slab[int32]
+}
+
+func (m *DescribeTransactionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.TransactionStates))
+	for j := range m.TransactionStates {
+		if b = m.TransactionStates[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "TransactionStates", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *DescribeTransactionsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeTransactionsResponseSlabs) int {
+	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 28, "TransactionStates")
+	if n > cap(m.TransactionStates) || m.TransactionStates == nil {
+		m.TransactionStates = make([]DescribeTransactionsResponseTransactionState, n)
+	} else if n > len(m.TransactionStates) {
+		clear(m.TransactionStates[len(m.TransactionStates):n])
+	}
+	m.TransactionStates = m.TransactionStates[:n]
+	for j := range m.TransactionStates {
+		if i = m.TransactionStates[j].decode(d, b, i, version, slabs, len(m.TransactionStates)-j); i < 0 {
+			return d.InElement(i, "TransactionStates", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *DescribeTransactionsResponseTransactionState) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -220,6 +253,8 @@ func (m *DescribeTransactionsResponseTransactionState) decode(d *codec.Decoder, 
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.describeTransactionsResponseTopicDataList.Make(n, groups, (len(b)-i)/3)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	topicsLeft := codec.Groups(groups, len(m.Topics))
@@ -234,33 +269,4 @@ func (m *DescribeTransactionsResponseTransactionState) decode(d *codec.Decoder, 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DescribeTransactionsResponseTopicData is an element of
-// DescribeTransactionsResponseTransactionState.Topics.
-//
-//	field       versions  wire type
-//	Topic       0+        string
-//	Partitions  0+        []int32
-type DescribeTransactionsResponseTopicData struct {
-	// Name of the topic that this entry describes.
-	//
-	// Key of the element.
-	Topic string
-
-	// Numbers of this topic's partitions in the transaction.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeTransactionsResponseTopicData returns a
-// DescribeTransactionsResponseTopicData with all fields set to their defaults.
-func NewDescribeTransactionsResponseTopicData() *DescribeTransactionsResponseTopicData {
-	return new(DescribeTransactionsResponseTopicData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeTransactionsResponseTopicData) SetDefaults() {
-	*m = DescribeTransactionsResponseTopicData{}
 }

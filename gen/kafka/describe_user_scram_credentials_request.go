@@ -13,6 +13,9 @@ import (
 // Asks which SCRAM credentials users have; the secrets themselves are never
 // returned (KIP-554).
 //
+// The zero value differs from the defaults in Users; see
+// [NewDescribeUserScramCredentialsRequest].
+//
 //	field  versions  wire type
 //	Users  0+        []UserName, nullable
 type DescribeUserScramCredentialsRequest struct {
@@ -21,6 +24,18 @@ type DescribeUserScramCredentialsRequest struct {
 	//
 	// Can be null, default empty.
 	Users []DescribeUserScramCredentialsRequestUserName
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DescribeUserScramCredentialsRequestUserName is an element of
+// DescribeUserScramCredentialsRequest.Users.
+//
+//	field  versions  wire type
+//	Name   0+        string
+type DescribeUserScramCredentialsRequestUserName struct {
+	// Name of the user as given in SCRAM authentication.
+	Name string
 
 	UnknownTags kwire.Tags // not in the schema
 }
@@ -44,7 +59,7 @@ var describeUserScramCredentialsRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -61,7 +76,7 @@ func (m *DescribeUserScramCredentialsRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeUserScramCredentialsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeUserScramCredentialsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&describeUserScramCredentialsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -81,13 +96,25 @@ func (m *DescribeUserScramCredentialsRequest) Decode(src []byte, version int16) 
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeUserScramCredentialsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeUserScramCredentialsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&describeUserScramCredentialsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeUserScramCredentialsRequestInfo, version)
+}
+
+// NewDescribeUserScramCredentialsRequestUserName returns a
+// DescribeUserScramCredentialsRequestUserName with all fields set to their
+// defaults.
+func NewDescribeUserScramCredentialsRequestUserName() *DescribeUserScramCredentialsRequestUserName {
+	return new(DescribeUserScramCredentialsRequestUserName)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeUserScramCredentialsRequestUserName) SetDefaults() {
+	*m = DescribeUserScramCredentialsRequestUserName{}
 }
 
 func (m *DescribeUserScramCredentialsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -123,28 +150,4 @@ func (m *DescribeUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte,
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DescribeUserScramCredentialsRequestUserName is an element of
-// DescribeUserScramCredentialsRequest.Users.
-//
-//	field  versions  wire type
-//	Name   0+        string
-type DescribeUserScramCredentialsRequestUserName struct {
-	// Name of the user as given in SCRAM authentication.
-	Name string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeUserScramCredentialsRequestUserName returns a
-// DescribeUserScramCredentialsRequestUserName with all fields set to their
-// defaults.
-func NewDescribeUserScramCredentialsRequestUserName() *DescribeUserScramCredentialsRequestUserName {
-	return new(DescribeUserScramCredentialsRequestUserName)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeUserScramCredentialsRequestUserName) SetDefaults() {
-	*m = DescribeUserScramCredentialsRequestUserName{}
 }

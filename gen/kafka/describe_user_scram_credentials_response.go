@@ -15,6 +15,9 @@ import (
 //
 // Lists for each user the SCRAM mechanisms that have a credential (KIP-554).
 //
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewDescribeUserScramCredentialsResponse].
+//
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
@@ -40,6 +43,56 @@ type DescribeUserScramCredentialsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeUserScramCredentialsResponseResult is an element of
+// DescribeUserScramCredentialsResponse.Results.
+//
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewDescribeUserScramCredentialsResponseResult].
+//
+//	field            versions  wire type
+//	User             0+        string
+//	ErrorCode        0+        int16
+//	ErrorMessage     0+        string, nullable
+//	CredentialInfos  0+        []CredentialInfo
+type DescribeUserScramCredentialsResponseResult struct {
+	// Name of the user that this entry is about.
+	User string
+
+	// Error code for this user: RESOURCE_NOT_FOUND when it has no credential,
+	// DUPLICATE_RESOURCE when it was requested twice; 0 means success.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null or
+	// empty when there is none.
+	//
+	// Can be null, default "".
+	ErrorMessage kwire.NullString
+
+	// Credentials of the user, at most one per mechanism.
+	CredentialInfos []DescribeUserScramCredentialsResponseCredentialInfo
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DescribeUserScramCredentialsResponseCredentialInfo is an element of
+// DescribeUserScramCredentialsResponseResult.CredentialInfos.
+//
+//	field       versions  wire type
+//	Mechanism   0+        int8
+//	Iterations  0+        int32
+type DescribeUserScramCredentialsResponseCredentialInfo struct {
+	// Mechanism that the credential is for: 1 SCRAM-SHA-256, 2 SCRAM-SHA-512; 0
+	// is unknown.
+	//
+	// See kenum.ScramMechanism for the values.
+	Mechanism int8
+
+	// Number of hashing rounds for the password.
+	Iterations int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDescribeUserScramCredentialsResponse returns a
 // DescribeUserScramCredentialsResponse with all fields set to their defaults.
 func NewDescribeUserScramCredentialsResponse() *DescribeUserScramCredentialsResponse {
@@ -55,7 +108,7 @@ var describeUserScramCredentialsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -72,7 +125,7 @@ func (m *DescribeUserScramCredentialsResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeUserScramCredentialsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeUserScramCredentialsResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&describeUserScramCredentialsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -92,7 +145,7 @@ func (m *DescribeUserScramCredentialsResponse) Decode(src []byte, version int16)
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeUserScramCredentialsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeUserScramCredentialsResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&describeUserScramCredentialsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -102,7 +155,35 @@ func (m *DescribeUserScramCredentialsResponse) DecodeWith(src []byte, version in
 	return d.End(src, i, &describeUserScramCredentialsResponseInfo, version)
 }
 
-// describeUserScramCredentialsResponseSlabs allocates the slices inside array elements, many at once.
+// NewDescribeUserScramCredentialsResponseResult returns a
+// DescribeUserScramCredentialsResponseResult with all fields set to their
+// defaults.
+func NewDescribeUserScramCredentialsResponseResult() *DescribeUserScramCredentialsResponseResult {
+	m := new(DescribeUserScramCredentialsResponseResult)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeUserScramCredentialsResponseResult) SetDefaults() {
+	*m = DescribeUserScramCredentialsResponseResult{
+		ErrorMessage: kwire.StringOf(""),
+	}
+}
+
+// NewDescribeUserScramCredentialsResponseCredentialInfo returns a
+// DescribeUserScramCredentialsResponseCredentialInfo with all fields set to
+// their defaults.
+func NewDescribeUserScramCredentialsResponseCredentialInfo() *DescribeUserScramCredentialsResponseCredentialInfo {
+	return new(DescribeUserScramCredentialsResponseCredentialInfo)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeUserScramCredentialsResponseCredentialInfo) SetDefaults() {
+	*m = DescribeUserScramCredentialsResponseCredentialInfo{}
+}
+
+// describeUserScramCredentialsResponseSlabs batches the allocations of nested slices.
 type describeUserScramCredentialsResponseSlabs struct {
 	describeUserScramCredentialsResponseCredentialInfoList codec.Slab[DescribeUserScramCredentialsResponseCredentialInfo]
 }
@@ -132,6 +213,8 @@ func (m *DescribeUserScramCredentialsResponse) decode(d *codec.Decoder, b []byte
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Results")
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = make([]DescribeUserScramCredentialsResponseResult, n)
+	} else if n > len(m.Results) {
+		clear(m.Results[len(m.Results):n])
 	}
 	m.Results = m.Results[:n]
 	for j := range m.Results {
@@ -142,54 +225,10 @@ func (m *DescribeUserScramCredentialsResponse) decode(d *codec.Decoder, b []byte
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// DescribeUserScramCredentialsResponseResult is an element of
-// DescribeUserScramCredentialsResponse.Results.
-//
-//	field            versions  wire type
-//	User             0+        string
-//	ErrorCode        0+        int16
-//	ErrorMessage     0+        string, nullable
-//	CredentialInfos  0+        []CredentialInfo
-type DescribeUserScramCredentialsResponseResult struct {
-	// Name of the user that this entry is about.
-	User string
-
-	// Error code for this user: RESOURCE_NOT_FOUND when it has no credential,
-	// DUPLICATE_RESOURCE when it was requested twice; 0 means success.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null or
-	// empty when there is none.
-	//
-	// Can be null, default "".
-	ErrorMessage kwire.NullString
-
-	// Credentials of the user, at most one per mechanism.
-	CredentialInfos []DescribeUserScramCredentialsResponseCredentialInfo
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeUserScramCredentialsResponseResult returns a
-// DescribeUserScramCredentialsResponseResult with all fields set to their
-// defaults.
-func NewDescribeUserScramCredentialsResponseResult() *DescribeUserScramCredentialsResponseResult {
-	m := new(DescribeUserScramCredentialsResponseResult)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeUserScramCredentialsResponseResult) SetDefaults() {
-	*m = DescribeUserScramCredentialsResponseResult{
-		ErrorMessage: kwire.StringOf(""),
-	}
-}
-
 func (m *DescribeUserScramCredentialsResponseResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.User), "User"), m.User...)
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	b = codec.AppendCompactLen(b, len(m.CredentialInfos))
 	if e.Failed() {
 		return b
@@ -238,33 +277,4 @@ func (m *DescribeUserScramCredentialsResponseResult) decode(d *codec.Decoder, b 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DescribeUserScramCredentialsResponseCredentialInfo is an element of
-// DescribeUserScramCredentialsResponseResult.CredentialInfos.
-//
-//	field       versions  wire type
-//	Mechanism   0+        int8
-//	Iterations  0+        int32
-type DescribeUserScramCredentialsResponseCredentialInfo struct {
-	// Mechanism that the credential is for: 1 SCRAM-SHA-256, 2 SCRAM-SHA-512; 0
-	// is unknown.
-	Mechanism int8
-
-	// Number of hashing rounds for the password.
-	Iterations int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeUserScramCredentialsResponseCredentialInfo returns a
-// DescribeUserScramCredentialsResponseCredentialInfo with all fields set to
-// their defaults.
-func NewDescribeUserScramCredentialsResponseCredentialInfo() *DescribeUserScramCredentialsResponseCredentialInfo {
-	return new(DescribeUserScramCredentialsResponseCredentialInfo)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeUserScramCredentialsResponseCredentialInfo) SetDefaults() {
-	*m = DescribeUserScramCredentialsResponseCredentialInfo{}
 }

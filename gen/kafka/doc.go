@@ -2,12 +2,12 @@
 // protocol, in every version that the schemas of Kafka 4.4 describe.
 //
 // To talk to brokers or to write one, start with package
-// [github.com/kgen-go/kgen/kapi], which connects, chooses versions and retries:
+// [github.com/kgen-go/kgen/kapi], which connects, negotiates versions and retries:
 //
 //	conn, err := kapi.Dial(ctx, "localhost:9092", "my-client")
 //	resp, err := kapi.Do(conn, kafka.NewMetadataRequest()) // a *kafka.MetadataResponse
 //
-// In this package, start with these ten:
+// In this package, start here:
 //
 //   - [NewMetadataRequest], and a New function for every other message, returns
 //     the message with each field at its default.
@@ -29,14 +29,14 @@
 //
 // A struct has the fields of all versions; its comment lists them. Encode returns
 // an error for a field that is set but missing in the version
-// ([kwire.ErrFieldNotInVersion]), unless the comment says that the field is
-// omitted then. Decode sets fields that the version does not have to their defaults.
+// ([kwire.ErrFieldNotInVersion]), unless the field's comment says that it is
+// omitted. Decode sets fields that the version lacks to their defaults.
 //
 // A string that can be null is a [kwire.NullString], and a struct that can be null
 // is a pointer. A nil slice is null if its comment says that it can be null, and
 // empty otherwise. Error codes are of type [github.com/kgen-go/kgen/kerror.Code].
-// Bytes fields of a decoded message refer to the input; package kwire says more
-// about memory, strictness and errors, and package kwire/records reads and writes
+// Bytes fields of a decoded message alias the input; package kwire explains
+// memory reuse, strictness and errors, and package kwire/records reads and writes
 // records fields.
 //
 // # Logs

@@ -19,6 +19,9 @@ import (
 //
 // Version 2 switches to flexible encoding (KIP-482).
 //
+// The zero value differs from the defaults in TopicPartitions and TimeoutMs;
+// see [NewElectLeadersRequest].
+//
 //	field            versions  wire type
 //	ElectionType     1+        int8
 //	TopicPartitions  0+        []TopicPartitions, nullable
@@ -28,7 +31,7 @@ type ElectLeadersRequest struct {
 	// replica; 1 any live replica, even one out of sync, if the partition has
 	// no leader (unclean election, which can lose records).
 	//
-	// Versions 1+.
+	// Versions 1+, see kenum.ElectionType for the values.
 	ElectionType int8
 
 	// Partitions to elect leaders for, grouped by topic; null means every
@@ -42,6 +45,24 @@ type ElectLeadersRequest struct {
 	//
 	// Default 60000.
 	TimeoutMs int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ElectLeadersRequestTopicPartitions is an element of
+// ElectLeadersRequest.TopicPartitions.
+//
+//	field       versions  wire type
+//	Topic       0+        string
+//	Partitions  0+        []int32
+type ElectLeadersRequestTopicPartitions struct {
+	// Name of the topic that this entry describes.
+	//
+	// Key of the element.
+	Topic string
+
+	// Numbers of the topic's partitions that need an election.
+	Partitions []int32
 
 	UnknownTags kwire.Tags // not in the schema
 }
@@ -65,7 +86,7 @@ var electLeadersRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -81,7 +102,7 @@ func (m *ElectLeadersRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ElectLeadersRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&electLeadersRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&electLeadersRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -101,7 +122,7 @@ func (m *ElectLeadersRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ElectLeadersRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&electLeadersRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&electLeadersRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -111,7 +132,16 @@ func (m *ElectLeadersRequest) DecodeWith(src []byte, version int16, flags kwire.
 	return d.End(src, i, &electLeadersRequestInfo, version)
 }
 
-// electLeadersRequestSlabs allocates the slices inside array elements, many at once.
+// NewElectLeadersRequestTopicPartitions returns an
+// ElectLeadersRequestTopicPartitions with all fields set to their defaults.
+func NewElectLeadersRequestTopicPartitions() *ElectLeadersRequestTopicPartitions {
+	return new(ElectLeadersRequestTopicPartitions)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ElectLeadersRequestTopicPartitions) SetDefaults() { *m = ElectLeadersRequestTopicPartitions{} }
+
+// electLeadersRequestSlabs batches the allocations of nested slices.
 type electLeadersRequestSlabs struct {
 	int32s codec.Slab[int32]
 }
@@ -167,6 +197,8 @@ func (m *ElectLeadersRequest) decode(d *codec.Decoder, b []byte, i int, version 
 	} else {
 		if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
 			m.TopicPartitions = make([]ElectLeadersRequestTopicPartitions, n)
+		} else if n > len(m.TopicPartitions) {
+			clear(m.TopicPartitions[len(m.TopicPartitions):n])
 		}
 		m.TopicPartitions = m.TopicPartitions[:n]
 	}
@@ -195,30 +227,3 @@ func (m *ElectLeadersRequest) decode(d *codec.Decoder, b []byte, i int, version 
 	m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
-
-// ElectLeadersRequestTopicPartitions is an element of
-// ElectLeadersRequest.TopicPartitions.
-//
-//	field       versions  wire type
-//	Topic       0+        string
-//	Partitions  0+        []int32
-type ElectLeadersRequestTopicPartitions struct {
-	// Name of the topic that this entry describes.
-	//
-	// Key of the element.
-	Topic string
-
-	// Numbers of the topic's partitions that need an election.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewElectLeadersRequestTopicPartitions returns an
-// ElectLeadersRequestTopicPartitions with all fields set to their defaults.
-func NewElectLeadersRequestTopicPartitions() *ElectLeadersRequestTopicPartitions {
-	return new(ElectLeadersRequestTopicPartitions)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ElectLeadersRequestTopicPartitions) SetDefaults() { *m = ElectLeadersRequestTopicPartitions{} }

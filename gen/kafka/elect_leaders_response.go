@@ -39,6 +39,52 @@ type ElectLeadersResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ElectLeadersResponseReplicaElectionResult is an element of
+// ElectLeadersResponse.ReplicaElectionResults.
+//
+//	field            versions  wire type
+//	Topic            0+        string
+//	PartitionResult  0+        []PartitionResult
+type ElectLeadersResponseReplicaElectionResult struct {
+	// Name of the topic that this entry describes.
+	Topic string
+
+	// Outcome for each partition of this topic. When the request named no
+	// partitions, those that needed no election are omitted.
+	PartitionResult []ElectLeadersResponsePartitionResult
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ElectLeadersResponsePartitionResult is an element of
+// ElectLeadersResponseReplicaElectionResult.PartitionResult.
+//
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewElectLeadersResponsePartitionResult].
+//
+//	field         versions  wire type
+//	PartitionId   0+        int32
+//	ErrorCode     0+        int16
+//	ErrorMessage  0+        string, nullable
+type ElectLeadersResponsePartitionResult struct {
+	// Partition number within the topic, counted from 0.
+	PartitionId int32
+
+	// Error code for this election: ELECTION_NOT_NEEDED when the partition
+	// already has the right leader, PREFERRED_LEADER_NOT_AVAILABLE or
+	// ELIGIBLE_LEADERS_NOT_AVAILABLE when no replica can become the leader; 0
+	// means success.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null or
+	// empty when there is none.
+	//
+	// Can be null, default "".
+	ErrorMessage kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewElectLeadersResponse returns an ElectLeadersResponse with all fields set
 // to their defaults.
 func NewElectLeadersResponse() *ElectLeadersResponse { return new(ElectLeadersResponse) }
@@ -50,7 +96,7 @@ var electLeadersResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        2,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -61,7 +107,7 @@ func (m *ElectLeadersResponse) SetDefaults() { *m = ElectLeadersResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ElectLeadersResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&electLeadersResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&electLeadersResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -81,7 +127,7 @@ func (m *ElectLeadersResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ElectLeadersResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&electLeadersResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&electLeadersResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -91,7 +137,34 @@ func (m *ElectLeadersResponse) DecodeWith(src []byte, version int16, flags kwire
 	return d.End(src, i, &electLeadersResponseInfo, version)
 }
 
-// electLeadersResponseSlabs allocates the slices inside array elements, many at once.
+// NewElectLeadersResponseReplicaElectionResult returns an
+// ElectLeadersResponseReplicaElectionResult with all fields set to their
+// defaults.
+func NewElectLeadersResponseReplicaElectionResult() *ElectLeadersResponseReplicaElectionResult {
+	return new(ElectLeadersResponseReplicaElectionResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ElectLeadersResponseReplicaElectionResult) SetDefaults() {
+	*m = ElectLeadersResponseReplicaElectionResult{}
+}
+
+// NewElectLeadersResponsePartitionResult returns an
+// ElectLeadersResponsePartitionResult with all fields set to their defaults.
+func NewElectLeadersResponsePartitionResult() *ElectLeadersResponsePartitionResult {
+	m := new(ElectLeadersResponsePartitionResult)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ElectLeadersResponsePartitionResult) SetDefaults() {
+	*m = ElectLeadersResponsePartitionResult{
+		ErrorMessage: kwire.StringOf(""),
+	}
+}
+
+// electLeadersResponseSlabs batches the allocations of nested slices.
 type electLeadersResponseSlabs struct {
 	electLeadersResponsePartitionResultList codec.Slab[ElectLeadersResponsePartitionResult]
 }
@@ -135,6 +208,8 @@ func (m *ElectLeadersResponse) decode(d *codec.Decoder, b []byte, i int, version
 	n, i := d.ArrayLen(b, i, form, 3, "ReplicaElectionResults")
 	if n > cap(m.ReplicaElectionResults) || m.ReplicaElectionResults == nil {
 		m.ReplicaElectionResults = make([]ElectLeadersResponseReplicaElectionResult, n)
+	} else if n > len(m.ReplicaElectionResults) {
+		clear(m.ReplicaElectionResults[len(m.ReplicaElectionResults):n])
 	}
 	m.ReplicaElectionResults = m.ReplicaElectionResults[:n]
 	if version <= 1 {
@@ -153,35 +228,6 @@ func (m *ElectLeadersResponse) decode(d *codec.Decoder, b []byte, i int, version
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
-// ElectLeadersResponseReplicaElectionResult is an element of
-// ElectLeadersResponse.ReplicaElectionResults.
-//
-//	field            versions  wire type
-//	Topic            0+        string
-//	PartitionResult  0+        []PartitionResult
-type ElectLeadersResponseReplicaElectionResult struct {
-	// Name of the topic that this entry describes.
-	Topic string
-
-	// Outcome for each partition of this topic. When the request named no
-	// partitions, those that needed no election are omitted.
-	PartitionResult []ElectLeadersResponsePartitionResult
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewElectLeadersResponseReplicaElectionResult returns an
-// ElectLeadersResponseReplicaElectionResult with all fields set to their
-// defaults.
-func NewElectLeadersResponseReplicaElectionResult() *ElectLeadersResponseReplicaElectionResult {
-	return new(ElectLeadersResponseReplicaElectionResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ElectLeadersResponseReplicaElectionResult) SetDefaults() {
-	*m = ElectLeadersResponseReplicaElectionResult{}
-}
-
 func (m *ElectLeadersResponseReplicaElectionResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Topic), "Topic"), m.Topic...)
 	b = codec.AppendClassicLen(b, len(m.PartitionResult))
@@ -194,7 +240,7 @@ func (m *ElectLeadersResponseReplicaElectionResult) encodeClassic(e *codec.Encod
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionId))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "PartitionResult", j)
 		}
@@ -244,7 +290,7 @@ func (m *ElectLeadersResponseReplicaElectionResult) encodeFlexible(e *codec.Enco
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionId))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "PartitionResult", j)
@@ -277,45 +323,4 @@ func (m *ElectLeadersResponseReplicaElectionResult) decodeFlexible(d *codec.Deco
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ElectLeadersResponsePartitionResult is an element of
-// ElectLeadersResponseReplicaElectionResult.PartitionResult.
-//
-//	field         versions  wire type
-//	PartitionId   0+        int32
-//	ErrorCode     0+        int16
-//	ErrorMessage  0+        string, nullable
-type ElectLeadersResponsePartitionResult struct {
-	// Partition number within the topic, counted from 0.
-	PartitionId int32
-
-	// Error code for this election: ELECTION_NOT_NEEDED when the partition
-	// already has the right leader, PREFERRED_LEADER_NOT_AVAILABLE or
-	// ELIGIBLE_LEADERS_NOT_AVAILABLE when no replica can become the leader; 0
-	// means success.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null or
-	// empty when there is none.
-	//
-	// Can be null, default "".
-	ErrorMessage kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewElectLeadersResponsePartitionResult returns an
-// ElectLeadersResponsePartitionResult with all fields set to their defaults.
-func NewElectLeadersResponsePartitionResult() *ElectLeadersResponsePartitionResult {
-	m := new(ElectLeadersResponsePartitionResult)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ElectLeadersResponsePartitionResult) SetDefaults() {
-	*m = ElectLeadersResponsePartitionResult{
-		ErrorMessage: kwire.StringOf(""),
-	}
 }

@@ -44,6 +44,105 @@ type EndQuorumEpochRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// EndQuorumEpochRequestTopicData is an element of
+// EndQuorumEpochRequest.Topics.
+//
+//	field       versions  wire type
+//	TopicName   0+        string
+//	Partitions  0+        []PartitionData
+type EndQuorumEpochRequestTopicData struct {
+	// Name of the topic that this entry describes.
+	TopicName string
+
+	// Partitions of this topic whose leadership ends.
+	Partitions []EndQuorumEpochRequestPartitionData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// EndQuorumEpochRequestPartitionData is an element of
+// EndQuorumEpochRequestTopicData.Partitions.
+//
+//	field                versions  wire type
+//	PartitionIndex       0+        int32
+//	LeaderId             0+        int32
+//	LeaderEpoch          0+        int32
+//	PreferredSuccessors  0         []int32
+//	PreferredCandidates  1+        []ReplicaInfo
+type EndQuorumEpochRequestPartitionData struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Node ID of the resigning leader, the sender of the request.
+	LeaderId int32
+
+	// Epoch of the leadership that ends; a receiver that knows a newer one
+	// rejects the request.
+	LeaderEpoch int32
+
+	// Node IDs of the voters, starting with the one that has replicated most of
+	// the log. The first one starts an election at once, and each later one
+	// waits longer.
+	//
+	// Versions 0 (omitted in others).
+	PreferredSuccessors []int32
+
+	// Voters with their log directories, with the same order and meaning as
+	// PreferredSuccessors (KIP-853).
+	//
+	// Versions 1+ (omitted in others).
+	PreferredCandidates []EndQuorumEpochRequestReplicaInfo
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// EndQuorumEpochRequestReplicaInfo is an element of
+// EndQuorumEpochRequestPartitionData.PreferredCandidates.
+//
+//	field                 versions  wire type
+//	CandidateId           1+        int32
+//	CandidateDirectoryId  1+        uuid
+type EndQuorumEpochRequestReplicaInfo struct {
+	// Node ID of the voter, the node.id of its configuration.
+	//
+	// Versions 1+.
+	CandidateId int32
+
+	// UUID of the log directory in which the voter keeps the partition
+	// (KIP-853); zero when unknown.
+	//
+	// Versions 1+.
+	CandidateDirectoryId kwire.UUID
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// EndQuorumEpochRequestLeaderEndpoint is an element of
+// EndQuorumEpochRequest.LeaderEndpoints.
+//
+//	field  versions  wire type
+//	Name   1+        string
+//	Host   1+        string
+//	Port   1+        uint16
+type EndQuorumEpochRequestLeaderEndpoint struct {
+	// Listener name, as in controller.listener.names.
+	//
+	// Versions 1+, key of the element.
+	Name string
+
+	// Host name or IP address at which this node is reached.
+	//
+	// Versions 1+.
+	Host string
+
+	// TCP port at which this node is reached.
+	//
+	// Versions 1+.
+	Port uint16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewEndQuorumEpochRequest returns an EndQuorumEpochRequest with all fields
 // set to their defaults.
 func NewEndQuorumEpochRequest() *EndQuorumEpochRequest { return new(EndQuorumEpochRequest) }
@@ -56,7 +155,7 @@ var endQuorumEpochRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  1,
 	Listeners:      "controller",
-	HeaderVersions: "\x01\x02",
+	HeaderVersions: "\x01\x02", // header v1, then v2 from version 1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -67,7 +166,7 @@ func (m *EndQuorumEpochRequest) SetDefaults() { *m = EndQuorumEpochRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *EndQuorumEpochRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&endQuorumEpochRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&endQuorumEpochRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -87,7 +186,7 @@ func (m *EndQuorumEpochRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *EndQuorumEpochRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&endQuorumEpochRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&endQuorumEpochRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -97,7 +196,45 @@ func (m *EndQuorumEpochRequest) DecodeWith(src []byte, version int16, flags kwir
 	return d.End(src, i, &endQuorumEpochRequestInfo, version)
 }
 
-// endQuorumEpochRequestSlabs allocates the slices inside array elements, many at once.
+// NewEndQuorumEpochRequestTopicData returns an EndQuorumEpochRequestTopicData
+// with all fields set to their defaults.
+func NewEndQuorumEpochRequestTopicData() *EndQuorumEpochRequestTopicData {
+	return new(EndQuorumEpochRequestTopicData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *EndQuorumEpochRequestTopicData) SetDefaults() { *m = EndQuorumEpochRequestTopicData{} }
+
+// NewEndQuorumEpochRequestPartitionData returns an
+// EndQuorumEpochRequestPartitionData with all fields set to their defaults.
+func NewEndQuorumEpochRequestPartitionData() *EndQuorumEpochRequestPartitionData {
+	return new(EndQuorumEpochRequestPartitionData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *EndQuorumEpochRequestPartitionData) SetDefaults() { *m = EndQuorumEpochRequestPartitionData{} }
+
+// NewEndQuorumEpochRequestReplicaInfo returns an
+// EndQuorumEpochRequestReplicaInfo with all fields set to their defaults.
+func NewEndQuorumEpochRequestReplicaInfo() *EndQuorumEpochRequestReplicaInfo {
+	return new(EndQuorumEpochRequestReplicaInfo)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *EndQuorumEpochRequestReplicaInfo) SetDefaults() { *m = EndQuorumEpochRequestReplicaInfo{} }
+
+// NewEndQuorumEpochRequestLeaderEndpoint returns an
+// EndQuorumEpochRequestLeaderEndpoint with all fields set to their defaults.
+func NewEndQuorumEpochRequestLeaderEndpoint() *EndQuorumEpochRequestLeaderEndpoint {
+	return new(EndQuorumEpochRequestLeaderEndpoint)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *EndQuorumEpochRequestLeaderEndpoint) SetDefaults() {
+	*m = EndQuorumEpochRequestLeaderEndpoint{}
+}
+
+// endQuorumEpochRequestSlabs batches the allocations of nested slices.
 type endQuorumEpochRequestSlabs struct {
 	endQuorumEpochRequestPartitionDataList codec.Slab[EndQuorumEpochRequestPartitionData]
 	endQuorumEpochRequestReplicaInfoList   codec.Slab[EndQuorumEpochRequestReplicaInfo]
@@ -146,6 +283,8 @@ func (m *EndQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, versio
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]EndQuorumEpochRequestTopicData, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	if version == 0 {
@@ -188,31 +327,6 @@ func (m *EndQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, versio
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
-// EndQuorumEpochRequestTopicData is an element of
-// EndQuorumEpochRequest.Topics.
-//
-//	field       versions  wire type
-//	TopicName   0+        string
-//	Partitions  0+        []PartitionData
-type EndQuorumEpochRequestTopicData struct {
-	// Name of the topic that this entry describes.
-	TopicName string
-
-	// Partitions of this topic whose leadership ends.
-	Partitions []EndQuorumEpochRequestPartitionData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewEndQuorumEpochRequestTopicData returns an EndQuorumEpochRequestTopicData
-// with all fields set to their defaults.
-func NewEndQuorumEpochRequestTopicData() *EndQuorumEpochRequestTopicData {
-	return new(EndQuorumEpochRequestTopicData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *EndQuorumEpochRequestTopicData) SetDefaults() { *m = EndQuorumEpochRequestTopicData{} }
-
 func (m *EndQuorumEpochRequestTopicData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
 	b = codec.AppendClassicLen(b, len(m.Partitions))
@@ -233,6 +347,8 @@ func (m *EndQuorumEpochRequestTopicData) decodeClassic(d *codec.Decoder, b []byt
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions")
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.endQuorumEpochRequestPartitionDataList.Make(n, groups, (len(b)-i)/16)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
 	}
 	m.Partitions = m.Partitions[:n]
 	partitionsLeft := codec.Groups(groups, len(m.Partitions))
@@ -264,6 +380,8 @@ func (m *EndQuorumEpochRequestTopicData) decodeFlexible(d *codec.Decoder, b []by
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 14, "Partitions")
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.endQuorumEpochRequestPartitionDataList.Make(n, groups, (len(b)-i)/14)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
 	}
 	m.Partitions = m.Partitions[:n]
 	partitionsLeft := codec.Groups(groups, len(m.Partitions))
@@ -274,51 +392,6 @@ func (m *EndQuorumEpochRequestTopicData) decodeFlexible(d *codec.Decoder, b []by
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// EndQuorumEpochRequestPartitionData is an element of
-// EndQuorumEpochRequestTopicData.Partitions.
-//
-//	field                versions  wire type
-//	PartitionIndex       0+        int32
-//	LeaderId             0+        int32
-//	LeaderEpoch          0+        int32
-//	PreferredSuccessors  0         []int32
-//	PreferredCandidates  1+        []ReplicaInfo
-type EndQuorumEpochRequestPartitionData struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Node ID of the resigning leader, the sender of the request.
-	LeaderId int32
-
-	// Epoch of the leadership that ends; a receiver that knows a newer one
-	// rejects the request.
-	LeaderEpoch int32
-
-	// Node IDs of the voters, starting with the one that has replicated most of
-	// the log. The first one starts an election at once, and each later one
-	// waits longer.
-	//
-	// Versions 0 (omitted in others).
-	PreferredSuccessors []int32
-
-	// Voters with their log directories, with the same order and meaning as
-	// PreferredSuccessors (KIP-853).
-	//
-	// Versions 1+ (omitted in others).
-	PreferredCandidates []EndQuorumEpochRequestReplicaInfo
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewEndQuorumEpochRequestPartitionData returns an
-// EndQuorumEpochRequestPartitionData with all fields set to their defaults.
-func NewEndQuorumEpochRequestPartitionData() *EndQuorumEpochRequestPartitionData {
-	return new(EndQuorumEpochRequestPartitionData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *EndQuorumEpochRequestPartitionData) SetDefaults() { *m = EndQuorumEpochRequestPartitionData{} }
 
 func (m *EndQuorumEpochRequestPartitionData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
@@ -399,71 +472,4 @@ func (m *EndQuorumEpochRequestPartitionData) decodeFlexible(d *codec.Decoder, b 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// EndQuorumEpochRequestReplicaInfo is an element of
-// EndQuorumEpochRequestPartitionData.PreferredCandidates.
-//
-//	field                 versions  wire type
-//	CandidateId           1+        int32
-//	CandidateDirectoryId  1+        uuid
-type EndQuorumEpochRequestReplicaInfo struct {
-	// Node ID of the voter, the node.id of its configuration.
-	//
-	// Versions 1+.
-	CandidateId int32
-
-	// UUID of the log directory in which the voter keeps the partition
-	// (KIP-853); zero when unknown.
-	//
-	// Versions 1+.
-	CandidateDirectoryId kwire.UUID
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewEndQuorumEpochRequestReplicaInfo returns an
-// EndQuorumEpochRequestReplicaInfo with all fields set to their defaults.
-func NewEndQuorumEpochRequestReplicaInfo() *EndQuorumEpochRequestReplicaInfo {
-	return new(EndQuorumEpochRequestReplicaInfo)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *EndQuorumEpochRequestReplicaInfo) SetDefaults() { *m = EndQuorumEpochRequestReplicaInfo{} }
-
-// EndQuorumEpochRequestLeaderEndpoint is an element of
-// EndQuorumEpochRequest.LeaderEndpoints.
-//
-//	field  versions  wire type
-//	Name   1+        string
-//	Host   1+        string
-//	Port   1+        uint16
-type EndQuorumEpochRequestLeaderEndpoint struct {
-	// Listener name, as in controller.listener.names.
-	//
-	// Versions 1+, key of the element.
-	Name string
-
-	// Host name or IP address at which this node is reached.
-	//
-	// Versions 1+.
-	Host string
-
-	// TCP port at which this node is reached.
-	//
-	// Versions 1+.
-	Port uint16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewEndQuorumEpochRequestLeaderEndpoint returns an
-// EndQuorumEpochRequestLeaderEndpoint with all fields set to their defaults.
-func NewEndQuorumEpochRequestLeaderEndpoint() *EndQuorumEpochRequestLeaderEndpoint {
-	return new(EndQuorumEpochRequestLeaderEndpoint)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *EndQuorumEpochRequestLeaderEndpoint) SetDefaults() {
-	*m = EndQuorumEpochRequestLeaderEndpoint{}
 }

@@ -39,6 +39,75 @@ type EndQuorumEpochResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// EndQuorumEpochResponseTopicData is an element of
+// EndQuorumEpochResponse.Topics.
+//
+//	field       versions  wire type
+//	TopicName   0+        string
+//	Partitions  0+        []PartitionData
+type EndQuorumEpochResponseTopicData struct {
+	// Name of the topic that this entry describes.
+	TopicName string
+
+	// Outcome for each partition of this topic.
+	Partitions []EndQuorumEpochResponsePartitionData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// EndQuorumEpochResponsePartitionData is an element of
+// EndQuorumEpochResponseTopicData.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  0+        int32
+//	ErrorCode       0+        int16
+//	LeaderId        0+        int32
+//	LeaderEpoch     0+        int32
+type EndQuorumEpochResponsePartitionData struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Error code for this partition, FENCED_LEADER_EPOCH when the receiver
+	// knows a newer epoch; 0 means success.
+	ErrorCode kerror.Code
+
+	// Node ID of the controller that leads the partition in LeaderEpoch; -1
+	// when the responding node knows none.
+	LeaderId int32
+
+	// Newest leader epoch that the responding node has seen; every election
+	// raises it.
+	LeaderEpoch int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// EndQuorumEpochResponseNodeEndpoint is an element of
+// EndQuorumEpochResponse.NodeEndpoints.
+//
+//	field   versions  wire type
+//	NodeId  1+        int32
+//	Host    1+        string
+//	Port    1+        uint16
+type EndQuorumEpochResponseNodeEndpoint struct {
+	// Node ID of the controller, the node.id of its configuration.
+	//
+	// Versions 1+, key of the element.
+	NodeId int32
+
+	// Host name or IP address at which this node is reached.
+	//
+	// Versions 1+.
+	Host string
+
+	// TCP port at which this node is reached.
+	//
+	// Versions 1+.
+	Port uint16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewEndQuorumEpochResponse returns an EndQuorumEpochResponse with all fields
 // set to their defaults.
 func NewEndQuorumEpochResponse() *EndQuorumEpochResponse { return new(EndQuorumEpochResponse) }
@@ -50,7 +119,7 @@ var endQuorumEpochResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  1,
-	HeaderVersions: "\x00\x01",
+	HeaderVersions: "\x00\x01", // header v0, then v1 from version 1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -61,7 +130,7 @@ func (m *EndQuorumEpochResponse) SetDefaults() { *m = EndQuorumEpochResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *EndQuorumEpochResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&endQuorumEpochResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&endQuorumEpochResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -81,7 +150,7 @@ func (m *EndQuorumEpochResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *EndQuorumEpochResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&endQuorumEpochResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&endQuorumEpochResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -91,7 +160,36 @@ func (m *EndQuorumEpochResponse) DecodeWith(src []byte, version int16, flags kwi
 	return d.End(src, i, &endQuorumEpochResponseInfo, version)
 }
 
-// endQuorumEpochResponseSlabs allocates the slices inside array elements, many at once.
+// NewEndQuorumEpochResponseTopicData returns an
+// EndQuorumEpochResponseTopicData with all fields set to their defaults.
+func NewEndQuorumEpochResponseTopicData() *EndQuorumEpochResponseTopicData {
+	return new(EndQuorumEpochResponseTopicData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *EndQuorumEpochResponseTopicData) SetDefaults() { *m = EndQuorumEpochResponseTopicData{} }
+
+// NewEndQuorumEpochResponsePartitionData returns an
+// EndQuorumEpochResponsePartitionData with all fields set to their defaults.
+func NewEndQuorumEpochResponsePartitionData() *EndQuorumEpochResponsePartitionData {
+	return new(EndQuorumEpochResponsePartitionData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *EndQuorumEpochResponsePartitionData) SetDefaults() {
+	*m = EndQuorumEpochResponsePartitionData{}
+}
+
+// NewEndQuorumEpochResponseNodeEndpoint returns an
+// EndQuorumEpochResponseNodeEndpoint with all fields set to their defaults.
+func NewEndQuorumEpochResponseNodeEndpoint() *EndQuorumEpochResponseNodeEndpoint {
+	return new(EndQuorumEpochResponseNodeEndpoint)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *EndQuorumEpochResponseNodeEndpoint) SetDefaults() { *m = EndQuorumEpochResponseNodeEndpoint{} }
+
+// endQuorumEpochResponseSlabs batches the allocations of nested slices.
 type endQuorumEpochResponseSlabs struct {
 	endQuorumEpochResponsePartitionDataList codec.Slab[EndQuorumEpochResponsePartitionData]
 }
@@ -155,6 +253,8 @@ func (m *EndQuorumEpochResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]EndQuorumEpochResponseTopicData, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	if version == 0 {
@@ -214,31 +314,6 @@ func (m *EndQuorumEpochResponse) decodeTags(d *codec.Decoder, b []byte, i int, v
 	}
 	return t.End(d)
 }
-
-// EndQuorumEpochResponseTopicData is an element of
-// EndQuorumEpochResponse.Topics.
-//
-//	field       versions  wire type
-//	TopicName   0+        string
-//	Partitions  0+        []PartitionData
-type EndQuorumEpochResponseTopicData struct {
-	// Name of the topic that this entry describes.
-	TopicName string
-
-	// Outcome for each partition of this topic.
-	Partitions []EndQuorumEpochResponsePartitionData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewEndQuorumEpochResponseTopicData returns an
-// EndQuorumEpochResponseTopicData with all fields set to their defaults.
-func NewEndQuorumEpochResponseTopicData() *EndQuorumEpochResponseTopicData {
-	return new(EndQuorumEpochResponseTopicData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *EndQuorumEpochResponseTopicData) SetDefaults() { *m = EndQuorumEpochResponseTopicData{} }
 
 func (m *EndQuorumEpochResponseTopicData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
@@ -335,79 +410,6 @@ func (m *EndQuorumEpochResponseTopicData) decodeFlexible(d *codec.Decoder, b []b
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// EndQuorumEpochResponsePartitionData is an element of
-// EndQuorumEpochResponseTopicData.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  0+        int32
-//	ErrorCode       0+        int16
-//	LeaderId        0+        int32
-//	LeaderEpoch     0+        int32
-type EndQuorumEpochResponsePartitionData struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Error code for this partition, FENCED_LEADER_EPOCH when the receiver
-	// knows a newer epoch; 0 means success.
-	ErrorCode kerror.Code
-
-	// Node ID of the controller that leads the partition in LeaderEpoch; -1
-	// when the responding node knows none.
-	LeaderId int32
-
-	// Newest leader epoch that the responding node has seen; every election
-	// raises it.
-	LeaderEpoch int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewEndQuorumEpochResponsePartitionData returns an
-// EndQuorumEpochResponsePartitionData with all fields set to their defaults.
-func NewEndQuorumEpochResponsePartitionData() *EndQuorumEpochResponsePartitionData {
-	return new(EndQuorumEpochResponsePartitionData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *EndQuorumEpochResponsePartitionData) SetDefaults() {
-	*m = EndQuorumEpochResponsePartitionData{}
-}
-
-// EndQuorumEpochResponseNodeEndpoint is an element of
-// EndQuorumEpochResponse.NodeEndpoints.
-//
-//	field   versions  wire type
-//	NodeId  1+        int32
-//	Host    1+        string
-//	Port    1+        uint16
-type EndQuorumEpochResponseNodeEndpoint struct {
-	// Node ID of the controller, the node.id of its configuration.
-	//
-	// Versions 1+, key of the element.
-	NodeId int32
-
-	// Host name or IP address at which this node is reached.
-	//
-	// Versions 1+.
-	Host string
-
-	// TCP port at which this node is reached.
-	//
-	// Versions 1+.
-	Port uint16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewEndQuorumEpochResponseNodeEndpoint returns an
-// EndQuorumEpochResponseNodeEndpoint with all fields set to their defaults.
-func NewEndQuorumEpochResponseNodeEndpoint() *EndQuorumEpochResponseNodeEndpoint {
-	return new(EndQuorumEpochResponseNodeEndpoint)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *EndQuorumEpochResponseNodeEndpoint) SetDefaults() { *m = EndQuorumEpochResponseNodeEndpoint{} }
 
 func (m *EndQuorumEpochResponseNodeEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))

@@ -45,7 +45,7 @@ func (m *EndTxnMarker) SetDefaults() { *m = EndTxnMarker{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *EndTxnMarker) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&endTxnMarkerInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&endTxnMarkerInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -61,7 +61,7 @@ func (m *EndTxnMarker) Decode(src []byte, version int16) error { return m.Decode
 
 // DecodeWith is like Decode but takes flags.
 func (m *EndTxnMarker) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&endTxnMarkerInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&endTxnMarkerInfo, version, m == nil)
 	}
 	var d codec.Decoder

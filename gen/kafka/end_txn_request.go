@@ -63,7 +63,7 @@ var endTxnRequestInfo = kwire.Info{
 	Highest:        5,
 	FirstFlexible:  3,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x02", // header v1, then v2 from version 3
 }
 
 // Info returns the name, API key and versions of the message.
@@ -74,7 +74,7 @@ func (m *EndTxnRequest) SetDefaults() { *m = EndTxnRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *EndTxnRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&endTxnRequestInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return dst, codec.Unsupported(&endTxnRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -90,7 +90,7 @@ func (m *EndTxnRequest) Decode(src []byte, version int16) error { return m.Decod
 
 // DecodeWith is like Decode but takes flags.
 func (m *EndTxnRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&endTxnRequestInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&endTxnRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -29,6 +29,9 @@ import (
 // Version 5 adds ProducerId and ProducerEpoch, because every transaction gets
 // a new epoch (KIP-890).
 //
+// The zero value differs from the defaults in ProducerId and ProducerEpoch;
+// see [NewEndTxnResponse].
+//
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
@@ -72,7 +75,7 @@ var endTxnResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        5,
 	FirstFlexible:  3,
-	HeaderVersions: "\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x01", // header v0, then v1 from version 3
 }
 
 // Info returns the name, API key and versions of the message.
@@ -88,7 +91,7 @@ func (m *EndTxnResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *EndTxnResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&endTxnResponseInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return dst, codec.Unsupported(&endTxnResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -108,7 +111,7 @@ func (m *EndTxnResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *EndTxnResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&endTxnResponseInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&endTxnResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -12,6 +12,9 @@ import (
 // Wraps a client's request that a broker forwards to the active controller,
 // together with the identity of the client (KIP-590).
 //
+// The zero value differs from the defaults in RequestPrincipal; see
+// [NewEnvelopeRequest].
+//
 //	field              versions  wire type
 //	RequestData        0+        bytes
 //	RequestPrincipal   0+        bytes, nullable
@@ -49,7 +52,7 @@ var envelopeRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -64,7 +67,7 @@ func (m *EnvelopeRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *EnvelopeRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&envelopeRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&envelopeRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -79,10 +82,9 @@ func (m *EnvelopeRequest) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *EnvelopeRequest) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&envelopeRequestInfo, version) {
+	if m == nil || version != 0 {
 		return nil, codec.Unsupported(&envelopeRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -97,7 +99,7 @@ func (m *EnvelopeRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *EnvelopeRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&envelopeRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&envelopeRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -43,7 +43,7 @@ var envelopeResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -54,7 +54,7 @@ func (m *EnvelopeResponse) SetDefaults() { *m = EnvelopeResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *EnvelopeResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&envelopeResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&envelopeResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -69,10 +69,9 @@ func (m *EnvelopeResponse) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *EnvelopeResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&envelopeResponseInfo, version) {
+	if m == nil || version != 0 {
 		return nil, codec.Unsupported(&envelopeResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -87,7 +86,7 @@ func (m *EnvelopeResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *EnvelopeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&envelopeResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&envelopeResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

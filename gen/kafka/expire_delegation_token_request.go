@@ -50,7 +50,7 @@ var expireDelegationTokenRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -61,7 +61,7 @@ func (m *ExpireDelegationTokenRequest) SetDefaults() { *m = ExpireDelegationToke
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ExpireDelegationTokenRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&expireDelegationTokenRequestInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return dst, codec.Unsupported(&expireDelegationTokenRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -76,10 +76,9 @@ func (m *ExpireDelegationTokenRequest) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *ExpireDelegationTokenRequest) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&expireDelegationTokenRequestInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return nil, codec.Unsupported(&expireDelegationTokenRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -94,7 +93,7 @@ func (m *ExpireDelegationTokenRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ExpireDelegationTokenRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&expireDelegationTokenRequestInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&expireDelegationTokenRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -16,6 +16,9 @@ import (
 //
 // Version 1 adds ReplicaDirectoryId (KIP-853).
 //
+// The zero value differs from the defaults in ReplicaId and MaxBytes; see
+// [NewFetchSnapshotRequest].
+//
 //	field      versions  wire type
 //	ClusterId  0+        string, nullable, tag 0
 //	ReplicaId  0+        int32
@@ -45,6 +48,71 @@ type FetchSnapshotRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// FetchSnapshotRequestTopicSnapshot is an element of
+// FetchSnapshotRequest.Topics.
+//
+//	field       versions  wire type
+//	Name        0+        string
+//	Partitions  0+        []PartitionSnapshot
+type FetchSnapshotRequestTopicSnapshot struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// Snapshots of this topic's partitions and the position to continue from in
+	// each.
+	Partitions []FetchSnapshotRequestPartitionSnapshot
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// FetchSnapshotRequestPartitionSnapshot is an element of
+// FetchSnapshotRequestTopicSnapshot.Partitions.
+//
+//	field               versions  wire type
+//	Partition           0+        int32
+//	CurrentLeaderEpoch  0+        int32
+//	SnapshotId          0+        SnapshotId
+//	Position            0+        int64
+//	ReplicaDirectoryId  1+        uuid, tag 0
+type FetchSnapshotRequestPartitionSnapshot struct {
+	// Partition number within the topic, counted from 0.
+	Partition int32
+
+	// Leader epoch that the replica has for the partition, compared with the
+	// leader's own; -1 when it knows none.
+	CurrentLeaderEpoch int32
+
+	// Snapshot to read, from a Fetch response.
+	SnapshotId FetchSnapshotRequestSnapshotId
+
+	// Byte of the snapshot to start at, 0 for the first.
+	Position int64
+
+	// UUID of the log directory in which the fetching replica keeps the
+	// partition; zero when not given (KIP-853).
+	//
+	// Versions 1+ (omitted in others).
+	ReplicaDirectoryId kwire.UUID
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// FetchSnapshotRequestSnapshotId is the type of
+// FetchSnapshotRequestPartitionSnapshot.SnapshotId.
+//
+//	field      versions  wire type
+//	EndOffset  0+        int64
+//	Epoch      0+        int32
+type FetchSnapshotRequestSnapshotId struct {
+	// Offset that follows the last record covered by the snapshot.
+	EndOffset int64
+
+	// Leader epoch of the last record covered by the snapshot.
+	Epoch int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewFetchSnapshotRequest returns a FetchSnapshotRequest with all fields set
 // to their defaults.
 func NewFetchSnapshotRequest() *FetchSnapshotRequest {
@@ -61,7 +129,7 @@ var fetchSnapshotRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  0,
 	Listeners:      "controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -77,7 +145,7 @@ func (m *FetchSnapshotRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *FetchSnapshotRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&fetchSnapshotRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&fetchSnapshotRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -97,7 +165,7 @@ func (m *FetchSnapshotRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *FetchSnapshotRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&fetchSnapshotRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&fetchSnapshotRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -107,7 +175,36 @@ func (m *FetchSnapshotRequest) DecodeWith(src []byte, version int16, flags kwire
 	return d.End(src, i, &fetchSnapshotRequestInfo, version)
 }
 
-// fetchSnapshotRequestSlabs allocates the slices inside array elements, many at once.
+// NewFetchSnapshotRequestTopicSnapshot returns a
+// FetchSnapshotRequestTopicSnapshot with all fields set to their defaults.
+func NewFetchSnapshotRequestTopicSnapshot() *FetchSnapshotRequestTopicSnapshot {
+	return new(FetchSnapshotRequestTopicSnapshot)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchSnapshotRequestTopicSnapshot) SetDefaults() { *m = FetchSnapshotRequestTopicSnapshot{} }
+
+// NewFetchSnapshotRequestPartitionSnapshot returns a
+// FetchSnapshotRequestPartitionSnapshot with all fields set to their defaults.
+func NewFetchSnapshotRequestPartitionSnapshot() *FetchSnapshotRequestPartitionSnapshot {
+	return new(FetchSnapshotRequestPartitionSnapshot)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchSnapshotRequestPartitionSnapshot) SetDefaults() {
+	*m = FetchSnapshotRequestPartitionSnapshot{}
+}
+
+// NewFetchSnapshotRequestSnapshotId returns a FetchSnapshotRequestSnapshotId
+// with all fields set to their defaults.
+func NewFetchSnapshotRequestSnapshotId() *FetchSnapshotRequestSnapshotId {
+	return new(FetchSnapshotRequestSnapshotId)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchSnapshotRequestSnapshotId) SetDefaults() { *m = FetchSnapshotRequestSnapshotId{} }
+
+// fetchSnapshotRequestSlabs batches the allocations of nested slices.
 type fetchSnapshotRequestSlabs struct {
 	fetchSnapshotRequestPartitionSnapshotList codec.Slab[FetchSnapshotRequestPartitionSnapshot]
 }
@@ -150,6 +247,8 @@ func (m *FetchSnapshotRequest) decode(d *codec.Decoder, b []byte, i int, version
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]FetchSnapshotRequestTopicSnapshot, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -185,32 +284,6 @@ func (m *FetchSnapshotRequest) decodeTags(d *codec.Decoder, b []byte, i int, ver
 	return t.End(d)
 }
 
-// FetchSnapshotRequestTopicSnapshot is an element of
-// FetchSnapshotRequest.Topics.
-//
-//	field       versions  wire type
-//	Name        0+        string
-//	Partitions  0+        []PartitionSnapshot
-type FetchSnapshotRequestTopicSnapshot struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// Snapshots of this topic's partitions and the position to continue from in
-	// each.
-	Partitions []FetchSnapshotRequestPartitionSnapshot
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFetchSnapshotRequestTopicSnapshot returns a
-// FetchSnapshotRequestTopicSnapshot with all fields set to their defaults.
-func NewFetchSnapshotRequestTopicSnapshot() *FetchSnapshotRequestTopicSnapshot {
-	return new(FetchSnapshotRequestTopicSnapshot)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchSnapshotRequestTopicSnapshot) SetDefaults() { *m = FetchSnapshotRequestTopicSnapshot{} }
-
 func (m *FetchSnapshotRequestTopicSnapshot) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = codec.AppendCompactLen(b, len(m.Partitions))
@@ -238,49 +311,6 @@ func (m *FetchSnapshotRequestTopicSnapshot) decode(d *codec.Decoder, b []byte, i
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// FetchSnapshotRequestPartitionSnapshot is an element of
-// FetchSnapshotRequestTopicSnapshot.Partitions.
-//
-//	field               versions  wire type
-//	Partition           0+        int32
-//	CurrentLeaderEpoch  0+        int32
-//	SnapshotId          0+        SnapshotId
-//	Position            0+        int64
-//	ReplicaDirectoryId  1+        uuid, tag 0
-type FetchSnapshotRequestPartitionSnapshot struct {
-	// Partition number within the topic, counted from 0.
-	Partition int32
-
-	// Leader epoch that the replica has for the partition, compared with the
-	// leader's own; -1 when it knows none.
-	CurrentLeaderEpoch int32
-
-	// Snapshot to read, from a Fetch response.
-	SnapshotId FetchSnapshotRequestSnapshotId
-
-	// Byte of the snapshot to start at, 0 for the first.
-	Position int64
-
-	// UUID of the log directory in which the fetching replica keeps the
-	// partition; zero when not given (KIP-853).
-	//
-	// Versions 1+ (omitted in others).
-	ReplicaDirectoryId kwire.UUID
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFetchSnapshotRequestPartitionSnapshot returns a
-// FetchSnapshotRequestPartitionSnapshot with all fields set to their defaults.
-func NewFetchSnapshotRequestPartitionSnapshot() *FetchSnapshotRequestPartitionSnapshot {
-	return new(FetchSnapshotRequestPartitionSnapshot)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchSnapshotRequestPartitionSnapshot) SetDefaults() {
-	*m = FetchSnapshotRequestPartitionSnapshot{}
 }
 
 func (m *FetchSnapshotRequestPartitionSnapshot) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -356,31 +386,6 @@ func (m *FetchSnapshotRequestPartitionSnapshot) decodeTags(d *codec.Decoder, b [
 	}
 	return t.End(d)
 }
-
-// FetchSnapshotRequestSnapshotId is the type of
-// FetchSnapshotRequestPartitionSnapshot.SnapshotId.
-//
-//	field      versions  wire type
-//	EndOffset  0+        int64
-//	Epoch      0+        int32
-type FetchSnapshotRequestSnapshotId struct {
-	// Offset that follows the last record covered by the snapshot.
-	EndOffset int64
-
-	// Leader epoch of the last record covered by the snapshot.
-	Epoch int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFetchSnapshotRequestSnapshotId returns a FetchSnapshotRequestSnapshotId
-// with all fields set to their defaults.
-func NewFetchSnapshotRequestSnapshotId() *FetchSnapshotRequestSnapshotId {
-	return new(FetchSnapshotRequestSnapshotId)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchSnapshotRequestSnapshotId) SetDefaults() { *m = FetchSnapshotRequestSnapshotId{} }
 
 func (m *FetchSnapshotRequestSnapshotId) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)

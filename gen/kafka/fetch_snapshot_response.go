@@ -43,6 +43,122 @@ type FetchSnapshotResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// FetchSnapshotResponseTopicSnapshot is an element of
+// FetchSnapshotResponse.Topics.
+//
+//	field       versions  wire type
+//	Name        0+        string
+//	Partitions  0+        []PartitionSnapshot
+type FetchSnapshotResponseTopicSnapshot struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// Pieces of snapshots of each partition of this topic.
+	Partitions []FetchSnapshotResponsePartitionSnapshot
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// FetchSnapshotResponsePartitionSnapshot is an element of
+// FetchSnapshotResponseTopicSnapshot.Partitions.
+//
+//	field             versions  wire type
+//	Index             0+        int32
+//	ErrorCode         0+        int16
+//	SnapshotId        0+        SnapshotId
+//	CurrentLeader     0+        LeaderIdAndEpoch, tag 0
+//	Size              0+        int64
+//	Position          0+        int64
+//	UnalignedRecords  0+        records
+type FetchSnapshotResponsePartitionSnapshot struct {
+	// Partition number within the topic, counted from 0.
+	Index int32
+
+	// Error code for this partition, SNAPSHOT_NOT_FOUND when the snapshot no
+	// longer exists or POSITION_OUT_OF_RANGE; 0 means success.
+	ErrorCode kerror.Code
+
+	// Snapshot that contains the piece.
+	SnapshotId FetchSnapshotResponseSnapshotId
+
+	// Leader of the partition that the responding node knows.
+	//
+	// Nil means all defaults.
+	CurrentLeader *FetchSnapshotResponseLeaderIdAndEpoch
+
+	// Length of the whole snapshot in bytes.
+	Size int64
+
+	// Byte of the snapshot at which UnalignedRecords begins.
+	Position int64
+
+	// Bytes of the snapshot, which is made of record batches; a piece can begin
+	// and end in the middle of a batch.
+	UnalignedRecords []byte
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// FetchSnapshotResponseSnapshotId is the type of
+// FetchSnapshotResponsePartitionSnapshot.SnapshotId.
+//
+//	field      versions  wire type
+//	EndOffset  0+        int64
+//	Epoch      0+        int32
+type FetchSnapshotResponseSnapshotId struct {
+	// Offset that follows the last record covered by the snapshot.
+	EndOffset int64
+
+	// Leader epoch of the last record covered by the snapshot.
+	Epoch int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// FetchSnapshotResponseLeaderIdAndEpoch is the type of
+// FetchSnapshotResponsePartitionSnapshot.CurrentLeader.
+//
+//	field        versions  wire type
+//	LeaderId     0+        int32
+//	LeaderEpoch  0+        int32
+type FetchSnapshotResponseLeaderIdAndEpoch struct {
+	// Node ID of the controller that leads the partition in LeaderEpoch; -1
+	// when the responding node knows none.
+	LeaderId int32
+
+	// Newest leader epoch that the responding node has seen; every election
+	// raises it.
+	LeaderEpoch int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// FetchSnapshotResponseNodeEndpoint is an element of
+// FetchSnapshotResponse.NodeEndpoints.
+//
+//	field   versions  wire type
+//	NodeId  1+        int32
+//	Host    1+        string
+//	Port    1+        uint16
+type FetchSnapshotResponseNodeEndpoint struct {
+	// Node ID of the controller, the node.id of its configuration.
+	//
+	// Versions 1+, key of the element.
+	NodeId int32
+
+	// Host name or IP address at which this node is reached.
+	//
+	// Versions 1+.
+	Host string
+
+	// TCP port at which this node is reached.
+	//
+	// Versions 1+.
+	Port uint16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewFetchSnapshotResponse returns a FetchSnapshotResponse with all fields set
 // to their defaults.
 func NewFetchSnapshotResponse() *FetchSnapshotResponse { return new(FetchSnapshotResponse) }
@@ -54,7 +170,7 @@ var fetchSnapshotResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -65,7 +181,7 @@ func (m *FetchSnapshotResponse) SetDefaults() { *m = FetchSnapshotResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *FetchSnapshotResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&fetchSnapshotResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&fetchSnapshotResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -80,10 +196,9 @@ func (m *FetchSnapshotResponse) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *FetchSnapshotResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&fetchSnapshotResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return nil, codec.Unsupported(&fetchSnapshotResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -98,7 +213,7 @@ func (m *FetchSnapshotResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *FetchSnapshotResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&fetchSnapshotResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&fetchSnapshotResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -108,7 +223,66 @@ func (m *FetchSnapshotResponse) DecodeWith(src []byte, version int16, flags kwir
 	return d.End(src, i, &fetchSnapshotResponseInfo, version)
 }
 
-// fetchSnapshotResponseSlabs allocates the slices inside array elements, many at once.
+// NewFetchSnapshotResponseTopicSnapshot returns a
+// FetchSnapshotResponseTopicSnapshot with all fields set to their defaults.
+func NewFetchSnapshotResponseTopicSnapshot() *FetchSnapshotResponseTopicSnapshot {
+	return new(FetchSnapshotResponseTopicSnapshot)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchSnapshotResponseTopicSnapshot) SetDefaults() { *m = FetchSnapshotResponseTopicSnapshot{} }
+
+// NewFetchSnapshotResponsePartitionSnapshot returns a
+// FetchSnapshotResponsePartitionSnapshot with all fields set to their
+// defaults.
+func NewFetchSnapshotResponsePartitionSnapshot() *FetchSnapshotResponsePartitionSnapshot {
+	return new(FetchSnapshotResponsePartitionSnapshot)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchSnapshotResponsePartitionSnapshot) SetDefaults() {
+	*m = FetchSnapshotResponsePartitionSnapshot{}
+}
+
+// GetCurrentLeader returns CurrentLeader, or its defaults if it is nil.
+func (m *FetchSnapshotResponsePartitionSnapshot) GetCurrentLeader() (s FetchSnapshotResponseLeaderIdAndEpoch) {
+	if m.CurrentLeader != nil {
+		return *m.CurrentLeader
+	}
+	s.SetDefaults()
+	return s
+}
+
+// NewFetchSnapshotResponseSnapshotId returns a FetchSnapshotResponseSnapshotId
+// with all fields set to their defaults.
+func NewFetchSnapshotResponseSnapshotId() *FetchSnapshotResponseSnapshotId {
+	return new(FetchSnapshotResponseSnapshotId)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchSnapshotResponseSnapshotId) SetDefaults() { *m = FetchSnapshotResponseSnapshotId{} }
+
+// NewFetchSnapshotResponseLeaderIdAndEpoch returns a
+// FetchSnapshotResponseLeaderIdAndEpoch with all fields set to their defaults.
+func NewFetchSnapshotResponseLeaderIdAndEpoch() *FetchSnapshotResponseLeaderIdAndEpoch {
+	return new(FetchSnapshotResponseLeaderIdAndEpoch)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchSnapshotResponseLeaderIdAndEpoch) SetDefaults() {
+	*m = FetchSnapshotResponseLeaderIdAndEpoch{}
+}
+
+// NewFetchSnapshotResponseNodeEndpoint returns a
+// FetchSnapshotResponseNodeEndpoint with all fields set to their defaults.
+func NewFetchSnapshotResponseNodeEndpoint() *FetchSnapshotResponseNodeEndpoint {
+	return new(FetchSnapshotResponseNodeEndpoint)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchSnapshotResponseNodeEndpoint) SetDefaults() { *m = FetchSnapshotResponseNodeEndpoint{} }
+
+// fetchSnapshotResponseSlabs batches the allocations of nested slices.
 type fetchSnapshotResponseSlabs struct {
 	fetchSnapshotResponseLeaderIdAndEpochList  codec.Slab[FetchSnapshotResponseLeaderIdAndEpoch]
 	fetchSnapshotResponsePartitionSnapshotList codec.Slab[FetchSnapshotResponsePartitionSnapshot]
@@ -163,6 +337,8 @@ func (m *FetchSnapshotResponse) decode(d *codec.Decoder, b []byte, i int, versio
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]FetchSnapshotResponseTopicSnapshot, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -212,31 +388,6 @@ func (m *FetchSnapshotResponse) decodeTags(d *codec.Decoder, b []byte, i int, ve
 	return t.End(d)
 }
 
-// FetchSnapshotResponseTopicSnapshot is an element of
-// FetchSnapshotResponse.Topics.
-//
-//	field       versions  wire type
-//	Name        0+        string
-//	Partitions  0+        []PartitionSnapshot
-type FetchSnapshotResponseTopicSnapshot struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// Pieces of snapshots of each partition of this topic.
-	Partitions []FetchSnapshotResponsePartitionSnapshot
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFetchSnapshotResponseTopicSnapshot returns a
-// FetchSnapshotResponseTopicSnapshot with all fields set to their defaults.
-func NewFetchSnapshotResponseTopicSnapshot() *FetchSnapshotResponseTopicSnapshot {
-	return new(FetchSnapshotResponseTopicSnapshot)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchSnapshotResponseTopicSnapshot) SetDefaults() { *m = FetchSnapshotResponseTopicSnapshot{} }
-
 func (m *FetchSnapshotResponseTopicSnapshot) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = codec.AppendCompactLen(b, len(m.Partitions))
@@ -256,6 +407,8 @@ func (m *FetchSnapshotResponseTopicSnapshot) decode(d *codec.Decoder, b []byte, 
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "Partitions")
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.fetchSnapshotResponsePartitionSnapshotList.Make(n, groups, (len(b)-i)/37)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
 	}
 	m.Partitions = m.Partitions[:n]
 	partitionsLeft := codec.Groups(groups, len(m.Partitions))
@@ -265,67 +418,6 @@ func (m *FetchSnapshotResponseTopicSnapshot) decode(d *codec.Decoder, b []byte, 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// FetchSnapshotResponsePartitionSnapshot is an element of
-// FetchSnapshotResponseTopicSnapshot.Partitions.
-//
-//	field             versions  wire type
-//	Index             0+        int32
-//	ErrorCode         0+        int16
-//	SnapshotId        0+        SnapshotId
-//	CurrentLeader     0+        LeaderIdAndEpoch, tag 0
-//	Size              0+        int64
-//	Position          0+        int64
-//	UnalignedRecords  0+        records
-type FetchSnapshotResponsePartitionSnapshot struct {
-	// Partition number within the topic, counted from 0.
-	Index int32
-
-	// Error code for this partition, SNAPSHOT_NOT_FOUND when the snapshot no
-	// longer exists or POSITION_OUT_OF_RANGE; 0 means success.
-	ErrorCode kerror.Code
-
-	// Snapshot that contains the piece.
-	SnapshotId FetchSnapshotResponseSnapshotId
-
-	// Leader of the partition that the responding node knows.
-	//
-	// Nil means all defaults.
-	CurrentLeader *FetchSnapshotResponseLeaderIdAndEpoch
-
-	// Length of the whole snapshot in bytes.
-	Size int64
-
-	// Byte of the snapshot at which UnalignedRecords begins.
-	Position int64
-
-	// Bytes of the snapshot, which is made of record batches; a piece can begin
-	// and end in the middle of a batch.
-	UnalignedRecords []byte
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFetchSnapshotResponsePartitionSnapshot returns a
-// FetchSnapshotResponsePartitionSnapshot with all fields set to their
-// defaults.
-func NewFetchSnapshotResponsePartitionSnapshot() *FetchSnapshotResponsePartitionSnapshot {
-	return new(FetchSnapshotResponsePartitionSnapshot)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchSnapshotResponsePartitionSnapshot) SetDefaults() {
-	*m = FetchSnapshotResponsePartitionSnapshot{}
-}
-
-// GetCurrentLeader returns CurrentLeader, or its defaults if it is nil.
-func (m *FetchSnapshotResponsePartitionSnapshot) GetCurrentLeader() (s FetchSnapshotResponseLeaderIdAndEpoch) {
-	if m.CurrentLeader != nil {
-		return *m.CurrentLeader
-	}
-	s.SetDefaults()
-	return s
 }
 
 func (m *FetchSnapshotResponsePartitionSnapshot) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -411,31 +503,6 @@ func (m *FetchSnapshotResponsePartitionSnapshot) decodeTags(d *codec.Decoder, b 
 	return t.End(d)
 }
 
-// FetchSnapshotResponseSnapshotId is the type of
-// FetchSnapshotResponsePartitionSnapshot.SnapshotId.
-//
-//	field      versions  wire type
-//	EndOffset  0+        int64
-//	Epoch      0+        int32
-type FetchSnapshotResponseSnapshotId struct {
-	// Offset that follows the last record covered by the snapshot.
-	EndOffset int64
-
-	// Leader epoch of the last record covered by the snapshot.
-	Epoch int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFetchSnapshotResponseSnapshotId returns a FetchSnapshotResponseSnapshotId
-// with all fields set to their defaults.
-func NewFetchSnapshotResponseSnapshotId() *FetchSnapshotResponseSnapshotId {
-	return new(FetchSnapshotResponseSnapshotId)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchSnapshotResponseSnapshotId) SetDefaults() { *m = FetchSnapshotResponseSnapshotId{} }
-
 func (m *FetchSnapshotResponseSnapshotId) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
@@ -455,40 +522,11 @@ func (m *FetchSnapshotResponseSnapshotId) decode(d *codec.Decoder, b []byte, i i
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// FetchSnapshotResponseLeaderIdAndEpoch is the type of
-// FetchSnapshotResponsePartitionSnapshot.CurrentLeader.
-//
-//	field        versions  wire type
-//	LeaderId     0+        int32
-//	LeaderEpoch  0+        int32
-type FetchSnapshotResponseLeaderIdAndEpoch struct {
-	// Node ID of the controller that leads the partition in LeaderEpoch; -1
-	// when the responding node knows none.
-	LeaderId int32
-
-	// Newest leader epoch that the responding node has seen; every election
-	// raises it.
-	LeaderEpoch int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFetchSnapshotResponseLeaderIdAndEpoch returns a
-// FetchSnapshotResponseLeaderIdAndEpoch with all fields set to their defaults.
-func NewFetchSnapshotResponseLeaderIdAndEpoch() *FetchSnapshotResponseLeaderIdAndEpoch {
-	return new(FetchSnapshotResponseLeaderIdAndEpoch)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchSnapshotResponseLeaderIdAndEpoch) SetDefaults() {
-	*m = FetchSnapshotResponseLeaderIdAndEpoch{}
-}
-
 // isDefault reports whether all fields have their defaults.
 func (m *FetchSnapshotResponseLeaderIdAndEpoch) isDefault() bool {
-	return !(m.LeaderId != 0 ||
-		m.LeaderEpoch != 0 ||
-		!m.UnknownTags.IsEmpty())
+	return m.LeaderId == 0 &&
+		m.LeaderEpoch == 0 &&
+		m.UnknownTags.IsEmpty()
 }
 
 func (m *FetchSnapshotResponseLeaderIdAndEpoch) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -509,41 +547,6 @@ func (m *FetchSnapshotResponseLeaderIdAndEpoch) decode(d *codec.Decoder, b []byt
 	i += 8
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// FetchSnapshotResponseNodeEndpoint is an element of
-// FetchSnapshotResponse.NodeEndpoints.
-//
-//	field   versions  wire type
-//	NodeId  1+        int32
-//	Host    1+        string
-//	Port    1+        uint16
-type FetchSnapshotResponseNodeEndpoint struct {
-	// Node ID of the controller, the node.id of its configuration.
-	//
-	// Versions 1+, key of the element.
-	NodeId int32
-
-	// Host name or IP address at which this node is reached.
-	//
-	// Versions 1+.
-	Host string
-
-	// TCP port at which this node is reached.
-	//
-	// Versions 1+.
-	Port uint16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFetchSnapshotResponseNodeEndpoint returns a
-// FetchSnapshotResponseNodeEndpoint with all fields set to their defaults.
-func NewFetchSnapshotResponseNodeEndpoint() *FetchSnapshotResponseNodeEndpoint {
-	return new(FetchSnapshotResponseNodeEndpoint)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchSnapshotResponseNodeEndpoint) SetDefaults() { *m = FetchSnapshotResponseNodeEndpoint{} }
 
 func (m *FetchSnapshotResponseNodeEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))

@@ -37,7 +37,7 @@ var getTelemetrySubscriptionsRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -50,7 +50,7 @@ func (m *GetTelemetrySubscriptionsRequest) SetDefaults() { *m = GetTelemetrySubs
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *GetTelemetrySubscriptionsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&getTelemetrySubscriptionsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&getTelemetrySubscriptionsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -70,7 +70,7 @@ func (m *GetTelemetrySubscriptionsRequest) Decode(src []byte, version int16) err
 
 // DecodeWith is like Decode but takes flags.
 func (m *GetTelemetrySubscriptionsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&getTelemetrySubscriptionsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&getTelemetrySubscriptionsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

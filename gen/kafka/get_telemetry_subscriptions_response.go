@@ -78,7 +78,7 @@ var getTelemetrySubscriptionsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -91,7 +91,7 @@ func (m *GetTelemetrySubscriptionsResponse) SetDefaults() { *m = GetTelemetrySub
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *GetTelemetrySubscriptionsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&getTelemetrySubscriptionsResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&getTelemetrySubscriptionsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -111,7 +111,7 @@ func (m *GetTelemetrySubscriptionsResponse) Decode(src []byte, version int16) er
 
 // DecodeWith is like Decode but takes flags.
 func (m *GetTelemetrySubscriptionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&getTelemetrySubscriptionsResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&getTelemetrySubscriptionsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -58,7 +58,7 @@ var heartbeatRequestInfo = kwire.Info{
 	Highest:        4,
 	FirstFlexible:  4,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x01\x02", // header v1, then v2 from version 4
 }
 
 // Info returns the name, API key and versions of the message.
@@ -69,7 +69,7 @@ func (m *HeartbeatRequest) SetDefaults() { *m = HeartbeatRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *HeartbeatRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&heartbeatRequestInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return dst, codec.Unsupported(&heartbeatRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -89,7 +89,7 @@ func (m *HeartbeatRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *HeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&heartbeatRequestInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&heartbeatRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -100,25 +100,57 @@ func (m *HeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.Dec
 
 func (m *HeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	form := codec.FormOf(version >= 4)
-	b = e.String(b, form, m.GroupId, "GroupId")
-	b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
-	b = e.String(b, form, m.MemberId, "MemberId")
-	if version >= 3 {
-		b = e.NullString(b, form, m.GroupInstanceId, "GroupInstanceId")
+	if version <= 3 {
+		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	} else {
+		b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
+	if version <= 3 {
+		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+	} else {
+		b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+	}
+	if version == 3 {
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.GroupInstanceId), "GroupInstanceId"), m.GroupInstanceId)
+	}
+	if version >= 4 {
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.GroupInstanceId), "GroupInstanceId"), m.GroupInstanceId)
+	}
+	if version <= 2 {
 		e.Absent(m.GroupInstanceId.Valid, "GroupInstanceId")
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	if form == codec.Classic {
+		e.NoTags(m.UnknownTags)
+		return b
+	}
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *HeartbeatRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
-	i = d.String(b, i, form, &m.GroupId, "GroupId")
-	m.GenerationId, i = d.Int32(b, i, "GenerationId")
-	i = d.String(b, i, form, &m.MemberId, "MemberId")
-	if version >= 3 {
-		i = d.NullString(b, i, form, &m.GroupInstanceId, "GroupInstanceId")
+	if version <= 3 {
+		i = d.ClassicString(b, i, &m.GroupId, "GroupId")
 	} else {
+		i = d.CompactString(b, i, &m.GroupId, "GroupId")
+	}
+	if i < 0 || len(b)-i < 4 {
+		return d.ShortRun(b, i, "GenerationId:4")
+	}
+	m.GenerationId = int32(binary.BigEndian.Uint32(b[i:]))
+	i += 4
+	if version <= 3 {
+		i = d.ClassicString(b, i, &m.MemberId, "MemberId")
+	} else {
+		i = d.CompactString(b, i, &m.MemberId, "MemberId")
+	}
+	if version == 3 {
+		i = d.ClassicNullString(b, i, &m.GroupInstanceId, "GroupInstanceId")
+	}
+	if version >= 4 {
+		i = d.CompactNullString(b, i, &m.GroupInstanceId, "GroupInstanceId")
+	}
+	if version <= 2 {
 		m.GroupInstanceId = kwire.NullString{}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)

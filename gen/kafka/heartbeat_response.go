@@ -54,7 +54,7 @@ var heartbeatResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        4,
 	FirstFlexible:  4,
-	HeaderVersions: "\x00\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x00\x01", // header v0, then v1 from version 4
 }
 
 // Info returns the name, API key and versions of the message.
@@ -65,7 +65,7 @@ func (m *HeartbeatResponse) SetDefaults() { *m = HeartbeatResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *HeartbeatResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&heartbeatResponseInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return dst, codec.Unsupported(&heartbeatResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -85,7 +85,7 @@ func (m *HeartbeatResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *HeartbeatResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&heartbeatResponseInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&heartbeatResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -100,16 +100,28 @@ func (m *HeartbeatResponse) encode(e *codec.Encoder, b []byte, version int16) []
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 	}
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	return e.Tags(b, form, m.UnknownTags)
+	if form == codec.Classic {
+		e.NoTags(m.UnknownTags)
+		return b
+	}
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *HeartbeatResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
 	if version >= 1 {
-		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+		if len(b)-i < 4 {
+			return d.ShortRun(b, i, "ThrottleTimeMs:4")
+		}
+		m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
+		i += 4
 	} else {
 		m.ThrottleTimeMs = 0
 	}
-	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
+	if len(b)-i < 2 {
+		return d.ShortRun(b, i, "ErrorCode:2")
+	}
+	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	i += 2
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

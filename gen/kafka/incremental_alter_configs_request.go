@@ -28,6 +28,63 @@ type IncrementalAlterConfigsRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// IncrementalAlterConfigsRequestAlterConfigsResource is an element of
+// IncrementalAlterConfigsRequest.Resources.
+//
+//	field         versions  wire type
+//	ResourceType  0+        int8
+//	ResourceName  0+        string
+//	Configs       0+        []AlterableConfig
+type IncrementalAlterConfigsRequestAlterConfigsResource struct {
+	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
+	// 32 group.
+	//
+	// See kenum.ConfigResourceType for the values, key of the element.
+	ResourceType int8
+
+	// Name of the resource: of a topic, group or metrics subscription, or a
+	// node ID in decimal digits; empty for the cluster-wide default of brokers.
+	//
+	// Key of the element.
+	ResourceName string
+
+	// Changes to make, at most one per setting.
+	Configs []IncrementalAlterConfigsRequestAlterableConfig
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// IncrementalAlterConfigsRequestAlterableConfig is an element of
+// IncrementalAlterConfigsRequestAlterConfigsResource.Configs.
+//
+// The zero value differs from the defaults in Value; see
+// [NewIncrementalAlterConfigsRequestAlterableConfig].
+//
+//	field            versions  wire type
+//	Name             0+        string
+//	ConfigOperation  0+        int8
+//	Value            0+        string, nullable
+type IncrementalAlterConfigsRequestAlterableConfig struct {
+	// Key of the setting, such as retention.ms.
+	//
+	// Key of the element.
+	Name string
+
+	// Operation: 0 set the value, 1 delete the setting so that its default
+	// applies, 2 append to or 3 subtract from a value that is a list.
+	//
+	// See kenum.ConfigOperation for the values, key of the element.
+	ConfigOperation int8
+
+	// New value as text, or the list items to append or subtract, separated by
+	// commas; null to delete.
+	//
+	// Can be null, default "".
+	Value kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewIncrementalAlterConfigsRequest returns an IncrementalAlterConfigsRequest
 // with all fields set to their defaults.
 func NewIncrementalAlterConfigsRequest() *IncrementalAlterConfigsRequest {
@@ -42,7 +99,7 @@ var incrementalAlterConfigsRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  1,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x02",
+	HeaderVersions: "\x01\x02", // header v1, then v2 from version 1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -53,7 +110,7 @@ func (m *IncrementalAlterConfigsRequest) SetDefaults() { *m = IncrementalAlterCo
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *IncrementalAlterConfigsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&incrementalAlterConfigsRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&incrementalAlterConfigsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -73,7 +130,7 @@ func (m *IncrementalAlterConfigsRequest) Decode(src []byte, version int16) error
 
 // DecodeWith is like Decode but takes flags.
 func (m *IncrementalAlterConfigsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&incrementalAlterConfigsRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&incrementalAlterConfigsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -83,7 +140,35 @@ func (m *IncrementalAlterConfigsRequest) DecodeWith(src []byte, version int16, f
 	return d.End(src, i, &incrementalAlterConfigsRequestInfo, version)
 }
 
-// incrementalAlterConfigsRequestSlabs allocates the slices inside array elements, many at once.
+// NewIncrementalAlterConfigsRequestAlterConfigsResource returns an
+// IncrementalAlterConfigsRequestAlterConfigsResource with all fields set to
+// their defaults.
+func NewIncrementalAlterConfigsRequestAlterConfigsResource() *IncrementalAlterConfigsRequestAlterConfigsResource {
+	return new(IncrementalAlterConfigsRequestAlterConfigsResource)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *IncrementalAlterConfigsRequestAlterConfigsResource) SetDefaults() {
+	*m = IncrementalAlterConfigsRequestAlterConfigsResource{}
+}
+
+// NewIncrementalAlterConfigsRequestAlterableConfig returns an
+// IncrementalAlterConfigsRequestAlterableConfig with all fields set to their
+// defaults.
+func NewIncrementalAlterConfigsRequestAlterableConfig() *IncrementalAlterConfigsRequestAlterableConfig {
+	m := new(IncrementalAlterConfigsRequestAlterableConfig)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *IncrementalAlterConfigsRequestAlterableConfig) SetDefaults() {
+	*m = IncrementalAlterConfigsRequestAlterableConfig{
+		Value: kwire.StringOf(""),
+	}
+}
+
+// incrementalAlterConfigsRequestSlabs batches the allocations of nested slices.
 type incrementalAlterConfigsRequestSlabs struct {
 	incrementalAlterConfigsRequestAlterableConfigList codec.Slab[IncrementalAlterConfigsRequestAlterableConfig]
 }
@@ -113,6 +198,8 @@ func (m *IncrementalAlterConfigsRequest) decode(d *codec.Decoder, b []byte, i in
 	n, i := d.ArrayLen(b, i, form, 4, "Resources")
 	if n > cap(m.Resources) || m.Resources == nil {
 		m.Resources = make([]IncrementalAlterConfigsRequestAlterConfigsResource, n)
+	} else if n > len(m.Resources) {
+		clear(m.Resources[len(m.Resources):n])
 	}
 	m.Resources = m.Resources[:n]
 	if version == 0 {
@@ -132,44 +219,6 @@ func (m *IncrementalAlterConfigsRequest) decode(d *codec.Decoder, b []byte, i in
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
-// IncrementalAlterConfigsRequestAlterConfigsResource is an element of
-// IncrementalAlterConfigsRequest.Resources.
-//
-//	field         versions  wire type
-//	ResourceType  0+        int8
-//	ResourceName  0+        string
-//	Configs       0+        []AlterableConfig
-type IncrementalAlterConfigsRequestAlterConfigsResource struct {
-	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
-	// 32 group.
-	//
-	// Key of the element.
-	ResourceType int8
-
-	// Name of the resource: of a topic, group or metrics subscription, or a
-	// node ID in decimal digits; empty for the cluster-wide default of brokers.
-	//
-	// Key of the element.
-	ResourceName string
-
-	// Changes to make, at most one per setting.
-	Configs []IncrementalAlterConfigsRequestAlterableConfig
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewIncrementalAlterConfigsRequestAlterConfigsResource returns an
-// IncrementalAlterConfigsRequestAlterConfigsResource with all fields set to
-// their defaults.
-func NewIncrementalAlterConfigsRequestAlterConfigsResource() *IncrementalAlterConfigsRequestAlterConfigsResource {
-	return new(IncrementalAlterConfigsRequestAlterConfigsResource)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *IncrementalAlterConfigsRequestAlterConfigsResource) SetDefaults() {
-	*m = IncrementalAlterConfigsRequestAlterConfigsResource{}
-}
-
 func (m *IncrementalAlterConfigsRequestAlterConfigsResource) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, byte(m.ResourceType))
 	b = append(e.ClassicStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
@@ -181,7 +230,7 @@ func (m *IncrementalAlterConfigsRequestAlterConfigsResource) encodeClassic(e *co
 		elem := &list[j]
 		b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		b = append(b, byte(elem.ConfigOperation))
-		b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value.Value...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Configs", j)
 		}
@@ -234,7 +283,7 @@ func (m *IncrementalAlterConfigsRequestAlterConfigsResource) encodeFlexible(e *c
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		b = append(b, byte(elem.ConfigOperation))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Configs", j)
@@ -271,48 +320,4 @@ func (m *IncrementalAlterConfigsRequestAlterConfigsResource) decodeFlexible(d *c
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// IncrementalAlterConfigsRequestAlterableConfig is an element of
-// IncrementalAlterConfigsRequestAlterConfigsResource.Configs.
-//
-//	field            versions  wire type
-//	Name             0+        string
-//	ConfigOperation  0+        int8
-//	Value            0+        string, nullable
-type IncrementalAlterConfigsRequestAlterableConfig struct {
-	// Key of the setting, such as retention.ms.
-	//
-	// Key of the element.
-	Name string
-
-	// Operation: 0 set the value, 1 delete the setting so that its default
-	// applies, 2 append to or 3 subtract from a value that is a list.
-	//
-	// Key of the element.
-	ConfigOperation int8
-
-	// New value as text, or the list items to append or subtract, separated by
-	// commas; null to delete.
-	//
-	// Can be null, default "".
-	Value kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewIncrementalAlterConfigsRequestAlterableConfig returns an
-// IncrementalAlterConfigsRequestAlterableConfig with all fields set to their
-// defaults.
-func NewIncrementalAlterConfigsRequestAlterableConfig() *IncrementalAlterConfigsRequestAlterableConfig {
-	m := new(IncrementalAlterConfigsRequestAlterableConfig)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *IncrementalAlterConfigsRequestAlterableConfig) SetDefaults() {
-	*m = IncrementalAlterConfigsRequestAlterableConfig{
-		Value: kwire.StringOf(""),
-	}
 }

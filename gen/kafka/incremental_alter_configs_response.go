@@ -31,6 +31,37 @@ type IncrementalAlterConfigsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// IncrementalAlterConfigsResponseAlterConfigsResourceResponse is an element of
+// IncrementalAlterConfigsResponse.Responses.
+//
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewIncrementalAlterConfigsResponseAlterConfigsResourceResponse].
+//
+//	field         versions  wire type
+//	ErrorCode     0+        int16
+//	ErrorMessage  0+        string, nullable
+//	ResourceType  0+        int8
+//	ResourceName  0+        string
+type IncrementalAlterConfigsResponseAlterConfigsResourceResponse struct {
+	// Error code for this resource; 0 means that all its changes are accepted.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null or
+	// empty when there is none.
+	//
+	// Can be null, default "".
+	ErrorMessage kwire.NullString
+
+	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
+	// 32 group.
+	ResourceType int8
+
+	// Resource name copied from the request.
+	ResourceName string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewIncrementalAlterConfigsResponse returns an
 // IncrementalAlterConfigsResponse with all fields set to their defaults.
 func NewIncrementalAlterConfigsResponse() *IncrementalAlterConfigsResponse {
@@ -44,7 +75,7 @@ var incrementalAlterConfigsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  1,
-	HeaderVersions: "\x00\x01",
+	HeaderVersions: "\x00\x01", // header v0, then v1 from version 1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -55,7 +86,7 @@ func (m *IncrementalAlterConfigsResponse) SetDefaults() { *m = IncrementalAlterC
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *IncrementalAlterConfigsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&incrementalAlterConfigsResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&incrementalAlterConfigsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -75,13 +106,29 @@ func (m *IncrementalAlterConfigsResponse) Decode(src []byte, version int16) erro
 
 // DecodeWith is like Decode but takes flags.
 func (m *IncrementalAlterConfigsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&incrementalAlterConfigsResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&incrementalAlterConfigsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &incrementalAlterConfigsResponseInfo, version)
+}
+
+// NewIncrementalAlterConfigsResponseAlterConfigsResourceResponse returns an
+// IncrementalAlterConfigsResponseAlterConfigsResourceResponse with all fields
+// set to their defaults.
+func NewIncrementalAlterConfigsResponseAlterConfigsResourceResponse() *IncrementalAlterConfigsResponseAlterConfigsResourceResponse {
+	m := new(IncrementalAlterConfigsResponseAlterConfigsResourceResponse)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *IncrementalAlterConfigsResponseAlterConfigsResourceResponse) SetDefaults() {
+	*m = IncrementalAlterConfigsResponseAlterConfigsResourceResponse{
+		ErrorMessage: kwire.StringOf(""),
+	}
 }
 
 func (m *IncrementalAlterConfigsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -92,7 +139,7 @@ func (m *IncrementalAlterConfigsResponse) encode(e *codec.Encoder, b []byte, ver
 		for j, list := 0, m.Responses; j < len(list); j++ {
 			elem := &list[j]
 			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-			b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 			b = append(b, byte(elem.ResourceType))
 			b = append(e.ClassicStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
 			if !elem.UnknownTags.IsEmpty() {
@@ -106,7 +153,7 @@ func (m *IncrementalAlterConfigsResponse) encode(e *codec.Encoder, b []byte, ver
 		for j, list := 0, m.Responses; j < len(list); j++ {
 			elem := &list[j]
 			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-			b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 			b = append(b, byte(elem.ResourceType))
 			b = append(e.CompactStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
 			b = e.UnknownTags(b, elem.UnknownTags)
@@ -169,48 +216,4 @@ func (m *IncrementalAlterConfigsResponse) decode(d *codec.Decoder, b []byte, i i
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// IncrementalAlterConfigsResponseAlterConfigsResourceResponse is an element of
-// IncrementalAlterConfigsResponse.Responses.
-//
-//	field         versions  wire type
-//	ErrorCode     0+        int16
-//	ErrorMessage  0+        string, nullable
-//	ResourceType  0+        int8
-//	ResourceName  0+        string
-type IncrementalAlterConfigsResponseAlterConfigsResourceResponse struct {
-	// Error code for this resource; 0 means that all its changes are accepted.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null or
-	// empty when there is none.
-	//
-	// Can be null, default "".
-	ErrorMessage kwire.NullString
-
-	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
-	// 32 group.
-	ResourceType int8
-
-	// Resource name copied from the request.
-	ResourceName string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewIncrementalAlterConfigsResponseAlterConfigsResourceResponse returns an
-// IncrementalAlterConfigsResponseAlterConfigsResourceResponse with all fields
-// set to their defaults.
-func NewIncrementalAlterConfigsResponseAlterConfigsResourceResponse() *IncrementalAlterConfigsResponseAlterConfigsResourceResponse {
-	m := new(IncrementalAlterConfigsResponseAlterConfigsResourceResponse)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *IncrementalAlterConfigsResponseAlterConfigsResourceResponse) SetDefaults() {
-	*m = IncrementalAlterConfigsResponseAlterConfigsResourceResponse{
-		ErrorMessage: kwire.StringOf(""),
-	}
 }

@@ -35,6 +35,9 @@ import (
 //
 // Version 6 is unstable: its layout may still change.
 //
+// The zero value differs from the defaults in TransactionalId, ProducerId and
+// ProducerEpoch; see [NewInitProducerIdRequest].
+//
 //	field                 versions  wire type
 //	TransactionalId       0+        string, nullable
 //	TransactionTimeoutMs  0+        int32
@@ -82,6 +85,9 @@ type InitProducerIdRequest struct {
 
 // NewInitProducerIdRequest returns an InitProducerIdRequest with all fields
 // set to their defaults.
+//
+// The caller must still set TransactionalId: the broker rejects the default
+// "", so use an ID or null.
 func NewInitProducerIdRequest() *InitProducerIdRequest {
 	m := new(InitProducerIdRequest)
 	m.SetDefaults()
@@ -97,7 +103,7 @@ var initProducerIdRequestInfo = kwire.Info{
 	Unstable:       true,
 	FirstFlexible:  2,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -114,7 +120,7 @@ func (m *InitProducerIdRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *InitProducerIdRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&initProducerIdRequestInfo, version) {
+	if m == nil || version < 0 || version > 6 {
 		return dst, codec.Unsupported(&initProducerIdRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -134,7 +140,7 @@ func (m *InitProducerIdRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *InitProducerIdRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&initProducerIdRequestInfo, version) {
+	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&initProducerIdRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -30,6 +30,9 @@ import (
 // Version 6 adds the producer ID and epoch of a transaction that is kept open
 // (KIP-939).
 //
+// The zero value differs from the defaults in ProducerId, OngoingTxnProducerId
+// and OngoingTxnProducerEpoch; see [NewInitProducerIdResponse].
+//
 //	field                    versions  wire type
 //	ThrottleTimeMs           0+        int32
 //	ErrorCode                0+        int16
@@ -83,7 +86,7 @@ var initProducerIdResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        6,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -100,7 +103,7 @@ func (m *InitProducerIdResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *InitProducerIdResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&initProducerIdResponseInfo, version) {
+	if m == nil || version < 0 || version > 6 {
 		return dst, codec.Unsupported(&initProducerIdResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -120,7 +123,7 @@ func (m *InitProducerIdResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *InitProducerIdResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&initProducerIdResponseInfo, version) {
+	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&initProducerIdResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

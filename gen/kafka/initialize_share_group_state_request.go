@@ -28,6 +28,46 @@ type InitializeShareGroupStateRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// InitializeShareGroupStateRequestInitializeStateData is an element of
+// InitializeShareGroupStateRequest.Topics.
+//
+//	field       versions  wire type
+//	TopicId     0+        uuid
+//	Partitions  0+        []PartitionData
+type InitializeShareGroupStateRequestInitializeStateData struct {
+	// UUID of the topic that this entry describes.
+	TopicId kwire.UUID
+
+	// Partitions of this topic to initialize and where the group starts in
+	// each.
+	Partitions []InitializeShareGroupStateRequestPartitionData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// InitializeShareGroupStateRequestPartitionData is an element of
+// InitializeShareGroupStateRequestInitializeStateData.Partitions.
+//
+//	field        versions  wire type
+//	Partition    0+        int32
+//	StateEpoch   0+        int32
+//	StartOffset  0+        int64
+type InitializeShareGroupStateRequestPartitionData struct {
+	// Partition number within the topic, counted from 0.
+	Partition int32
+
+	// Epoch of this initialization, at least 0. The group coordinator uses the
+	// epoch of the group. The share coordinator rejects an epoch that is lower
+	// than the stored one.
+	StateEpoch int32
+
+	// First offset that the group should read; -1 to determine it when the
+	// partition is first used.
+	StartOffset int64
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewInitializeShareGroupStateRequest returns an
 // InitializeShareGroupStateRequest with all fields set to their defaults.
 func NewInitializeShareGroupStateRequest() *InitializeShareGroupStateRequest {
@@ -42,7 +82,7 @@ var initializeShareGroupStateRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -55,7 +95,7 @@ func (m *InitializeShareGroupStateRequest) SetDefaults() { *m = InitializeShareG
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *InitializeShareGroupStateRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&initializeShareGroupStateRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&initializeShareGroupStateRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -75,7 +115,7 @@ func (m *InitializeShareGroupStateRequest) Decode(src []byte, version int16) err
 
 // DecodeWith is like Decode but takes flags.
 func (m *InitializeShareGroupStateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&initializeShareGroupStateRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&initializeShareGroupStateRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -85,7 +125,31 @@ func (m *InitializeShareGroupStateRequest) DecodeWith(src []byte, version int16,
 	return d.End(src, i, &initializeShareGroupStateRequestInfo, version)
 }
 
-// initializeShareGroupStateRequestSlabs allocates the slices inside array elements, many at once.
+// NewInitializeShareGroupStateRequestInitializeStateData returns an
+// InitializeShareGroupStateRequestInitializeStateData with all fields set to
+// their defaults.
+func NewInitializeShareGroupStateRequestInitializeStateData() *InitializeShareGroupStateRequestInitializeStateData {
+	return new(InitializeShareGroupStateRequestInitializeStateData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *InitializeShareGroupStateRequestInitializeStateData) SetDefaults() {
+	*m = InitializeShareGroupStateRequestInitializeStateData{}
+}
+
+// NewInitializeShareGroupStateRequestPartitionData returns an
+// InitializeShareGroupStateRequestPartitionData with all fields set to their
+// defaults.
+func NewInitializeShareGroupStateRequestPartitionData() *InitializeShareGroupStateRequestPartitionData {
+	return new(InitializeShareGroupStateRequestPartitionData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *InitializeShareGroupStateRequestPartitionData) SetDefaults() {
+	*m = InitializeShareGroupStateRequestPartitionData{}
+}
+
+// initializeShareGroupStateRequestSlabs batches the allocations of nested slices.
 type initializeShareGroupStateRequestSlabs struct {
 	initializeShareGroupStateRequestPartitionDataList codec.Slab[InitializeShareGroupStateRequestPartitionData]
 }
@@ -109,6 +173,8 @@ func (m *InitializeShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i 
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]InitializeShareGroupStateRequestInitializeStateData, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -117,35 +183,6 @@ func (m *InitializeShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// InitializeShareGroupStateRequestInitializeStateData is an element of
-// InitializeShareGroupStateRequest.Topics.
-//
-//	field       versions  wire type
-//	TopicId     0+        uuid
-//	Partitions  0+        []PartitionData
-type InitializeShareGroupStateRequestInitializeStateData struct {
-	// UUID of the topic that this entry describes.
-	TopicId kwire.UUID
-
-	// Partitions of this topic to initialize and where the group starts in
-	// each.
-	Partitions []InitializeShareGroupStateRequestPartitionData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewInitializeShareGroupStateRequestInitializeStateData returns an
-// InitializeShareGroupStateRequestInitializeStateData with all fields set to
-// their defaults.
-func NewInitializeShareGroupStateRequestInitializeStateData() *InitializeShareGroupStateRequestInitializeStateData {
-	return new(InitializeShareGroupStateRequestInitializeStateData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *InitializeShareGroupStateRequestInitializeStateData) SetDefaults() {
-	*m = InitializeShareGroupStateRequestInitializeStateData{}
 }
 
 func (m *InitializeShareGroupStateRequestInitializeStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -195,39 +232,4 @@ func (m *InitializeShareGroupStateRequestInitializeStateData) decode(d *codec.De
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// InitializeShareGroupStateRequestPartitionData is an element of
-// InitializeShareGroupStateRequestInitializeStateData.Partitions.
-//
-//	field        versions  wire type
-//	Partition    0+        int32
-//	StateEpoch   0+        int32
-//	StartOffset  0+        int64
-type InitializeShareGroupStateRequestPartitionData struct {
-	// Partition number within the topic, counted from 0.
-	Partition int32
-
-	// Epoch of this initialization, at least 0. The group coordinator uses the
-	// epoch of the group. The share coordinator rejects an epoch that is lower
-	// than the stored one.
-	StateEpoch int32
-
-	// First offset that the group should read; -1 to determine it when the
-	// partition is first used.
-	StartOffset int64
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewInitializeShareGroupStateRequestPartitionData returns an
-// InitializeShareGroupStateRequestPartitionData with all fields set to their
-// defaults.
-func NewInitializeShareGroupStateRequestPartitionData() *InitializeShareGroupStateRequestPartitionData {
-	return new(InitializeShareGroupStateRequestPartitionData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *InitializeShareGroupStateRequestPartitionData) SetDefaults() {
-	*m = InitializeShareGroupStateRequestPartitionData{}
 }

@@ -28,6 +28,45 @@ type InitializeShareGroupStateResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// InitializeShareGroupStateResponseInitializeStateResult is an element of
+// InitializeShareGroupStateResponse.Results.
+//
+//	field       versions  wire type
+//	TopicId     0+        uuid
+//	Partitions  0+        []PartitionResult
+type InitializeShareGroupStateResponseInitializeStateResult struct {
+	// UUID of the topic that this entry describes.
+	TopicId kwire.UUID
+
+	// Outcome for each partition of this topic.
+	Partitions []InitializeShareGroupStateResponsePartitionResult
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// InitializeShareGroupStateResponsePartitionResult is an element of
+// InitializeShareGroupStateResponseInitializeStateResult.Partitions.
+//
+//	field         versions  wire type
+//	Partition     0+        int32
+//	ErrorCode     0+        int16
+//	ErrorMessage  0+        string, nullable
+type InitializeShareGroupStateResponsePartitionResult struct {
+	// Partition number within the topic, counted from 0.
+	Partition int32
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Can be null, default null.
+	ErrorMessage kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewInitializeShareGroupStateResponse returns an
 // InitializeShareGroupStateResponse with all fields set to their defaults.
 func NewInitializeShareGroupStateResponse() *InitializeShareGroupStateResponse {
@@ -41,7 +80,7 @@ var initializeShareGroupStateResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -54,7 +93,7 @@ func (m *InitializeShareGroupStateResponse) SetDefaults() { *m = InitializeShare
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *InitializeShareGroupStateResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&initializeShareGroupStateResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&initializeShareGroupStateResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -74,7 +113,7 @@ func (m *InitializeShareGroupStateResponse) Decode(src []byte, version int16) er
 
 // DecodeWith is like Decode but takes flags.
 func (m *InitializeShareGroupStateResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&initializeShareGroupStateResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&initializeShareGroupStateResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -84,7 +123,31 @@ func (m *InitializeShareGroupStateResponse) DecodeWith(src []byte, version int16
 	return d.End(src, i, &initializeShareGroupStateResponseInfo, version)
 }
 
-// initializeShareGroupStateResponseSlabs allocates the slices inside array elements, many at once.
+// NewInitializeShareGroupStateResponseInitializeStateResult returns an
+// InitializeShareGroupStateResponseInitializeStateResult with all fields set
+// to their defaults.
+func NewInitializeShareGroupStateResponseInitializeStateResult() *InitializeShareGroupStateResponseInitializeStateResult {
+	return new(InitializeShareGroupStateResponseInitializeStateResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *InitializeShareGroupStateResponseInitializeStateResult) SetDefaults() {
+	*m = InitializeShareGroupStateResponseInitializeStateResult{}
+}
+
+// NewInitializeShareGroupStateResponsePartitionResult returns an
+// InitializeShareGroupStateResponsePartitionResult with all fields set to
+// their defaults.
+func NewInitializeShareGroupStateResponsePartitionResult() *InitializeShareGroupStateResponsePartitionResult {
+	return new(InitializeShareGroupStateResponsePartitionResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *InitializeShareGroupStateResponsePartitionResult) SetDefaults() {
+	*m = InitializeShareGroupStateResponsePartitionResult{}
+}
+
+// initializeShareGroupStateResponseSlabs batches the allocations of nested slices.
 type initializeShareGroupStateResponseSlabs struct {
 	initializeShareGroupStateResponsePartitionResultList codec.Slab[InitializeShareGroupStateResponsePartitionResult]
 }
@@ -103,6 +166,8 @@ func (m *InitializeShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results")
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = make([]InitializeShareGroupStateResponseInitializeStateResult, n)
+	} else if n > len(m.Results) {
+		clear(m.Results[len(m.Results):n])
 	}
 	m.Results = m.Results[:n]
 	for j := range m.Results {
@@ -111,34 +176,6 @@ func (m *InitializeShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// InitializeShareGroupStateResponseInitializeStateResult is an element of
-// InitializeShareGroupStateResponse.Results.
-//
-//	field       versions  wire type
-//	TopicId     0+        uuid
-//	Partitions  0+        []PartitionResult
-type InitializeShareGroupStateResponseInitializeStateResult struct {
-	// UUID of the topic that this entry describes.
-	TopicId kwire.UUID
-
-	// Outcome for each partition of this topic.
-	Partitions []InitializeShareGroupStateResponsePartitionResult
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewInitializeShareGroupStateResponseInitializeStateResult returns an
-// InitializeShareGroupStateResponseInitializeStateResult with all fields set
-// to their defaults.
-func NewInitializeShareGroupStateResponseInitializeStateResult() *InitializeShareGroupStateResponseInitializeStateResult {
-	return new(InitializeShareGroupStateResponseInitializeStateResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *InitializeShareGroupStateResponseInitializeStateResult) SetDefaults() {
-	*m = InitializeShareGroupStateResponseInitializeStateResult{}
 }
 
 func (m *InitializeShareGroupStateResponseInitializeStateResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -150,7 +187,7 @@ func (m *InitializeShareGroupStateResponseInitializeStateResult) encode(e *codec
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
@@ -187,39 +224,4 @@ func (m *InitializeShareGroupStateResponseInitializeStateResult) decode(d *codec
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// InitializeShareGroupStateResponsePartitionResult is an element of
-// InitializeShareGroupStateResponseInitializeStateResult.Partitions.
-//
-//	field         versions  wire type
-//	Partition     0+        int32
-//	ErrorCode     0+        int16
-//	ErrorMessage  0+        string, nullable
-type InitializeShareGroupStateResponsePartitionResult struct {
-	// Partition number within the topic, counted from 0.
-	Partition int32
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Can be null, default null.
-	ErrorMessage kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewInitializeShareGroupStateResponsePartitionResult returns an
-// InitializeShareGroupStateResponsePartitionResult with all fields set to
-// their defaults.
-func NewInitializeShareGroupStateResponsePartitionResult() *InitializeShareGroupStateResponsePartitionResult {
-	return new(InitializeShareGroupStateResponsePartitionResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *InitializeShareGroupStateResponsePartitionResult) SetDefaults() {
-	*m = InitializeShareGroupStateResponsePartitionResult{}
 }

@@ -33,6 +33,9 @@ import (
 //
 // Version 9 changes only the response (KIP-814).
 //
+// The zero value differs from the defaults in RebalanceTimeoutMs; see
+// [NewJoinGroupRequest].
+//
 //	field               versions  wire type
 //	GroupId             0+        string
 //	SessionTimeoutMs    0+        int32
@@ -83,6 +86,24 @@ type JoinGroupRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// JoinGroupRequestProtocol is an element of JoinGroupRequest.Protocols.
+//
+//	field     versions  wire type
+//	Name      0+        string
+//	Metadata  0+        bytes
+type JoinGroupRequestProtocol struct {
+	// Protocol name, for consumers that of an assignor such as range.
+	//
+	// Key of the element.
+	Name string
+
+	// Data about the member for this protocol, opaque to the broker; for
+	// consumers an encoded ConsumerProtocolSubscription.
+	Metadata []byte
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewJoinGroupRequest returns a JoinGroupRequest with all fields set to their
 // defaults.
 func NewJoinGroupRequest() *JoinGroupRequest {
@@ -99,7 +120,7 @@ var joinGroupRequestInfo = kwire.Info{
 	Highest:        9,
 	FirstFlexible:  6,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 6
 }
 
 // Info returns the name, API key and versions of the message.
@@ -114,7 +135,7 @@ func (m *JoinGroupRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *JoinGroupRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&joinGroupRequestInfo, version) {
+	if m == nil || version < 0 || version > 9 {
 		return dst, codec.Unsupported(&joinGroupRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -129,10 +150,9 @@ func (m *JoinGroupRequest) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *JoinGroupRequest) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&joinGroupRequestInfo, version) {
+	if m == nil || version < 0 || version > 9 {
 		return nil, codec.Unsupported(&joinGroupRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -147,7 +167,7 @@ func (m *JoinGroupRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *JoinGroupRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&joinGroupRequestInfo, version) {
+	if m == nil || version < 0 || version > 9 {
 		return codec.Unsupported(&joinGroupRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -155,6 +175,13 @@ func (m *JoinGroupRequest) DecodeWith(src []byte, version int16, flags kwire.Dec
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &joinGroupRequestInfo, version)
 }
+
+// NewJoinGroupRequestProtocol returns a JoinGroupRequestProtocol with all
+// fields set to their defaults.
+func NewJoinGroupRequestProtocol() *JoinGroupRequestProtocol { return new(JoinGroupRequestProtocol) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *JoinGroupRequestProtocol) SetDefaults() { *m = JoinGroupRequestProtocol{} }
 
 func (m *JoinGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	form := codec.FormOf(version >= 6)
@@ -255,28 +282,3 @@ func (m *JoinGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
-
-// JoinGroupRequestProtocol is an element of JoinGroupRequest.Protocols.
-//
-//	field     versions  wire type
-//	Name      0+        string
-//	Metadata  0+        bytes
-type JoinGroupRequestProtocol struct {
-	// Protocol name, for consumers that of an assignor such as range.
-	//
-	// Key of the element.
-	Name string
-
-	// Data about the member for this protocol, opaque to the broker; for
-	// consumers an encoded ConsumerProtocolSubscription.
-	Metadata []byte
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewJoinGroupRequestProtocol returns a JoinGroupRequestProtocol with all
-// fields set to their defaults.
-func NewJoinGroupRequestProtocol() *JoinGroupRequestProtocol { return new(JoinGroupRequestProtocol) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *JoinGroupRequestProtocol) SetDefaults() { *m = JoinGroupRequestProtocol{} }

@@ -36,6 +36,9 @@ import (
 //
 // Version 9 adds SkipAssignment (KIP-814).
 //
+// The zero value differs from the defaults in GenerationId and ProtocolName;
+// see [NewJoinGroupResponse].
+//
 //	field           versions  wire type
 //	ThrottleTimeMs  2+        int32
 //	ErrorCode       0+        int16
@@ -94,6 +97,29 @@ type JoinGroupResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// JoinGroupResponseMember is an element of JoinGroupResponse.Members.
+//
+//	field            versions  wire type
+//	MemberId         0+        string
+//	GroupInstanceId  5+        string, nullable
+//	Metadata         0+        bytes
+type JoinGroupResponseMember struct {
+	// ID under which the coordinator knows this member.
+	MemberId string
+
+	// Name that the operator gave to a static member (group.instance.id,
+	// KIP-345); null for a dynamic member.
+	//
+	// Versions 5+ (omitted in others), can be null, default null.
+	GroupInstanceId kwire.NullString
+
+	// Data about the member for the chosen protocol, from its JoinGroup
+	// request.
+	Metadata []byte
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewJoinGroupResponse returns a JoinGroupResponse with all fields set to
 // their defaults.
 func NewJoinGroupResponse() *JoinGroupResponse {
@@ -109,7 +135,7 @@ var joinGroupResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        9,
 	FirstFlexible:  6,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 6
 }
 
 // Info returns the name, API key and versions of the message.
@@ -125,7 +151,7 @@ func (m *JoinGroupResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *JoinGroupResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&joinGroupResponseInfo, version) {
+	if m == nil || version < 0 || version > 9 {
 		return dst, codec.Unsupported(&joinGroupResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -140,10 +166,9 @@ func (m *JoinGroupResponse) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *JoinGroupResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&joinGroupResponseInfo, version) {
+	if m == nil || version < 0 || version > 9 {
 		return nil, codec.Unsupported(&joinGroupResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -158,7 +183,7 @@ func (m *JoinGroupResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *JoinGroupResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&joinGroupResponseInfo, version) {
+	if m == nil || version < 0 || version > 9 {
 		return codec.Unsupported(&joinGroupResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -166,6 +191,13 @@ func (m *JoinGroupResponse) DecodeWith(src []byte, version int16, flags kwire.De
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &joinGroupResponseInfo, version)
 }
+
+// NewJoinGroupResponseMember returns a JoinGroupResponseMember with all fields
+// set to their defaults.
+func NewJoinGroupResponseMember() *JoinGroupResponseMember { return new(JoinGroupResponseMember) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *JoinGroupResponseMember) SetDefaults() { *m = JoinGroupResponseMember{} }
 
 func (m *JoinGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	form := codec.FormOf(version >= 6)
@@ -198,7 +230,7 @@ func (m *JoinGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
 			if version >= 5 {
-				b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId.Value...)
+				b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
 			}
 			b = codec.AppendClassicLen(b, len(elem.Metadata))
 			b = e.Content(b, elem.Metadata)
@@ -213,7 +245,7 @@ func (m *JoinGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []
 		for j, list := 0, m.Members; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
-			b = append(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId.Value...)
+			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
 			b = codec.AppendCompactLen(b, len(elem.Metadata))
 			b = e.Content(b, elem.Metadata)
 			b = e.UnknownTags(b, elem.UnknownTags)
@@ -283,33 +315,3 @@ func (m *JoinGroupResponse) decode(d *codec.Decoder, b []byte, i int, version in
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
-
-// JoinGroupResponseMember is an element of JoinGroupResponse.Members.
-//
-//	field            versions  wire type
-//	MemberId         0+        string
-//	GroupInstanceId  5+        string, nullable
-//	Metadata         0+        bytes
-type JoinGroupResponseMember struct {
-	// ID under which the coordinator knows this member.
-	MemberId string
-
-	// Name that the operator gave to a static member (group.instance.id,
-	// KIP-345); null for a dynamic member.
-	//
-	// Versions 5+ (omitted in others), can be null, default null.
-	GroupInstanceId kwire.NullString
-
-	// Data about the member for the chosen protocol, from its JoinGroup
-	// request.
-	Metadata []byte
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewJoinGroupResponseMember returns a JoinGroupResponseMember with all fields
-// set to their defaults.
-func NewJoinGroupResponseMember() *JoinGroupResponseMember { return new(JoinGroupResponseMember) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *JoinGroupResponseMember) SetDefaults() { *m = JoinGroupResponseMember{} }

@@ -38,6 +38,25 @@ type LeaderChangeMessage struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// LeaderChangeMessageVoter is an element of LeaderChangeMessage.Voters, and an
+// element of LeaderChangeMessage.GrantingVoters.
+//
+//	field             versions  wire type
+//	VoterId           0+        int32
+//	VoterDirectoryId  1+        uuid
+type LeaderChangeMessageVoter struct {
+	// Node ID of the controller that is a voter.
+	VoterId int32
+
+	// UUID of the log directory in which the voter keeps the metadata log
+	// (KIP-853).
+	//
+	// Versions 1+.
+	VoterDirectoryId kwire.UUID
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewLeaderChangeMessage returns a LeaderChangeMessage with all fields set to
 // their defaults.
 func NewLeaderChangeMessage() *LeaderChangeMessage { return new(LeaderChangeMessage) }
@@ -59,7 +78,7 @@ func (m *LeaderChangeMessage) SetDefaults() { *m = LeaderChangeMessage{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *LeaderChangeMessage) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&leaderChangeMessageInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&leaderChangeMessageInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -79,7 +98,7 @@ func (m *LeaderChangeMessage) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *LeaderChangeMessage) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&leaderChangeMessageInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&leaderChangeMessageInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -87,6 +106,13 @@ func (m *LeaderChangeMessage) DecodeWith(src []byte, version int16, flags kwire.
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &leaderChangeMessageInfo, version)
 }
+
+// NewLeaderChangeMessageVoter returns a LeaderChangeMessageVoter with all
+// fields set to their defaults.
+func NewLeaderChangeMessageVoter() *LeaderChangeMessageVoter { return new(LeaderChangeMessageVoter) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *LeaderChangeMessageVoter) SetDefaults() { *m = LeaderChangeMessageVoter{} }
 
 func (m *LeaderChangeMessage) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
@@ -133,32 +159,6 @@ func (m *LeaderChangeMessage) decode(d *codec.Decoder, b []byte, i int, version 
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// LeaderChangeMessageVoter is an element of LeaderChangeMessage.Voters, and an
-// element of LeaderChangeMessage.GrantingVoters.
-//
-//	field             versions  wire type
-//	VoterId           0+        int32
-//	VoterDirectoryId  1+        uuid
-type LeaderChangeMessageVoter struct {
-	// Node ID of the controller that is a voter.
-	VoterId int32
-
-	// UUID of the log directory in which the voter keeps the metadata log
-	// (KIP-853).
-	//
-	// Versions 1+.
-	VoterDirectoryId kwire.UUID
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewLeaderChangeMessageVoter returns a LeaderChangeMessageVoter with all
-// fields set to their defaults.
-func NewLeaderChangeMessageVoter() *LeaderChangeMessageVoter { return new(LeaderChangeMessageVoter) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *LeaderChangeMessageVoter) SetDefaults() { *m = LeaderChangeMessageVoter{} }
 
 func (m *LeaderChangeMessageVoter) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.VoterId))

@@ -44,6 +44,34 @@ type LeaveGroupRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// LeaveGroupRequestMemberIdentity is an element of LeaveGroupRequest.Members.
+//
+//	field            versions  wire type
+//	MemberId         3+        string
+//	GroupInstanceId  3+        string, nullable
+//	Reason           5+        string, nullable
+type LeaveGroupRequestMemberIdentity struct {
+	// ID that the coordinator gave to the member; empty to name a static member
+	// by GroupInstanceId alone.
+	//
+	// Versions 3+.
+	MemberId string
+
+	// Name that the operator gave to a static member (group.instance.id,
+	// KIP-345); null for a dynamic member.
+	//
+	// Versions 3+, can be null, default null.
+	GroupInstanceId kwire.NullString
+
+	// Reason why the member leaves, for the coordinator's log (KIP-800); null
+	// when none is given.
+	//
+	// Versions 5+ (omitted in others), can be null, default null.
+	Reason kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewLeaveGroupRequest returns a LeaveGroupRequest with all fields set to
 // their defaults.
 func NewLeaveGroupRequest() *LeaveGroupRequest { return new(LeaveGroupRequest) }
@@ -56,7 +84,7 @@ var leaveGroupRequestInfo = kwire.Info{
 	Highest:        5,
 	FirstFlexible:  4,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x01\x02", // header v1, then v2 from version 4
 }
 
 // Info returns the name, API key and versions of the message.
@@ -67,7 +95,7 @@ func (m *LeaveGroupRequest) SetDefaults() { *m = LeaveGroupRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *LeaveGroupRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&leaveGroupRequestInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return dst, codec.Unsupported(&leaveGroupRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -87,7 +115,7 @@ func (m *LeaveGroupRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *LeaveGroupRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&leaveGroupRequestInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&leaveGroupRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -95,6 +123,15 @@ func (m *LeaveGroupRequest) DecodeWith(src []byte, version int16, flags kwire.De
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &leaveGroupRequestInfo, version)
 }
+
+// NewLeaveGroupRequestMemberIdentity returns a LeaveGroupRequestMemberIdentity
+// with all fields set to their defaults.
+func NewLeaveGroupRequestMemberIdentity() *LeaveGroupRequestMemberIdentity {
+	return new(LeaveGroupRequestMemberIdentity)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *LeaveGroupRequestMemberIdentity) SetDefaults() { *m = LeaveGroupRequestMemberIdentity{} }
 
 func (m *LeaveGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	form := codec.FormOf(version >= 4)
@@ -112,7 +149,7 @@ func (m *LeaveGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []
 			for j, list := 0, m.Members; j < len(list); j++ {
 				elem := &list[j]
 				b = append(e.ClassicStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
-				b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId.Value...)
+				b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
 				if !elem.UnknownTags.IsEmpty() {
 					return e.InElement(e.NotFlexible(), "Members", j)
 				}
@@ -124,9 +161,9 @@ func (m *LeaveGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []
 			for j, list := 0, m.Members; j < len(list); j++ {
 				elem := &list[j]
 				b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
-				b = append(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId.Value...)
+				b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
 				if version >= 5 {
-					b = append(e.CompactStringLen(b, codec.NullStringLen(elem.Reason), "Reason"), elem.Reason.Value...)
+					b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Reason), "Reason"), elem.Reason)
 				}
 				b = e.UnknownTags(b, elem.UnknownTags)
 				if e.Failed() {
@@ -183,40 +220,3 @@ func (m *LeaveGroupRequest) decode(d *codec.Decoder, b []byte, i int, version in
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
-
-// LeaveGroupRequestMemberIdentity is an element of LeaveGroupRequest.Members.
-//
-//	field            versions  wire type
-//	MemberId         3+        string
-//	GroupInstanceId  3+        string, nullable
-//	Reason           5+        string, nullable
-type LeaveGroupRequestMemberIdentity struct {
-	// ID that the coordinator gave to the member; empty to name a static member
-	// by GroupInstanceId alone.
-	//
-	// Versions 3+.
-	MemberId string
-
-	// Name that the operator gave to a static member (group.instance.id,
-	// KIP-345); null for a dynamic member.
-	//
-	// Versions 3+, can be null, default null.
-	GroupInstanceId kwire.NullString
-
-	// Reason why the member leaves, for the coordinator's log (KIP-800); null
-	// when none is given.
-	//
-	// Versions 5+ (omitted in others), can be null, default null.
-	Reason kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewLeaveGroupRequestMemberIdentity returns a LeaveGroupRequestMemberIdentity
-// with all fields set to their defaults.
-func NewLeaveGroupRequestMemberIdentity() *LeaveGroupRequestMemberIdentity {
-	return new(LeaveGroupRequestMemberIdentity)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *LeaveGroupRequestMemberIdentity) SetDefaults() { *m = LeaveGroupRequestMemberIdentity{} }

@@ -49,6 +49,37 @@ type LeaveGroupResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// LeaveGroupResponseMemberResponse is an element of
+// LeaveGroupResponse.Members.
+//
+// The zero value differs from the defaults in GroupInstanceId; see
+// [NewLeaveGroupResponseMemberResponse].
+//
+//	field            versions  wire type
+//	MemberId         3+        string
+//	GroupInstanceId  3+        string, nullable
+//	ErrorCode        3+        int16
+type LeaveGroupResponseMemberResponse struct {
+	// ID of the member, copied from the request.
+	//
+	// Versions 3+.
+	MemberId string
+
+	// Name of the static member, copied from the request; null when the request
+	// has none.
+	//
+	// Versions 3+, can be null, default "".
+	GroupInstanceId kwire.NullString
+
+	// Error code for this member, for instance UNKNOWN_MEMBER_ID; 0 when it has
+	// left.
+	//
+	// Versions 3+.
+	ErrorCode kerror.Code
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewLeaveGroupResponse returns a LeaveGroupResponse with all fields set to
 // their defaults.
 func NewLeaveGroupResponse() *LeaveGroupResponse { return new(LeaveGroupResponse) }
@@ -60,7 +91,7 @@ var leaveGroupResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        5,
 	FirstFlexible:  4,
-	HeaderVersions: "\x00\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x00\x01", // header v0, then v1 from version 4
 }
 
 // Info returns the name, API key and versions of the message.
@@ -71,7 +102,7 @@ func (m *LeaveGroupResponse) SetDefaults() { *m = LeaveGroupResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *LeaveGroupResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&leaveGroupResponseInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return dst, codec.Unsupported(&leaveGroupResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -91,13 +122,28 @@ func (m *LeaveGroupResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *LeaveGroupResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&leaveGroupResponseInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&leaveGroupResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &leaveGroupResponseInfo, version)
+}
+
+// NewLeaveGroupResponseMemberResponse returns a
+// LeaveGroupResponseMemberResponse with all fields set to their defaults.
+func NewLeaveGroupResponseMemberResponse() *LeaveGroupResponseMemberResponse {
+	m := new(LeaveGroupResponseMemberResponse)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *LeaveGroupResponseMemberResponse) SetDefaults() {
+	*m = LeaveGroupResponseMemberResponse{
+		GroupInstanceId: kwire.StringOf(""),
+	}
 }
 
 func (m *LeaveGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -112,7 +158,7 @@ func (m *LeaveGroupResponse) encode(e *codec.Encoder, b []byte, version int16) [
 			for j, list := 0, m.Members; j < len(list); j++ {
 				elem := &list[j]
 				b = append(e.ClassicStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
-				b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId.Value...)
+				b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
 				b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
 				if !elem.UnknownTags.IsEmpty() {
 					return e.InElement(e.NotFlexible(), "Members", j)
@@ -125,7 +171,7 @@ func (m *LeaveGroupResponse) encode(e *codec.Encoder, b []byte, version int16) [
 			for j, list := 0, m.Members; j < len(list); j++ {
 				elem := &list[j]
 				b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
-				b = append(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId.Value...)
+				b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
 				b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
 				b = e.UnknownTags(b, elem.UnknownTags)
 				if e.Failed() {
@@ -187,47 +233,4 @@ func (m *LeaveGroupResponse) decode(d *codec.Decoder, b []byte, i int, version i
 		m.Members = nil
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// LeaveGroupResponseMemberResponse is an element of
-// LeaveGroupResponse.Members.
-//
-//	field            versions  wire type
-//	MemberId         3+        string
-//	GroupInstanceId  3+        string, nullable
-//	ErrorCode        3+        int16
-type LeaveGroupResponseMemberResponse struct {
-	// ID of the member, copied from the request.
-	//
-	// Versions 3+.
-	MemberId string
-
-	// Name of the static member, copied from the request; null when the request
-	// has none.
-	//
-	// Versions 3+, can be null, default "".
-	GroupInstanceId kwire.NullString
-
-	// Error code for this member, for instance UNKNOWN_MEMBER_ID; 0 when it has
-	// left.
-	//
-	// Versions 3+.
-	ErrorCode kerror.Code
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewLeaveGroupResponseMemberResponse returns a
-// LeaveGroupResponseMemberResponse with all fields set to their defaults.
-func NewLeaveGroupResponseMemberResponse() *LeaveGroupResponseMemberResponse {
-	m := new(LeaveGroupResponseMemberResponse)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *LeaveGroupResponseMemberResponse) SetDefaults() {
-	*m = LeaveGroupResponseMemberResponse{
-		GroupInstanceId: kwire.StringOf(""),
-	}
 }

@@ -45,7 +45,7 @@ var listConfigResourcesRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -56,7 +56,7 @@ func (m *ListConfigResourcesRequest) SetDefaults() { *m = ListConfigResourcesReq
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ListConfigResourcesRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&listConfigResourcesRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&listConfigResourcesRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -76,7 +76,7 @@ func (m *ListConfigResourcesRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ListConfigResourcesRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&listConfigResourcesRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&listConfigResourcesRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -37,6 +37,29 @@ type ListConfigResourcesResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ListConfigResourcesResponseConfigResource is an element of
+// ListConfigResourcesResponse.ConfigResources.
+//
+// The zero value differs from the defaults in ResourceType; see
+// [NewListConfigResourcesResponseConfigResource].
+//
+//	field         versions  wire type
+//	ResourceName  0+        string
+//	ResourceType  1+        int8
+type ListConfigResourcesResponseConfigResource struct {
+	// Name of the resource: a topic name, a node ID in digits, a group ID, or
+	// the name of a client metrics subscription.
+	ResourceName string
+
+	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
+	// 32 group.
+	//
+	// Versions 1+ (omitted in others), default 16.
+	ResourceType int8
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewListConfigResourcesResponse returns a ListConfigResourcesResponse with
 // all fields set to their defaults.
 func NewListConfigResourcesResponse() *ListConfigResourcesResponse {
@@ -50,7 +73,7 @@ var listConfigResourcesResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -61,7 +84,7 @@ func (m *ListConfigResourcesResponse) SetDefaults() { *m = ListConfigResourcesRe
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ListConfigResourcesResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&listConfigResourcesResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&listConfigResourcesResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -81,13 +104,29 @@ func (m *ListConfigResourcesResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ListConfigResourcesResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&listConfigResourcesResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&listConfigResourcesResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &listConfigResourcesResponseInfo, version)
+}
+
+// NewListConfigResourcesResponseConfigResource returns a
+// ListConfigResourcesResponseConfigResource with all fields set to their
+// defaults.
+func NewListConfigResourcesResponseConfigResource() *ListConfigResourcesResponseConfigResource {
+	m := new(ListConfigResourcesResponseConfigResource)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ListConfigResourcesResponseConfigResource) SetDefaults() {
+	*m = ListConfigResourcesResponseConfigResource{
+		ResourceType: 16,
+	}
 }
 
 func (m *ListConfigResourcesResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -137,40 +176,4 @@ func (m *ListConfigResourcesResponse) decode(d *codec.Decoder, b []byte, i int, 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ListConfigResourcesResponseConfigResource is an element of
-// ListConfigResourcesResponse.ConfigResources.
-//
-//	field         versions  wire type
-//	ResourceName  0+        string
-//	ResourceType  1+        int8
-type ListConfigResourcesResponseConfigResource struct {
-	// Name of the resource: a topic name, a node ID in digits, a group ID, or
-	// the name of a client metrics subscription.
-	ResourceName string
-
-	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
-	// 32 group.
-	//
-	// Versions 1+ (omitted in others), default 16.
-	ResourceType int8
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewListConfigResourcesResponseConfigResource returns a
-// ListConfigResourcesResponseConfigResource with all fields set to their
-// defaults.
-func NewListConfigResourcesResponseConfigResource() *ListConfigResourcesResponseConfigResource {
-	m := new(ListConfigResourcesResponseConfigResource)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ListConfigResourcesResponseConfigResource) SetDefaults() {
-	*m = ListConfigResourcesResponseConfigResource{
-		ResourceType: 16,
-	}
 }

@@ -56,7 +56,7 @@ type ListOffsetsRequest struct {
 	// Where readable data ends: at the high watermark with 0 (read
 	// uncommitted), at the last stable offset with 1 (read committed, KIP-98).
 	//
-	// Versions 2+.
+	// Versions 2+, see kenum.IsolationLevel for the values.
 	IsolationLevel int8
 
 	// Partitions to look up, grouped by topic.
@@ -71,8 +71,56 @@ type ListOffsetsRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ListOffsetsRequestTopic is an element of ListOffsetsRequest.Topics.
+//
+//	field       versions  wire type
+//	Name        1+        string
+//	Partitions  1+        []ListOffsetsPartition
+type ListOffsetsRequestTopic struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// Partitions of this topic to look up and what to find in each.
+	Partitions []ListOffsetsRequestPartition
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ListOffsetsRequestPartition is an element of
+// ListOffsetsRequestTopic.Partitions.
+//
+// The zero value differs from the defaults in CurrentLeaderEpoch; see
+// [NewListOffsetsRequestPartition].
+//
+//	field               versions  wire type
+//	PartitionIndex      1+        int32
+//	CurrentLeaderEpoch  4+        int32
+//	Timestamp           1+        int64
+type ListOffsetsRequestPartition struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Leader epoch that the client has for the partition, compared with the
+	// broker's (KIP-320); -1 skips the check.
+	//
+	// Versions 4+ (omitted in others), default -1.
+	CurrentLeaderEpoch int32
+
+	// Milliseconds since 1970: finds the first record at or after it. Special:
+	// -1 latest, -2 earliest, -3 largest timestamp (7+), -4 earliest local
+	// (8+), -5 last tiered (9+), -6 earliest not yet uploaded (11+).
+	//
+	// See kenum.OffsetSpec for the values.
+	Timestamp int64
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewListOffsetsRequest returns a ListOffsetsRequest with all fields set to
 // their defaults.
+//
+// The caller must still set ReplicaId: clients send -1; with the default 0,
+// the broker ignores IsolationLevel.
 func NewListOffsetsRequest() *ListOffsetsRequest { return new(ListOffsetsRequest) }
 
 var listOffsetsRequestInfo = kwire.Info{
@@ -83,7 +131,7 @@ var listOffsetsRequestInfo = kwire.Info{
 	Highest:        11,
 	FirstFlexible:  6,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 6
 }
 
 // Info returns the name, API key and versions of the message.
@@ -94,7 +142,7 @@ func (m *ListOffsetsRequest) SetDefaults() { *m = ListOffsetsRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ListOffsetsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&listOffsetsRequestInfo, version) {
+	if m == nil || version < 1 || version > 11 {
 		return dst, codec.Unsupported(&listOffsetsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -114,7 +162,7 @@ func (m *ListOffsetsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ListOffsetsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&listOffsetsRequestInfo, version) {
+	if m == nil || version < 1 || version > 11 {
 		return codec.Unsupported(&listOffsetsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -124,7 +172,29 @@ func (m *ListOffsetsRequest) DecodeWith(src []byte, version int16, flags kwire.D
 	return d.End(src, i, &listOffsetsRequestInfo, version)
 }
 
-// listOffsetsRequestSlabs allocates the slices inside array elements, many at once.
+// NewListOffsetsRequestTopic returns a ListOffsetsRequestTopic with all fields
+// set to their defaults.
+func NewListOffsetsRequestTopic() *ListOffsetsRequestTopic { return new(ListOffsetsRequestTopic) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *ListOffsetsRequestTopic) SetDefaults() { *m = ListOffsetsRequestTopic{} }
+
+// NewListOffsetsRequestPartition returns a ListOffsetsRequestPartition with
+// all fields set to their defaults.
+func NewListOffsetsRequestPartition() *ListOffsetsRequestPartition {
+	m := new(ListOffsetsRequestPartition)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ListOffsetsRequestPartition) SetDefaults() {
+	*m = ListOffsetsRequestPartition{
+		CurrentLeaderEpoch: -1,
+	}
+}
+
+// listOffsetsRequestSlabs batches the allocations of nested slices.
 type listOffsetsRequestSlabs struct {
 	listOffsetsRequestPartitionList codec.Slab[ListOffsetsRequestPartition]
 }
@@ -171,6 +241,8 @@ func (m *ListOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version i
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]ListOffsetsRequestTopic, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	if version <= 5 {
@@ -193,28 +265,6 @@ func (m *ListOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version i
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
-
-// ListOffsetsRequestTopic is an element of ListOffsetsRequest.Topics.
-//
-//	field       versions  wire type
-//	Name        1+        string
-//	Partitions  1+        []ListOffsetsPartition
-type ListOffsetsRequestTopic struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// Partitions of this topic to look up and what to find in each.
-	Partitions []ListOffsetsRequestPartition
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewListOffsetsRequestTopic returns a ListOffsetsRequestTopic with all fields
-// set to their defaults.
-func NewListOffsetsRequestTopic() *ListOffsetsRequestTopic { return new(ListOffsetsRequestTopic) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *ListOffsetsRequestTopic) SetDefaults() { *m = ListOffsetsRequestTopic{} }
 
 func (m *ListOffsetsRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -317,44 +367,4 @@ func (m *ListOffsetsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i i
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ListOffsetsRequestPartition is an element of
-// ListOffsetsRequestTopic.Partitions.
-//
-//	field               versions  wire type
-//	PartitionIndex      1+        int32
-//	CurrentLeaderEpoch  4+        int32
-//	Timestamp           1+        int64
-type ListOffsetsRequestPartition struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Leader epoch that the client has for the partition, compared with the
-	// broker's (KIP-320); -1 skips the check.
-	//
-	// Versions 4+ (omitted in others), default -1.
-	CurrentLeaderEpoch int32
-
-	// Milliseconds since 1970: finds the first record at or after it. Special:
-	// -1 latest, -2 earliest, -3 largest timestamp (7+), -4 earliest local
-	// (8+), -5 last tiered (9+), -6 earliest not yet uploaded (11+).
-	Timestamp int64
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewListOffsetsRequestPartition returns a ListOffsetsRequestPartition with
-// all fields set to their defaults.
-func NewListOffsetsRequestPartition() *ListOffsetsRequestPartition {
-	m := new(ListOffsetsRequestPartition)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ListOffsetsRequestPartition) SetDefaults() {
-	*m = ListOffsetsRequestPartition{
-		CurrentLeaderEpoch: -1,
-	}
 }

@@ -51,6 +51,61 @@ type ListOffsetsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ListOffsetsResponseTopicResponse is an element of
+// ListOffsetsResponse.Topics.
+//
+//	field       versions  wire type
+//	Name        1+        string
+//	Partitions  1+        []ListOffsetsPartitionResponse
+type ListOffsetsResponseTopicResponse struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// Offsets found in each partition of this topic.
+	Partitions []ListOffsetsResponsePartitionResponse
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ListOffsetsResponsePartitionResponse is an element of
+// ListOffsetsResponseTopicResponse.Partitions.
+//
+// The zero value differs from the defaults in Timestamp, Offset and
+// LeaderEpoch; see [NewListOffsetsResponsePartitionResponse].
+//
+//	field           versions  wire type
+//	PartitionIndex  1+        int32
+//	ErrorCode       1+        int16
+//	Timestamp       1+        int64
+//	Offset          1+        int64
+//	LeaderEpoch     4+        int32
+type ListOffsetsResponsePartitionResponse struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	// Timestamp of the record found, in milliseconds since 1970; -1 when no
+	// record matches or a position such as latest or earliest was requested.
+	//
+	// Default -1.
+	Timestamp int64
+
+	// Offset that answers the lookup; -1 when no record matches.
+	//
+	// Default -1.
+	Offset int64
+
+	// Leader epoch that the record at this offset was written in (KIP-320); -1
+	// when it is unknown.
+	//
+	// Versions 4+, default -1.
+	LeaderEpoch int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewListOffsetsResponse returns a ListOffsetsResponse with all fields set to
 // their defaults.
 func NewListOffsetsResponse() *ListOffsetsResponse { return new(ListOffsetsResponse) }
@@ -62,7 +117,7 @@ var listOffsetsResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        11,
 	FirstFlexible:  6,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 6
 }
 
 // Info returns the name, API key and versions of the message.
@@ -73,7 +128,7 @@ func (m *ListOffsetsResponse) SetDefaults() { *m = ListOffsetsResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ListOffsetsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&listOffsetsResponseInfo, version) {
+	if m == nil || version < 1 || version > 11 {
 		return dst, codec.Unsupported(&listOffsetsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -93,7 +148,7 @@ func (m *ListOffsetsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ListOffsetsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&listOffsetsResponseInfo, version) {
+	if m == nil || version < 1 || version > 11 {
 		return codec.Unsupported(&listOffsetsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -103,7 +158,33 @@ func (m *ListOffsetsResponse) DecodeWith(src []byte, version int16, flags kwire.
 	return d.End(src, i, &listOffsetsResponseInfo, version)
 }
 
-// listOffsetsResponseSlabs allocates the slices inside array elements, many at once.
+// NewListOffsetsResponseTopicResponse returns a
+// ListOffsetsResponseTopicResponse with all fields set to their defaults.
+func NewListOffsetsResponseTopicResponse() *ListOffsetsResponseTopicResponse {
+	return new(ListOffsetsResponseTopicResponse)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ListOffsetsResponseTopicResponse) SetDefaults() { *m = ListOffsetsResponseTopicResponse{} }
+
+// NewListOffsetsResponsePartitionResponse returns a
+// ListOffsetsResponsePartitionResponse with all fields set to their defaults.
+func NewListOffsetsResponsePartitionResponse() *ListOffsetsResponsePartitionResponse {
+	m := new(ListOffsetsResponsePartitionResponse)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ListOffsetsResponsePartitionResponse) SetDefaults() {
+	*m = ListOffsetsResponsePartitionResponse{
+		Timestamp:   -1,
+		Offset:      -1,
+		LeaderEpoch: -1,
+	}
+}
+
+// listOffsetsResponseSlabs batches the allocations of nested slices.
 type listOffsetsResponseSlabs struct {
 	listOffsetsResponsePartitionResponseList codec.Slab[ListOffsetsResponsePartitionResponse]
 }
@@ -140,6 +221,8 @@ func (m *ListOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version 
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]ListOffsetsResponseTopicResponse, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	if version <= 5 {
@@ -157,31 +240,6 @@ func (m *ListOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version 
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
-
-// ListOffsetsResponseTopicResponse is an element of
-// ListOffsetsResponse.Topics.
-//
-//	field       versions  wire type
-//	Name        1+        string
-//	Partitions  1+        []ListOffsetsPartitionResponse
-type ListOffsetsResponseTopicResponse struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// Offsets found in each partition of this topic.
-	Partitions []ListOffsetsResponsePartitionResponse
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewListOffsetsResponseTopicResponse returns a
-// ListOffsetsResponseTopicResponse with all fields set to their defaults.
-func NewListOffsetsResponseTopicResponse() *ListOffsetsResponseTopicResponse {
-	return new(ListOffsetsResponseTopicResponse)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ListOffsetsResponseTopicResponse) SetDefaults() { *m = ListOffsetsResponseTopicResponse{} }
 
 func (m *ListOffsetsResponseTopicResponse) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -295,57 +353,4 @@ func (m *ListOffsetsResponseTopicResponse) decodeFlexible(d *codec.Decoder, b []
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ListOffsetsResponsePartitionResponse is an element of
-// ListOffsetsResponseTopicResponse.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  1+        int32
-//	ErrorCode       1+        int16
-//	Timestamp       1+        int64
-//	Offset          1+        int64
-//	LeaderEpoch     4+        int32
-type ListOffsetsResponsePartitionResponse struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	// Timestamp of the record found, in milliseconds since 1970; -1 when no
-	// record matches or a position such as latest or earliest was requested.
-	//
-	// Default -1.
-	Timestamp int64
-
-	// Offset that answers the lookup; -1 when no record matches.
-	//
-	// Default -1.
-	Offset int64
-
-	// Leader epoch that the record at this offset was written in (KIP-320); -1
-	// when it is unknown.
-	//
-	// Versions 4+, default -1.
-	LeaderEpoch int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewListOffsetsResponsePartitionResponse returns a
-// ListOffsetsResponsePartitionResponse with all fields set to their defaults.
-func NewListOffsetsResponsePartitionResponse() *ListOffsetsResponsePartitionResponse {
-	m := new(ListOffsetsResponsePartitionResponse)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ListOffsetsResponsePartitionResponse) SetDefaults() {
-	*m = ListOffsetsResponsePartitionResponse{
-		Timestamp:   -1,
-		Offset:      -1,
-		LeaderEpoch: -1,
-	}
 }

@@ -15,6 +15,9 @@ import (
 // Lists reassignments of partitions to other brokers that are still in
 // progress (KIP-455).
 //
+// The zero value differs from the defaults in TimeoutMs; see
+// [NewListPartitionReassignmentsRequest].
+//
 //	field      versions  wire type
 //	TimeoutMs  0+        int32
 //	Topics     0+        []ListPartitionReassignmentsTopics, nullable
@@ -30,6 +33,23 @@ type ListPartitionReassignmentsRequest struct {
 	//
 	// Can be null, default null.
 	Topics []ListPartitionReassignmentsRequestTopics
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ListPartitionReassignmentsRequestTopics is an element of
+// ListPartitionReassignmentsRequest.Topics.
+//
+//	field             versions  wire type
+//	Name              0+        string
+//	PartitionIndexes  0+        []int32
+type ListPartitionReassignmentsRequestTopics struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// Numbers of the partitions to check; the response omits those without a
+	// reassignment.
+	PartitionIndexes []int32
 
 	UnknownTags kwire.Tags // not in the schema
 }
@@ -50,7 +70,7 @@ var listPartitionReassignmentsRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -67,7 +87,7 @@ func (m *ListPartitionReassignmentsRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ListPartitionReassignmentsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&listPartitionReassignmentsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&listPartitionReassignmentsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -87,7 +107,7 @@ func (m *ListPartitionReassignmentsRequest) Decode(src []byte, version int16) er
 
 // DecodeWith is like Decode but takes flags.
 func (m *ListPartitionReassignmentsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&listPartitionReassignmentsRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&listPartitionReassignmentsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -97,7 +117,19 @@ func (m *ListPartitionReassignmentsRequest) DecodeWith(src []byte, version int16
 	return d.End(src, i, &listPartitionReassignmentsRequestInfo, version)
 }
 
-// listPartitionReassignmentsRequestSlabs allocates the slices inside array elements, many at once.
+// NewListPartitionReassignmentsRequestTopics returns a
+// ListPartitionReassignmentsRequestTopics with all fields set to their
+// defaults.
+func NewListPartitionReassignmentsRequestTopics() *ListPartitionReassignmentsRequestTopics {
+	return new(ListPartitionReassignmentsRequestTopics)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ListPartitionReassignmentsRequestTopics) SetDefaults() {
+	*m = ListPartitionReassignmentsRequestTopics{}
+}
+
+// listPartitionReassignmentsRequestSlabs batches the allocations of nested slices.
 type listPartitionReassignmentsRequestSlabs struct {
 	int32s codec.Slab[int32]
 }
@@ -125,6 +157,8 @@ func (m *ListPartitionReassignmentsRequest) decode(d *codec.Decoder, b []byte, i
 	} else {
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = make([]ListPartitionReassignmentsRequestTopics, n)
+		} else if n > len(m.Topics) {
+			clear(m.Topics[len(m.Topics):n])
 		}
 		m.Topics = m.Topics[:n]
 	}
@@ -139,33 +173,4 @@ func (m *ListPartitionReassignmentsRequest) decode(d *codec.Decoder, b []byte, i
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ListPartitionReassignmentsRequestTopics is an element of
-// ListPartitionReassignmentsRequest.Topics.
-//
-//	field             versions  wire type
-//	Name              0+        string
-//	PartitionIndexes  0+        []int32
-type ListPartitionReassignmentsRequestTopics struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// Numbers of the partitions to check; the response omits those without a
-	// reassignment.
-	PartitionIndexes []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewListPartitionReassignmentsRequestTopics returns a
-// ListPartitionReassignmentsRequestTopics with all fields set to their
-// defaults.
-func NewListPartitionReassignmentsRequestTopics() *ListPartitionReassignmentsRequestTopics {
-	return new(ListPartitionReassignmentsRequestTopics)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ListPartitionReassignmentsRequestTopics) SetDefaults() {
-	*m = ListPartitionReassignmentsRequestTopics{}
 }

@@ -16,6 +16,9 @@ import (
 // Describes the reassignments that are still in progress for the requested
 // partitions (KIP-455).
 //
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewListPartitionReassignmentsResponse].
+//
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
@@ -41,6 +44,48 @@ type ListPartitionReassignmentsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ListPartitionReassignmentsResponseOngoingTopicReassignment is an element of
+// ListPartitionReassignmentsResponse.Topics.
+//
+//	field       versions  wire type
+//	Name        0+        string
+//	Partitions  0+        []OngoingPartitionReassignment
+type ListPartitionReassignmentsResponseOngoingTopicReassignment struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// Partitions of this topic that are being reassigned.
+	Partitions []ListPartitionReassignmentsResponseOngoingPartitionReassignment
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ListPartitionReassignmentsResponseOngoingPartitionReassignment is an element
+// of ListPartitionReassignmentsResponseOngoingTopicReassignment.Partitions.
+//
+//	field             versions  wire type
+//	PartitionIndex    0+        int32
+//	Replicas          0+        []int32
+//	AddingReplicas    0+        []int32
+//	RemovingReplicas  0+        []int32
+type ListPartitionReassignmentsResponseOngoingPartitionReassignment struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Node IDs of all current replicas of the partition, including new ones and
+	// those that will be removed.
+	Replicas []int32
+
+	// Node IDs of the brokers that get a new replica.
+	AddingReplicas []int32
+
+	// Node IDs of the brokers that lose their replica once the new ones have
+	// caught up.
+	RemovingReplicas []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewListPartitionReassignmentsResponse returns a
 // ListPartitionReassignmentsResponse with all fields set to their defaults.
 func NewListPartitionReassignmentsResponse() *ListPartitionReassignmentsResponse {
@@ -56,7 +101,7 @@ var listPartitionReassignmentsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -73,7 +118,7 @@ func (m *ListPartitionReassignmentsResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ListPartitionReassignmentsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&listPartitionReassignmentsResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&listPartitionReassignmentsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -93,7 +138,7 @@ func (m *ListPartitionReassignmentsResponse) Decode(src []byte, version int16) e
 
 // DecodeWith is like Decode but takes flags.
 func (m *ListPartitionReassignmentsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&listPartitionReassignmentsResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&listPartitionReassignmentsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -103,7 +148,31 @@ func (m *ListPartitionReassignmentsResponse) DecodeWith(src []byte, version int1
 	return d.End(src, i, &listPartitionReassignmentsResponseInfo, version)
 }
 
-// listPartitionReassignmentsResponseSlabs allocates the slices inside array elements, many at once.
+// NewListPartitionReassignmentsResponseOngoingTopicReassignment returns a
+// ListPartitionReassignmentsResponseOngoingTopicReassignment with all fields
+// set to their defaults.
+func NewListPartitionReassignmentsResponseOngoingTopicReassignment() *ListPartitionReassignmentsResponseOngoingTopicReassignment {
+	return new(ListPartitionReassignmentsResponseOngoingTopicReassignment)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ListPartitionReassignmentsResponseOngoingTopicReassignment) SetDefaults() {
+	*m = ListPartitionReassignmentsResponseOngoingTopicReassignment{}
+}
+
+// NewListPartitionReassignmentsResponseOngoingPartitionReassignment returns a
+// ListPartitionReassignmentsResponseOngoingPartitionReassignment with all
+// fields set to their defaults.
+func NewListPartitionReassignmentsResponseOngoingPartitionReassignment() *ListPartitionReassignmentsResponseOngoingPartitionReassignment {
+	return new(ListPartitionReassignmentsResponseOngoingPartitionReassignment)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ListPartitionReassignmentsResponseOngoingPartitionReassignment) SetDefaults() {
+	*m = ListPartitionReassignmentsResponseOngoingPartitionReassignment{}
+}
+
+// listPartitionReassignmentsResponseSlabs batches the allocations of nested slices.
 type listPartitionReassignmentsResponseSlabs struct {
 	int32s                                                             codec.Slab[int32]
 	listPartitionReassignmentsResponseOngoingPartitionReassignmentList codec.Slab[ListPartitionReassignmentsResponseOngoingPartitionReassignment]
@@ -134,6 +203,8 @@ func (m *ListPartitionReassignmentsResponse) decode(d *codec.Decoder, b []byte, 
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]ListPartitionReassignmentsResponseOngoingTopicReassignment, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -142,34 +213,6 @@ func (m *ListPartitionReassignmentsResponse) decode(d *codec.Decoder, b []byte, 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ListPartitionReassignmentsResponseOngoingTopicReassignment is an element of
-// ListPartitionReassignmentsResponse.Topics.
-//
-//	field       versions  wire type
-//	Name        0+        string
-//	Partitions  0+        []OngoingPartitionReassignment
-type ListPartitionReassignmentsResponseOngoingTopicReassignment struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// Partitions of this topic that are being reassigned.
-	Partitions []ListPartitionReassignmentsResponseOngoingPartitionReassignment
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewListPartitionReassignmentsResponseOngoingTopicReassignment returns a
-// ListPartitionReassignmentsResponseOngoingTopicReassignment with all fields
-// set to their defaults.
-func NewListPartitionReassignmentsResponseOngoingTopicReassignment() *ListPartitionReassignmentsResponseOngoingTopicReassignment {
-	return new(ListPartitionReassignmentsResponseOngoingTopicReassignment)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ListPartitionReassignmentsResponseOngoingTopicReassignment) SetDefaults() {
-	*m = ListPartitionReassignmentsResponseOngoingTopicReassignment{}
 }
 
 func (m *ListPartitionReassignmentsResponseOngoingTopicReassignment) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -198,6 +241,8 @@ func (m *ListPartitionReassignmentsResponseOngoingTopicReassignment) decode(d *c
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions")
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.listPartitionReassignmentsResponseOngoingPartitionReassignmentList.Make(n, groups, (len(b)-i)/8)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
 	}
 	m.Partitions = m.Partitions[:n]
 	partitionsLeft := codec.Groups(groups, len(m.Partitions))
@@ -218,42 +263,4 @@ func (m *ListPartitionReassignmentsResponseOngoingTopicReassignment) decode(d *c
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ListPartitionReassignmentsResponseOngoingPartitionReassignment is an element
-// of ListPartitionReassignmentsResponseOngoingTopicReassignment.Partitions.
-//
-//	field             versions  wire type
-//	PartitionIndex    0+        int32
-//	Replicas          0+        []int32
-//	AddingReplicas    0+        []int32
-//	RemovingReplicas  0+        []int32
-type ListPartitionReassignmentsResponseOngoingPartitionReassignment struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Node IDs of all current replicas of the partition, including new ones and
-	// those that will be removed.
-	Replicas []int32
-
-	// Node IDs of the brokers that get a new replica.
-	AddingReplicas []int32
-
-	// Node IDs of the brokers that lose their replica once the new ones have
-	// caught up.
-	RemovingReplicas []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewListPartitionReassignmentsResponseOngoingPartitionReassignment returns a
-// ListPartitionReassignmentsResponseOngoingPartitionReassignment with all
-// fields set to their defaults.
-func NewListPartitionReassignmentsResponseOngoingPartitionReassignment() *ListPartitionReassignmentsResponseOngoingPartitionReassignment {
-	return new(ListPartitionReassignmentsResponseOngoingPartitionReassignment)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ListPartitionReassignmentsResponseOngoingPartitionReassignment) SetDefaults() {
-	*m = ListPartitionReassignmentsResponseOngoingPartitionReassignment{}
 }

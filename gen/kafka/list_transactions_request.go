@@ -20,6 +20,9 @@ import (
 //
 // Version 2 adds TransactionalIdPattern (KIP-1152).
 //
+// The zero value differs from the defaults in DurationFilter; see
+// [NewListTransactionsRequest].
+//
 //	field                   versions  wire type
 //	StateFilters            0+        []string
 //	ProducerIdFilters       0+        []int64
@@ -64,7 +67,7 @@ var listTransactionsRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -79,7 +82,7 @@ func (m *ListTransactionsRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ListTransactionsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&listTransactionsRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&listTransactionsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -99,7 +102,7 @@ func (m *ListTransactionsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ListTransactionsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&listTransactionsRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&listTransactionsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

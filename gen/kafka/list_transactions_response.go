@@ -44,6 +44,29 @@ type ListTransactionsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ListTransactionsResponseTransactionState is an element of
+// ListTransactionsResponse.TransactionStates.
+//
+//	field             versions  wire type
+//	TransactionalId   0+        string
+//	ProducerId        0+        int64
+//	TransactionState  0+        string
+type ListTransactionsResponseTransactionState struct {
+	// Transactional ID from the producer's configuration (transactional.id).
+	TransactionalId string
+
+	// Producer ID that the transactional ID currently uses.
+	ProducerId int64
+
+	// Name of the state, such as Empty, Ongoing, PrepareCommit or
+	// CompleteCommit.
+	//
+	// See kenum.TransactionState for the values.
+	TransactionState string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewListTransactionsResponse returns a ListTransactionsResponse with all
 // fields set to their defaults.
 func NewListTransactionsResponse() *ListTransactionsResponse { return new(ListTransactionsResponse) }
@@ -55,7 +78,7 @@ var listTransactionsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        2,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -66,7 +89,7 @@ func (m *ListTransactionsResponse) SetDefaults() { *m = ListTransactionsResponse
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ListTransactionsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&listTransactionsResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&listTransactionsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -86,13 +109,25 @@ func (m *ListTransactionsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ListTransactionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&listTransactionsResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&listTransactionsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &listTransactionsResponseInfo, version)
+}
+
+// NewListTransactionsResponseTransactionState returns a
+// ListTransactionsResponseTransactionState with all fields set to their
+// defaults.
+func NewListTransactionsResponseTransactionState() *ListTransactionsResponseTransactionState {
+	return new(ListTransactionsResponseTransactionState)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ListTransactionsResponseTransactionState) SetDefaults() {
+	*m = ListTransactionsResponseTransactionState{}
 }
 
 func (m *ListTransactionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -143,37 +178,4 @@ func (m *ListTransactionsResponse) decode(d *codec.Decoder, b []byte, i int, ver
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ListTransactionsResponseTransactionState is an element of
-// ListTransactionsResponse.TransactionStates.
-//
-//	field             versions  wire type
-//	TransactionalId   0+        string
-//	ProducerId        0+        int64
-//	TransactionState  0+        string
-type ListTransactionsResponseTransactionState struct {
-	// Transactional ID from the producer's configuration (transactional.id).
-	TransactionalId string
-
-	// Producer ID that the transactional ID currently uses.
-	ProducerId int64
-
-	// Name of the state, such as Empty, Ongoing, PrepareCommit or
-	// CompleteCommit.
-	TransactionState string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewListTransactionsResponseTransactionState returns a
-// ListTransactionsResponseTransactionState with all fields set to their
-// defaults.
-func NewListTransactionsResponseTransactionState() *ListTransactionsResponseTransactionState {
-	return new(ListTransactionsResponseTransactionState)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ListTransactionsResponseTransactionState) SetDefaults() {
-	*m = ListTransactionsResponseTransactionState{}
 }

@@ -38,6 +38,9 @@ import (
 //
 // Version 13 changes only the response, which gets an error code (KIP-1102).
 //
+// The zero value differs from the defaults in Topics and
+// AllowAutoTopicCreation; see [NewMetadataRequest].
+//
 //	field                               versions  wire type
 //	Topics                              0+        []MetadataRequestTopic, nullable 1+
 //	AllowAutoTopicCreation              4+        bool
@@ -70,6 +73,30 @@ type MetadataRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// MetadataRequestTopic is an element of MetadataRequest.Topics.
+//
+// The zero value differs from the defaults in Name; see
+// [NewMetadataRequestTopic].
+//
+//	field    versions  wire type
+//	TopicId  10+       uuid
+//	Name     0+        string, nullable 10+
+type MetadataRequestTopic struct {
+	// UUID of the requested topic, since version 12; zero when Name identifies
+	// it (KIP-516).
+	//
+	// Versions 10+ (omitted in others).
+	TopicId kwire.UUID
+
+	// Name of the requested topic; null when TopicId identifies it, which is
+	// possible since version 12.
+	//
+	// Can be null in versions 10+, default "".
+	Name kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewMetadataRequest returns a MetadataRequest with all fields set to their
 // defaults.
 //
@@ -89,7 +116,7 @@ var metadataRequestInfo = kwire.Info{
 	Highest:        13,
 	FirstFlexible:  9,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 9
 }
 
 // Info returns the name, API key and versions of the message.
@@ -105,7 +132,7 @@ func (m *MetadataRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *MetadataRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&metadataRequestInfo, version) {
+	if m == nil || version < 0 || version > 13 {
 		return dst, codec.Unsupported(&metadataRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -125,13 +152,28 @@ func (m *MetadataRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *MetadataRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&metadataRequestInfo, version) {
+	if m == nil || version < 0 || version > 13 {
 		return codec.Unsupported(&metadataRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &metadataRequestInfo, version)
+}
+
+// NewMetadataRequestTopic returns a MetadataRequestTopic with all fields set
+// to their defaults.
+func NewMetadataRequestTopic() *MetadataRequestTopic {
+	m := new(MetadataRequestTopic)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *MetadataRequestTopic) SetDefaults() {
+	*m = MetadataRequestTopic{
+		Name: kwire.StringOf(""),
+	}
 }
 
 func (m *MetadataRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -160,7 +202,7 @@ func (m *MetadataRequest) encode(e *codec.Encoder, b []byte, version int16) []by
 			elem := &list[j]
 			if version >= 10 {
 				b = append(b, elem.TopicId[:]...)
-				b = append(e.CompactStringLen(b, codec.NullStringLen(elem.Name), "Name"), elem.Name.Value...)
+				b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Name), "Name"), elem.Name)
 			} else {
 				if !elem.Name.Valid {
 					return e.InElement(e.NotNullable("Name"), "Topics", j)
@@ -254,40 +296,4 @@ func (m *MetadataRequest) decode(d *codec.Decoder, b []byte, i int, version int1
 		m.IncludeTopicAuthorizedOperations = false
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// MetadataRequestTopic is an element of MetadataRequest.Topics.
-//
-//	field    versions  wire type
-//	TopicId  10+       uuid
-//	Name     0+        string, nullable 10+
-type MetadataRequestTopic struct {
-	// UUID of the requested topic, since version 12; zero when Name identifies
-	// it (KIP-516).
-	//
-	// Versions 10+ (omitted in others).
-	TopicId kwire.UUID
-
-	// Name of the requested topic; null when TopicId identifies it, which is
-	// possible since version 12.
-	//
-	// Can be null in versions 10+, default "".
-	Name kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewMetadataRequestTopic returns a MetadataRequestTopic with all fields set
-// to their defaults.
-func NewMetadataRequestTopic() *MetadataRequestTopic {
-	m := new(MetadataRequestTopic)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *MetadataRequestTopic) SetDefaults() {
-	*m = MetadataRequestTopic{
-		Name: kwire.StringOf(""),
-	}
 }

@@ -35,6 +35,9 @@ import (
 //
 // Version 10 identifies topics by TopicId instead of Name (KIP-848).
 //
+// The zero value differs from the defaults in GenerationIdOrMemberEpoch and
+// RetentionTimeMs; see [NewOffsetCommitRequest].
+//
 //	field                      versions  wire type
 //	GroupId                    2+        string
 //	GenerationIdOrMemberEpoch  2+        int32
@@ -75,142 +78,6 @@ type OffsetCommitRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewOffsetCommitRequest returns an OffsetCommitRequest with all fields set to
-// their defaults.
-func NewOffsetCommitRequest() *OffsetCommitRequest {
-	m := new(OffsetCommitRequest)
-	m.SetDefaults()
-	return m
-}
-
-var offsetCommitRequestInfo = kwire.Info{
-	Name:           "OffsetCommitRequest",
-	Kind:           kwire.KindRequest,
-	APIKey:         8,
-	Lowest:         2,
-	Highest:        10,
-	FirstFlexible:  8,
-	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x01\x01\x02",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*OffsetCommitRequest) Info() kwire.Info { return offsetCommitRequestInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetCommitRequest) SetDefaults() {
-	*m = OffsetCommitRequest{
-		GenerationIdOrMemberEpoch: -1,
-		RetentionTimeMs:           -1,
-	}
-}
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *OffsetCommitRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&offsetCommitRequestInfo, version) {
-		return dst, codec.Unsupported(&offsetCommitRequestInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &offsetCommitRequestInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *OffsetCommitRequest) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *OffsetCommitRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *OffsetCommitRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&offsetCommitRequestInfo, version) {
-		return codec.Unsupported(&offsetCommitRequestInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs offsetCommitRequestSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &offsetCommitRequestInfo, version)
-}
-
-// offsetCommitRequestSlabs allocates the slices inside array elements, many at once.
-type offsetCommitRequestSlabs struct {
-	offsetCommitRequestPartitionList codec.Slab[OffsetCommitRequestPartition]
-}
-
-func (m *OffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 8)
-	b = e.String(b, form, m.GroupId, "GroupId")
-	b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationIdOrMemberEpoch))
-	b = e.String(b, form, m.MemberId, "MemberId")
-	if version >= 7 {
-		b = e.NullString(b, form, m.GroupInstanceId, "GroupInstanceId")
-	} else {
-		e.Absent(m.GroupInstanceId.Valid, "GroupInstanceId")
-	}
-	if version <= 4 {
-		b = binary.BigEndian.AppendUint64(b, uint64(m.RetentionTimeMs))
-	}
-	b = codec.AppendLen(b, form, len(m.Topics))
-	if e.Failed() {
-		return b
-	}
-	if version <= 7 {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
-		}
-	} else {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
-		}
-	}
-	return e.Tags(b, form, m.UnknownTags)
-}
-
-func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitRequestSlabs) int {
-	form := codec.FormOf(version >= 8)
-	i = d.String(b, i, form, &m.GroupId, "GroupId")
-	m.GenerationIdOrMemberEpoch, i = d.Int32(b, i, "GenerationIdOrMemberEpoch")
-	i = d.String(b, i, form, &m.MemberId, "MemberId")
-	if version >= 7 {
-		i = d.NullString(b, i, form, &m.GroupInstanceId, "GroupInstanceId")
-	} else {
-		m.GroupInstanceId = kwire.NullString{}
-	}
-	if version <= 4 {
-		m.RetentionTimeMs, i = d.Int64(b, i, "RetentionTimeMs")
-	} else {
-		m.RetentionTimeMs = -1
-	}
-	n, i := d.ArrayLen(b, i, form, 2, "Topics")
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]OffsetCommitRequestTopic, n)
-	}
-	m.Topics = m.Topics[:n]
-	if version <= 7 {
-		for j := range m.Topics {
-			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-				return d.InElement(i, "Topics", j)
-			}
-		}
-	} else {
-		for j := range m.Topics {
-			if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-				return d.InElement(i, "Topics", j)
-			}
-		}
-	}
-	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
 // OffsetCommitRequestTopic is an element of OffsetCommitRequest.Topics.
 //
 //	field       versions  wire type
@@ -236,12 +103,248 @@ type OffsetCommitRequestTopic struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// OffsetCommitRequestPartition is an element of
+// OffsetCommitRequestTopic.Partitions.
+//
+// The zero value differs from the defaults in CommittedLeaderEpoch and
+// CommittedMetadata; see [NewOffsetCommitRequestPartition].
+//
+//	field                 versions  wire type
+//	PartitionIndex        2+        int32
+//	CommittedOffset       2+        int64
+//	CommittedLeaderEpoch  6+        int32
+//	CommittedMetadata     2+        string, nullable
+type OffsetCommitRequestPartition struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Offset at which the group continues, one after the last record it has
+	// processed.
+	CommittedOffset int64
+
+	// Leader epoch of the last record processed, with which a later reader
+	// detects a truncated log (KIP-320); -1 when it is unknown.
+	//
+	// Versions 6+ (omitted in others), default -1.
+	CommittedLeaderEpoch int32
+
+	// Text that the client stores with the offset for its own use; it can be
+	// null.
+	//
+	// Can be null, default "".
+	CommittedMetadata kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewOffsetCommitRequest returns an OffsetCommitRequest with all fields set to
+// their defaults.
+func NewOffsetCommitRequest() *OffsetCommitRequest {
+	m := new(OffsetCommitRequest)
+	m.SetDefaults()
+	return m
+}
+
+var offsetCommitRequestInfo = kwire.Info{
+	Name:           "OffsetCommitRequest",
+	Kind:           kwire.KindRequest,
+	APIKey:         8,
+	Lowest:         2,
+	Highest:        10,
+	FirstFlexible:  8,
+	Listeners:      "broker",
+	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 8
+}
+
+// Info returns the name, API key and versions of the message.
+func (*OffsetCommitRequest) Info() kwire.Info { return offsetCommitRequestInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetCommitRequest) SetDefaults() {
+	*m = OffsetCommitRequest{
+		GenerationIdOrMemberEpoch: -1,
+		RetentionTimeMs:           -1,
+	}
+}
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *OffsetCommitRequest) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 2 || version > 10 {
+		return dst, codec.Unsupported(&offsetCommitRequestInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &offsetCommitRequestInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *OffsetCommitRequest) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *OffsetCommitRequest) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *OffsetCommitRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 2 || version > 10 {
+		return codec.Unsupported(&offsetCommitRequestInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs offsetCommitRequestSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &offsetCommitRequestInfo, version)
+}
+
 // NewOffsetCommitRequestTopic returns an OffsetCommitRequestTopic with all
 // fields set to their defaults.
 func NewOffsetCommitRequestTopic() *OffsetCommitRequestTopic { return new(OffsetCommitRequestTopic) }
 
 // SetDefaults sets all fields to their defaults.
 func (m *OffsetCommitRequestTopic) SetDefaults() { *m = OffsetCommitRequestTopic{} }
+
+// NewOffsetCommitRequestPartition returns an OffsetCommitRequestPartition with
+// all fields set to their defaults.
+func NewOffsetCommitRequestPartition() *OffsetCommitRequestPartition {
+	m := new(OffsetCommitRequestPartition)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetCommitRequestPartition) SetDefaults() {
+	*m = OffsetCommitRequestPartition{
+		CommittedLeaderEpoch: -1,
+		CommittedMetadata:    kwire.StringOf(""),
+	}
+}
+
+// offsetCommitRequestSlabs batches the allocations of nested slices.
+type offsetCommitRequestSlabs struct {
+	offsetCommitRequestPartitionList codec.Slab[OffsetCommitRequestPartition]
+}
+
+func (m *OffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	form := codec.FormOf(version >= 8)
+	if version <= 7 {
+		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	} else {
+		b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationIdOrMemberEpoch))
+	if version <= 7 {
+		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+	} else {
+		b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+	}
+	if version == 7 {
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.GroupInstanceId), "GroupInstanceId"), m.GroupInstanceId)
+	}
+	if version >= 8 {
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.GroupInstanceId), "GroupInstanceId"), m.GroupInstanceId)
+	}
+	if version <= 6 {
+		e.Absent(m.GroupInstanceId.Valid, "GroupInstanceId")
+	}
+	if version <= 4 {
+		b = binary.BigEndian.AppendUint64(b, uint64(m.RetentionTimeMs))
+	}
+	if version <= 7 {
+		b = codec.AppendClassicLen(b, len(m.Topics))
+		if e.Failed() {
+			return b
+		}
+		for j := range m.Topics {
+			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
+				return e.InElement(b, "Topics", j)
+			}
+		}
+	} else {
+		b = codec.AppendCompactLen(b, len(m.Topics))
+		if e.Failed() {
+			return b
+		}
+		for j := range m.Topics {
+			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+				return e.InElement(b, "Topics", j)
+			}
+		}
+	}
+	if form == codec.Classic {
+		e.NoTags(m.UnknownTags)
+		return b
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitRequestSlabs) int {
+	form := codec.FormOf(version >= 8)
+	var n int
+	if version <= 7 {
+		i = d.ClassicString(b, i, &m.GroupId, "GroupId")
+	} else {
+		i = d.CompactString(b, i, &m.GroupId, "GroupId")
+	}
+	if i < 0 || len(b)-i < 4 {
+		return d.ShortRun(b, i, "GenerationIdOrMemberEpoch:4")
+	}
+	m.GenerationIdOrMemberEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+	i += 4
+	if version <= 7 {
+		i = d.ClassicString(b, i, &m.MemberId, "MemberId")
+	} else {
+		i = d.CompactString(b, i, &m.MemberId, "MemberId")
+	}
+	if version == 7 {
+		i = d.ClassicNullString(b, i, &m.GroupInstanceId, "GroupInstanceId")
+	}
+	if version >= 8 {
+		i = d.CompactNullString(b, i, &m.GroupInstanceId, "GroupInstanceId")
+	}
+	if version <= 6 {
+		m.GroupInstanceId = kwire.NullString{}
+	}
+	if version <= 4 {
+		if i < 0 || len(b)-i < 8 {
+			return d.ShortRun(b, i, "RetentionTimeMs:8")
+		}
+		m.RetentionTimeMs = int64(binary.BigEndian.Uint64(b[i:]))
+		i += 8
+	} else {
+		m.RetentionTimeMs = -1
+	}
+	if version <= 7 {
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
+		if n > cap(m.Topics) || m.Topics == nil {
+			m.Topics = codec.MakeOuter[OffsetCommitRequestTopic](n, &slabs.offsetCommitRequestPartitionList)
+		} else if n > len(m.Topics) {
+			clear(m.Topics[len(m.Topics):n])
+		}
+		m.Topics = m.Topics[:n]
+		for j := range m.Topics {
+			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+				return d.InElement(i, "Topics", j)
+			}
+		}
+	} else {
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
+		if n > cap(m.Topics) || m.Topics == nil {
+			m.Topics = codec.MakeOuter[OffsetCommitRequestTopic](n, &slabs.offsetCommitRequestPartitionList)
+		} else if n > len(m.Topics) {
+			clear(m.Topics[len(m.Topics):n])
+		}
+		m.Topics = m.Topics[:n]
+		for j := range m.Topics {
+			if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+				return d.InElement(i, "Topics", j)
+			}
+		}
+	}
+	return d.Tags(b, i, form, &m.UnknownTags)
+}
 
 func (m *OffsetCommitRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -258,7 +361,7 @@ func (m *OffsetCommitRequestTopic) encodeClassic(e *codec.Encoder, b []byte, ver
 		if version >= 6 {
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.CommittedLeaderEpoch))
 		}
-		b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.CommittedMetadata), "CommittedMetadata"), elem.CommittedMetadata.Value...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.CommittedMetadata), "CommittedMetadata"), elem.CommittedMetadata)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
@@ -323,7 +426,7 @@ func (m *OffsetCommitRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, ve
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
 		binary.BigEndian.PutUint32(p[12:], uint32(elem.CommittedLeaderEpoch))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.CommittedMetadata), "CommittedMetadata"), elem.CommittedMetadata.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.CommittedMetadata), "CommittedMetadata"), elem.CommittedMetadata)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
@@ -367,51 +470,4 @@ func (m *OffsetCommitRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// OffsetCommitRequestPartition is an element of
-// OffsetCommitRequestTopic.Partitions.
-//
-//	field                 versions  wire type
-//	PartitionIndex        2+        int32
-//	CommittedOffset       2+        int64
-//	CommittedLeaderEpoch  6+        int32
-//	CommittedMetadata     2+        string, nullable
-type OffsetCommitRequestPartition struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Offset at which the group continues, one after the last record it has
-	// processed.
-	CommittedOffset int64
-
-	// Leader epoch of the last record processed, with which a later reader
-	// detects a truncated log (KIP-320); -1 when it is unknown.
-	//
-	// Versions 6+ (omitted in others), default -1.
-	CommittedLeaderEpoch int32
-
-	// Text that the client stores with the offset for its own use; it can be
-	// null.
-	//
-	// Can be null, default "".
-	CommittedMetadata kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewOffsetCommitRequestPartition returns an OffsetCommitRequestPartition with
-// all fields set to their defaults.
-func NewOffsetCommitRequestPartition() *OffsetCommitRequestPartition {
-	m := new(OffsetCommitRequestPartition)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetCommitRequestPartition) SetDefaults() {
-	*m = OffsetCommitRequestPartition{
-		CommittedLeaderEpoch: -1,
-		CommittedMetadata:    kwire.StringOf(""),
-	}
 }

@@ -54,113 +54,6 @@ type OffsetCommitResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewOffsetCommitResponse returns an OffsetCommitResponse with all fields set
-// to their defaults.
-func NewOffsetCommitResponse() *OffsetCommitResponse { return new(OffsetCommitResponse) }
-
-var offsetCommitResponseInfo = kwire.Info{
-	Name:           "OffsetCommitResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         8,
-	Lowest:         2,
-	Highest:        10,
-	FirstFlexible:  8,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x00\x00\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*OffsetCommitResponse) Info() kwire.Info { return offsetCommitResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetCommitResponse) SetDefaults() { *m = OffsetCommitResponse{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *OffsetCommitResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&offsetCommitResponseInfo, version) {
-		return dst, codec.Unsupported(&offsetCommitResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &offsetCommitResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *OffsetCommitResponse) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *OffsetCommitResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *OffsetCommitResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&offsetCommitResponseInfo, version) {
-		return codec.Unsupported(&offsetCommitResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs offsetCommitResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &offsetCommitResponseInfo, version)
-}
-
-// offsetCommitResponseSlabs allocates the slices inside array elements, many at once.
-type offsetCommitResponseSlabs struct {
-	offsetCommitResponsePartitionList codec.Slab[OffsetCommitResponsePartition]
-}
-
-func (m *OffsetCommitResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 8)
-	if version >= 3 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	}
-	b = codec.AppendLen(b, form, len(m.Topics))
-	if version <= 7 {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
-		}
-	} else {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
-		}
-	}
-	return e.Tags(b, form, m.UnknownTags)
-}
-
-func (m *OffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitResponseSlabs) int {
-	form := codec.FormOf(version >= 8)
-	if version >= 3 {
-		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	} else {
-		m.ThrottleTimeMs = 0
-	}
-	n, i := d.ArrayLen(b, i, form, 2, "Topics")
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]OffsetCommitResponseTopic, n)
-	}
-	m.Topics = m.Topics[:n]
-	if version <= 7 {
-		for j := range m.Topics {
-			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-				return d.InElement(i, "Topics", j)
-			}
-		}
-	} else {
-		for j := range m.Topics {
-			if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-				return d.InElement(i, "Topics", j)
-			}
-		}
-	}
-	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
 // OffsetCommitResponseTopic is an element of OffsetCommitResponse.Topics.
 //
 //	field       versions  wire type
@@ -186,12 +79,163 @@ type OffsetCommitResponseTopic struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// OffsetCommitResponsePartition is an element of
+// OffsetCommitResponseTopic.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  2+        int32
+//	ErrorCode       2+        int16
+type OffsetCommitResponsePartition struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewOffsetCommitResponse returns an OffsetCommitResponse with all fields set
+// to their defaults.
+func NewOffsetCommitResponse() *OffsetCommitResponse { return new(OffsetCommitResponse) }
+
+var offsetCommitResponseInfo = kwire.Info{
+	Name:           "OffsetCommitResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         8,
+	Lowest:         2,
+	Highest:        10,
+	FirstFlexible:  8,
+	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 8
+}
+
+// Info returns the name, API key and versions of the message.
+func (*OffsetCommitResponse) Info() kwire.Info { return offsetCommitResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetCommitResponse) SetDefaults() { *m = OffsetCommitResponse{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *OffsetCommitResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 2 || version > 10 {
+		return dst, codec.Unsupported(&offsetCommitResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &offsetCommitResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *OffsetCommitResponse) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *OffsetCommitResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *OffsetCommitResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 2 || version > 10 {
+		return codec.Unsupported(&offsetCommitResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs offsetCommitResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &offsetCommitResponseInfo, version)
+}
+
 // NewOffsetCommitResponseTopic returns an OffsetCommitResponseTopic with all
 // fields set to their defaults.
 func NewOffsetCommitResponseTopic() *OffsetCommitResponseTopic { return new(OffsetCommitResponseTopic) }
 
 // SetDefaults sets all fields to their defaults.
 func (m *OffsetCommitResponseTopic) SetDefaults() { *m = OffsetCommitResponseTopic{} }
+
+// NewOffsetCommitResponsePartition returns an OffsetCommitResponsePartition
+// with all fields set to their defaults.
+func NewOffsetCommitResponsePartition() *OffsetCommitResponsePartition {
+	return new(OffsetCommitResponsePartition)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetCommitResponsePartition) SetDefaults() { *m = OffsetCommitResponsePartition{} }
+
+// offsetCommitResponseSlabs batches the allocations of nested slices.
+type offsetCommitResponseSlabs struct {
+	offsetCommitResponsePartitionList codec.Slab[OffsetCommitResponsePartition]
+}
+
+func (m *OffsetCommitResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	form := codec.FormOf(version >= 8)
+	if version >= 3 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	}
+	if version <= 7 {
+		b = codec.AppendClassicLen(b, len(m.Topics))
+		for j := range m.Topics {
+			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
+				return e.InElement(b, "Topics", j)
+			}
+		}
+	} else {
+		b = codec.AppendCompactLen(b, len(m.Topics))
+		for j := range m.Topics {
+			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+				return e.InElement(b, "Topics", j)
+			}
+		}
+	}
+	if form == codec.Classic {
+		e.NoTags(m.UnknownTags)
+		return b
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *OffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitResponseSlabs) int {
+	form := codec.FormOf(version >= 8)
+	var n int
+	if version >= 3 {
+		if len(b)-i < 4 {
+			return d.ShortRun(b, i, "ThrottleTimeMs:4")
+		}
+		m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
+		i += 4
+	} else {
+		m.ThrottleTimeMs = 0
+	}
+	if version <= 7 {
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
+		if n > cap(m.Topics) || m.Topics == nil {
+			m.Topics = codec.MakeOuter[OffsetCommitResponseTopic](n, &slabs.offsetCommitResponsePartitionList)
+		} else if n > len(m.Topics) {
+			clear(m.Topics[len(m.Topics):n])
+		}
+		m.Topics = m.Topics[:n]
+		for j := range m.Topics {
+			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+				return d.InElement(i, "Topics", j)
+			}
+		}
+	} else {
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
+		if n > cap(m.Topics) || m.Topics == nil {
+			m.Topics = codec.MakeOuter[OffsetCommitResponseTopic](n, &slabs.offsetCommitResponsePartitionList)
+		} else if n > len(m.Topics) {
+			clear(m.Topics[len(m.Topics):n])
+		}
+		m.Topics = m.Topics[:n]
+		for j := range m.Topics {
+			if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+				return d.InElement(i, "Topics", j)
+			}
+		}
+	}
+	return d.Tags(b, i, form, &m.UnknownTags)
+}
 
 func (m *OffsetCommitResponseTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -295,28 +339,3 @@ func (m *OffsetCommitResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// OffsetCommitResponsePartition is an element of
-// OffsetCommitResponseTopic.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  2+        int32
-//	ErrorCode       2+        int16
-type OffsetCommitResponsePartition struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewOffsetCommitResponsePartition returns an OffsetCommitResponsePartition
-// with all fields set to their defaults.
-func NewOffsetCommitResponsePartition() *OffsetCommitResponsePartition {
-	return new(OffsetCommitResponsePartition)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetCommitResponsePartition) SetDefaults() { *m = OffsetCommitResponsePartition{} }

@@ -25,6 +25,31 @@ type OffsetDeleteRequest struct {
 	Topics []OffsetDeleteRequestTopic
 }
 
+// OffsetDeleteRequestTopic is an element of OffsetDeleteRequest.Topics.
+//
+//	field       versions  wire type
+//	Name        0+        string
+//	Partitions  0+        []OffsetDeleteRequestPartition
+type OffsetDeleteRequestTopic struct {
+	// Name of the topic that this entry describes.
+	//
+	// Key of the element.
+	Name string
+
+	// Partitions of this topic whose committed offsets are deleted.
+	Partitions []OffsetDeleteRequestPartition
+}
+
+// OffsetDeleteRequestPartition is an element of
+// OffsetDeleteRequestTopic.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  0+        int32
+type OffsetDeleteRequestPartition struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+}
+
 // NewOffsetDeleteRequest returns an OffsetDeleteRequest with all fields set to
 // their defaults.
 func NewOffsetDeleteRequest() *OffsetDeleteRequest { return new(OffsetDeleteRequest) }
@@ -37,7 +62,7 @@ var offsetDeleteRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  1,
 	Listeners:      "broker",
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -48,7 +73,7 @@ func (m *OffsetDeleteRequest) SetDefaults() { *m = OffsetDeleteRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *OffsetDeleteRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&offsetDeleteRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&offsetDeleteRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -68,7 +93,7 @@ func (m *OffsetDeleteRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *OffsetDeleteRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&offsetDeleteRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&offsetDeleteRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -78,7 +103,23 @@ func (m *OffsetDeleteRequest) DecodeWith(src []byte, version int16, flags kwire.
 	return d.End(src, i, &offsetDeleteRequestInfo, version)
 }
 
-// offsetDeleteRequestSlabs allocates the slices inside array elements, many at once.
+// NewOffsetDeleteRequestTopic returns an OffsetDeleteRequestTopic with all
+// fields set to their defaults.
+func NewOffsetDeleteRequestTopic() *OffsetDeleteRequestTopic { return new(OffsetDeleteRequestTopic) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetDeleteRequestTopic) SetDefaults() { *m = OffsetDeleteRequestTopic{} }
+
+// NewOffsetDeleteRequestPartition returns an OffsetDeleteRequestPartition with
+// all fields set to their defaults.
+func NewOffsetDeleteRequestPartition() *OffsetDeleteRequestPartition {
+	return new(OffsetDeleteRequestPartition)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetDeleteRequestPartition) SetDefaults() { *m = OffsetDeleteRequestPartition{} }
+
+// offsetDeleteRequestSlabs batches the allocations of nested slices.
 type offsetDeleteRequestSlabs struct {
 	offsetDeleteRequestPartitionList codec.Slab[OffsetDeleteRequestPartition]
 }
@@ -102,6 +143,8 @@ func (m *OffsetDeleteRequest) decode(d *codec.Decoder, b []byte, i int, version 
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]OffsetDeleteRequestTopic, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -111,28 +154,6 @@ func (m *OffsetDeleteRequest) decode(d *codec.Decoder, b []byte, i int, version 
 	}
 	return i
 }
-
-// OffsetDeleteRequestTopic is an element of OffsetDeleteRequest.Topics.
-//
-//	field       versions  wire type
-//	Name        0+        string
-//	Partitions  0+        []OffsetDeleteRequestPartition
-type OffsetDeleteRequestTopic struct {
-	// Name of the topic that this entry describes.
-	//
-	// Key of the element.
-	Name string
-
-	// Partitions of this topic whose committed offsets are deleted.
-	Partitions []OffsetDeleteRequestPartition
-}
-
-// NewOffsetDeleteRequestTopic returns an OffsetDeleteRequestTopic with all
-// fields set to their defaults.
-func NewOffsetDeleteRequestTopic() *OffsetDeleteRequestTopic { return new(OffsetDeleteRequestTopic) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetDeleteRequestTopic) SetDefaults() { *m = OffsetDeleteRequestTopic{} }
 
 func (m *OffsetDeleteRequestTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -164,22 +185,3 @@ func (m *OffsetDeleteRequestTopic) decode(d *codec.Decoder, b []byte, i int, ver
 	}
 	return i
 }
-
-// OffsetDeleteRequestPartition is an element of
-// OffsetDeleteRequestTopic.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  0+        int32
-type OffsetDeleteRequestPartition struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-}
-
-// NewOffsetDeleteRequestPartition returns an OffsetDeleteRequestPartition with
-// all fields set to their defaults.
-func NewOffsetDeleteRequestPartition() *OffsetDeleteRequestPartition {
-	return new(OffsetDeleteRequestPartition)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetDeleteRequestPartition) SetDefaults() { *m = OffsetDeleteRequestPartition{} }

@@ -33,6 +33,38 @@ type OffsetDeleteResponse struct {
 	Topics []OffsetDeleteResponseTopic
 }
 
+// OffsetDeleteResponseTopic is an element of OffsetDeleteResponse.Topics.
+//
+//	field       versions  wire type
+//	Name        0+        string
+//	Partitions  0+        []OffsetDeleteResponsePartition
+type OffsetDeleteResponseTopic struct {
+	// Name of the topic that this entry describes.
+	//
+	// Key of the element.
+	Name string
+
+	// Outcome for each partition of this topic.
+	Partitions []OffsetDeleteResponsePartition
+}
+
+// OffsetDeleteResponsePartition is an element of
+// OffsetDeleteResponseTopic.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  0+        int32
+//	ErrorCode       0+        int16
+type OffsetDeleteResponsePartition struct {
+	// Partition number within the topic, counted from 0.
+	//
+	// Key of the element.
+	PartitionIndex int32
+
+	// Error code for this partition, GROUP_SUBSCRIBED_TO_TOPIC while members
+	// still read the topic; 0 when the offset was deleted.
+	ErrorCode kerror.Code
+}
+
 // NewOffsetDeleteResponse returns an OffsetDeleteResponse with all fields set
 // to their defaults.
 func NewOffsetDeleteResponse() *OffsetDeleteResponse { return new(OffsetDeleteResponse) }
@@ -44,7 +76,7 @@ var offsetDeleteResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  1,
-	HeaderVersions: "\x00",
+	HeaderVersions: "\x00", // header v0
 }
 
 // Info returns the name, API key and versions of the message.
@@ -55,7 +87,7 @@ func (m *OffsetDeleteResponse) SetDefaults() { *m = OffsetDeleteResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *OffsetDeleteResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&offsetDeleteResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&offsetDeleteResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -75,7 +107,7 @@ func (m *OffsetDeleteResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *OffsetDeleteResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&offsetDeleteResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&offsetDeleteResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -85,7 +117,23 @@ func (m *OffsetDeleteResponse) DecodeWith(src []byte, version int16, flags kwire
 	return d.End(src, i, &offsetDeleteResponseInfo, version)
 }
 
-// offsetDeleteResponseSlabs allocates the slices inside array elements, many at once.
+// NewOffsetDeleteResponseTopic returns an OffsetDeleteResponseTopic with all
+// fields set to their defaults.
+func NewOffsetDeleteResponseTopic() *OffsetDeleteResponseTopic { return new(OffsetDeleteResponseTopic) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetDeleteResponseTopic) SetDefaults() { *m = OffsetDeleteResponseTopic{} }
+
+// NewOffsetDeleteResponsePartition returns an OffsetDeleteResponsePartition
+// with all fields set to their defaults.
+func NewOffsetDeleteResponsePartition() *OffsetDeleteResponsePartition {
+	return new(OffsetDeleteResponsePartition)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetDeleteResponsePartition) SetDefaults() { *m = OffsetDeleteResponsePartition{} }
+
+// offsetDeleteResponseSlabs batches the allocations of nested slices.
 type offsetDeleteResponseSlabs struct {
 	offsetDeleteResponsePartitionList codec.Slab[OffsetDeleteResponsePartition]
 }
@@ -110,6 +158,8 @@ func (m *OffsetDeleteResponse) decode(d *codec.Decoder, b []byte, i int, version
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]OffsetDeleteResponseTopic, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -119,28 +169,6 @@ func (m *OffsetDeleteResponse) decode(d *codec.Decoder, b []byte, i int, version
 	}
 	return i
 }
-
-// OffsetDeleteResponseTopic is an element of OffsetDeleteResponse.Topics.
-//
-//	field       versions  wire type
-//	Name        0+        string
-//	Partitions  0+        []OffsetDeleteResponsePartition
-type OffsetDeleteResponseTopic struct {
-	// Name of the topic that this entry describes.
-	//
-	// Key of the element.
-	Name string
-
-	// Outcome for each partition of this topic.
-	Partitions []OffsetDeleteResponsePartition
-}
-
-// NewOffsetDeleteResponseTopic returns an OffsetDeleteResponseTopic with all
-// fields set to their defaults.
-func NewOffsetDeleteResponseTopic() *OffsetDeleteResponseTopic { return new(OffsetDeleteResponseTopic) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetDeleteResponseTopic) SetDefaults() { *m = OffsetDeleteResponseTopic{} }
 
 func (m *OffsetDeleteResponseTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -177,29 +205,3 @@ func (m *OffsetDeleteResponseTopic) decode(d *codec.Decoder, b []byte, i int, ve
 	}
 	return i
 }
-
-// OffsetDeleteResponsePartition is an element of
-// OffsetDeleteResponseTopic.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  0+        int32
-//	ErrorCode       0+        int16
-type OffsetDeleteResponsePartition struct {
-	// Partition number within the topic, counted from 0.
-	//
-	// Key of the element.
-	PartitionIndex int32
-
-	// Error code for this partition, GROUP_SUBSCRIBED_TO_TOPIC while members
-	// still read the topic; 0 when the offset was deleted.
-	ErrorCode kerror.Code
-}
-
-// NewOffsetDeleteResponsePartition returns an OffsetDeleteResponsePartition
-// with all fields set to their defaults.
-func NewOffsetDeleteResponsePartition() *OffsetDeleteResponsePartition {
-	return new(OffsetDeleteResponsePartition)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetDeleteResponsePartition) SetDefaults() { *m = OffsetDeleteResponsePartition{} }

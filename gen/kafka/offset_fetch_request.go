@@ -33,6 +33,9 @@ import (
 //
 // Version 10 identifies topics by TopicId instead of Name (KIP-848).
 //
+// The zero value differs from the defaults in Topics; see
+// [NewOffsetFetchRequest].
+//
 //	field          versions  wire type
 //	GroupId        1-7       string
 //	Topics         1-7       []OffsetFetchRequestTopic, nullable 2-7
@@ -64,6 +67,89 @@ type OffsetFetchRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// OffsetFetchRequestTopic is an element of OffsetFetchRequest.Topics.
+//
+//	field             versions  wire type
+//	Name              1-7       string
+//	PartitionIndexes  1-7       []int32
+type OffsetFetchRequestTopic struct {
+	// Name of the topic that this entry describes.
+	//
+	// Versions 1-7.
+	Name string
+
+	// Numbers of the partitions whose offsets are requested.
+	//
+	// Versions 1-7.
+	PartitionIndexes []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// OffsetFetchRequestGroup is an element of OffsetFetchRequest.Groups.
+//
+// The zero value differs from the defaults in MemberEpoch and Topics; see
+// [NewOffsetFetchRequestGroup].
+//
+//	field        versions  wire type
+//	GroupId      8+        string
+//	MemberId     9+        string, nullable
+//	MemberEpoch  9+        int32
+//	Topics       8+        []OffsetFetchRequestTopics, nullable
+type OffsetFetchRequestGroup struct {
+	// Group whose offsets are requested, by its group ID.
+	//
+	// Versions 8+.
+	GroupId string
+
+	// ID of the group member that sends the request (KIP-848); null from
+	// clients outside the group, such as tools for administrators.
+	//
+	// Versions 9+ (omitted in others), can be null, default null.
+	MemberId kwire.NullString
+
+	// Epoch of that member in the consumer protocol (KIP-848); -1 when the
+	// asking client is not such a member.
+	//
+	// Versions 9+ (omitted in others), default -1.
+	MemberEpoch int32
+
+	// Topics whose offsets are requested, one entry for each; null for all
+	// topics that the group has offsets for.
+	//
+	// Versions 8+, can be null, default empty.
+	Topics []OffsetFetchRequestTopics
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// OffsetFetchRequestTopics is an element of OffsetFetchRequestGroup.Topics.
+//
+//	field             versions  wire type
+//	Name              8-9       string
+//	TopicId           10+       uuid
+//	PartitionIndexes  8+        []int32
+type OffsetFetchRequestTopics struct {
+	// Name of the topic that this entry describes; later versions send TopicId
+	// instead.
+	//
+	// Versions 8-9 (omitted in others).
+	Name string
+
+	// UUID of the topic, sent in place of its name; a topic that is deleted and
+	// created again gets a new one (KIP-516).
+	//
+	// Versions 10+ (omitted in others).
+	TopicId kwire.UUID
+
+	// Numbers of the partitions whose offsets are requested.
+	//
+	// Versions 8+.
+	PartitionIndexes []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewOffsetFetchRequest returns an OffsetFetchRequest with all fields set to
 // their defaults.
 //
@@ -83,7 +169,7 @@ var offsetFetchRequestInfo = kwire.Info{
 	Highest:        10,
 	FirstFlexible:  6,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 6
 }
 
 // Info returns the name, API key and versions of the message.
@@ -98,7 +184,7 @@ func (m *OffsetFetchRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *OffsetFetchRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&offsetFetchRequestInfo, version) {
+	if m == nil || version < 1 || version > 10 {
 		return dst, codec.Unsupported(&offsetFetchRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -118,7 +204,7 @@ func (m *OffsetFetchRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *OffsetFetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&offsetFetchRequestInfo, version) {
+	if m == nil || version < 1 || version > 10 {
 		return codec.Unsupported(&offsetFetchRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -128,7 +214,40 @@ func (m *OffsetFetchRequest) DecodeWith(src []byte, version int16, flags kwire.D
 	return d.End(src, i, &offsetFetchRequestInfo, version)
 }
 
-// offsetFetchRequestSlabs allocates the slices inside array elements, many at once.
+// NewOffsetFetchRequestTopic returns an OffsetFetchRequestTopic with all
+// fields set to their defaults.
+func NewOffsetFetchRequestTopic() *OffsetFetchRequestTopic { return new(OffsetFetchRequestTopic) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetFetchRequestTopic) SetDefaults() { *m = OffsetFetchRequestTopic{} }
+
+// NewOffsetFetchRequestGroup returns an OffsetFetchRequestGroup with all
+// fields set to their defaults.
+//
+// By default, Topics is an empty array. To send null, which can mean all
+// instead of none, set it to nil.
+func NewOffsetFetchRequestGroup() *OffsetFetchRequestGroup {
+	m := new(OffsetFetchRequestGroup)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetFetchRequestGroup) SetDefaults() {
+	*m = OffsetFetchRequestGroup{
+		MemberEpoch: -1,
+		Topics:      []OffsetFetchRequestTopics{},
+	}
+}
+
+// NewOffsetFetchRequestTopics returns an OffsetFetchRequestTopics with all
+// fields set to their defaults.
+func NewOffsetFetchRequestTopics() *OffsetFetchRequestTopics { return new(OffsetFetchRequestTopics) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetFetchRequestTopics) SetDefaults() { *m = OffsetFetchRequestTopics{} }
+
+// offsetFetchRequestSlabs batches the allocations of nested slices.
 type offsetFetchRequestSlabs struct {
 	int32s                       codec.Slab[int32]
 	offsetFetchRequestTopicsList codec.Slab[OffsetFetchRequestTopics]
@@ -202,6 +321,8 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 		} else {
 			if n > cap(m.Topics) || m.Topics == nil {
 				m.Topics = make([]OffsetFetchRequestTopic, n)
+			} else if n > len(m.Topics) {
+				clear(m.Topics[len(m.Topics):n])
 			}
 			m.Topics = m.Topics[:n]
 		}
@@ -234,6 +355,8 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 		n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "Groups")
 		if n > cap(m.Groups) || m.Groups == nil {
 			m.Groups = make([]OffsetFetchRequestGroup, n)
+		} else if n > len(m.Groups) {
+			clear(m.Groups[len(m.Groups):n])
 		}
 		m.Groups = m.Groups[:n]
 		for j := range m.Groups {
@@ -250,89 +373,10 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
-// OffsetFetchRequestTopic is an element of OffsetFetchRequest.Topics.
-//
-//	field             versions  wire type
-//	Name              1-7       string
-//	PartitionIndexes  1-7       []int32
-type OffsetFetchRequestTopic struct {
-	// Name of the topic that this entry describes.
-	//
-	// Versions 1-7.
-	Name string
-
-	// Numbers of the partitions whose offsets are requested.
-	//
-	// Versions 1-7.
-	PartitionIndexes []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewOffsetFetchRequestTopic returns an OffsetFetchRequestTopic with all
-// fields set to their defaults.
-func NewOffsetFetchRequestTopic() *OffsetFetchRequestTopic { return new(OffsetFetchRequestTopic) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetFetchRequestTopic) SetDefaults() { *m = OffsetFetchRequestTopic{} }
-
-// OffsetFetchRequestGroup is an element of OffsetFetchRequest.Groups.
-//
-//	field        versions  wire type
-//	GroupId      8+        string
-//	MemberId     9+        string, nullable
-//	MemberEpoch  9+        int32
-//	Topics       8+        []OffsetFetchRequestTopics, nullable
-type OffsetFetchRequestGroup struct {
-	// Group whose offsets are requested, by its group ID.
-	//
-	// Versions 8+.
-	GroupId string
-
-	// ID of the group member that sends the request (KIP-848); null from
-	// clients outside the group, such as tools for administrators.
-	//
-	// Versions 9+ (omitted in others), can be null, default null.
-	MemberId kwire.NullString
-
-	// Epoch of that member in the consumer protocol (KIP-848); -1 when the
-	// asking client is not such a member.
-	//
-	// Versions 9+ (omitted in others), default -1.
-	MemberEpoch int32
-
-	// Topics whose offsets are requested, one entry for each; null for all
-	// topics that the group has offsets for.
-	//
-	// Versions 8+, can be null, default empty.
-	Topics []OffsetFetchRequestTopics
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewOffsetFetchRequestGroup returns an OffsetFetchRequestGroup with all
-// fields set to their defaults.
-//
-// By default, Topics is an empty array. To send null, which can mean all
-// instead of none, set it to nil.
-func NewOffsetFetchRequestGroup() *OffsetFetchRequestGroup {
-	m := new(OffsetFetchRequestGroup)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetFetchRequestGroup) SetDefaults() {
-	*m = OffsetFetchRequestGroup{
-		MemberEpoch: -1,
-		Topics:      []OffsetFetchRequestTopics{},
-	}
-}
-
 func (m *OffsetFetchRequestGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	if version >= 9 {
-		b = append(e.CompactStringLen(b, codec.NullStringLen(m.MemberId), "MemberId"), m.MemberId.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.MemberId), "MemberId"), m.MemberId)
 		b = binary.BigEndian.AppendUint32(b, uint32(m.MemberEpoch))
 	}
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Topics))
@@ -374,6 +418,8 @@ func (m *OffsetFetchRequestGroup) decode(d *codec.Decoder, b []byte, i int, vers
 	} else {
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = slabs.offsetFetchRequestTopicsList.Make(n, groups, (len(b)-i)/2)
+		} else if n > len(m.Topics) {
+			clear(m.Topics[len(m.Topics):n])
 		}
 		m.Topics = m.Topics[:n]
 	}
@@ -400,37 +446,3 @@ func (m *OffsetFetchRequestGroup) decode(d *codec.Decoder, b []byte, i int, vers
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// OffsetFetchRequestTopics is an element of OffsetFetchRequestGroup.Topics.
-//
-//	field             versions  wire type
-//	Name              8-9       string
-//	TopicId           10+       uuid
-//	PartitionIndexes  8+        []int32
-type OffsetFetchRequestTopics struct {
-	// Name of the topic that this entry describes; later versions send TopicId
-	// instead.
-	//
-	// Versions 8-9 (omitted in others).
-	Name string
-
-	// UUID of the topic, sent in place of its name; a topic that is deleted and
-	// created again gets a new one (KIP-516).
-	//
-	// Versions 10+ (omitted in others).
-	TopicId kwire.UUID
-
-	// Numbers of the partitions whose offsets are requested.
-	//
-	// Versions 8+.
-	PartitionIndexes []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewOffsetFetchRequestTopics returns an OffsetFetchRequestTopics with all
-// fields set to their defaults.
-func NewOffsetFetchRequestTopics() *OffsetFetchRequestTopics { return new(OffsetFetchRequestTopics) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetFetchRequestTopics) SetDefaults() { *m = OffsetFetchRequestTopics{} }

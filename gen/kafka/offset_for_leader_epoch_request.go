@@ -25,6 +25,9 @@ import (
 //
 // Version 4 switches to flexible encoding (KIP-482).
 //
+// The zero value differs from the defaults in ReplicaId; see
+// [NewOffsetForLeaderEpochRequest].
+//
 //	field      versions  wire type
 //	ReplicaId  3+        int32
 //	Topics     2+        []OffsetForLeaderTopic
@@ -37,6 +40,51 @@ type OffsetForLeaderEpochRequest struct {
 
 	// Partitions to look up, grouped by topic.
 	Topics []OffsetForLeaderEpochRequestOffsetForLeaderTopic
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// OffsetForLeaderEpochRequestOffsetForLeaderTopic is an element of
+// OffsetForLeaderEpochRequest.Topics.
+//
+//	field       versions  wire type
+//	Topic       2+        string
+//	Partitions  2+        []OffsetForLeaderPartition
+type OffsetForLeaderEpochRequestOffsetForLeaderTopic struct {
+	// Name of the topic that this entry describes.
+	//
+	// Key of the element.
+	Topic string
+
+	// Partitions of this topic to look up and the epoch to find in each.
+	Partitions []OffsetForLeaderEpochRequestOffsetForLeaderPartition
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// OffsetForLeaderEpochRequestOffsetForLeaderPartition is an element of
+// OffsetForLeaderEpochRequestOffsetForLeaderTopic.Partitions.
+//
+// The zero value differs from the defaults in CurrentLeaderEpoch; see
+// [NewOffsetForLeaderEpochRequestOffsetForLeaderPartition].
+//
+//	field               versions  wire type
+//	Partition           2+        int32
+//	CurrentLeaderEpoch  2+        int32
+//	LeaderEpoch         2+        int32
+type OffsetForLeaderEpochRequestOffsetForLeaderPartition struct {
+	// Partition number within the topic, counted from 0.
+	Partition int32
+
+	// Leader epoch that the client has for the partition (KIP-320). The error
+	// is FENCED_LEADER_EPOCH if it is too old, and UNKNOWN_LEADER_EPOCH if it
+	// is too new. -1 skips the check.
+	//
+	// Default -1.
+	CurrentLeaderEpoch int32
+
+	// Past or current leader epoch whose end is requested.
+	LeaderEpoch int32
 
 	UnknownTags kwire.Tags // not in the schema
 }
@@ -57,7 +105,7 @@ var offsetForLeaderEpochRequestInfo = kwire.Info{
 	Highest:        4,
 	FirstFlexible:  4,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x01\x02", // header v1, then v2 from version 4
 }
 
 // Info returns the name, API key and versions of the message.
@@ -72,7 +120,7 @@ func (m *OffsetForLeaderEpochRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *OffsetForLeaderEpochRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&offsetForLeaderEpochRequestInfo, version) {
+	if m == nil || version < 2 || version > 4 {
 		return dst, codec.Unsupported(&offsetForLeaderEpochRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -92,7 +140,7 @@ func (m *OffsetForLeaderEpochRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *OffsetForLeaderEpochRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&offsetForLeaderEpochRequestInfo, version) {
+	if m == nil || version < 2 || version > 4 {
 		return codec.Unsupported(&offsetForLeaderEpochRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -102,7 +150,35 @@ func (m *OffsetForLeaderEpochRequest) DecodeWith(src []byte, version int16, flag
 	return d.End(src, i, &offsetForLeaderEpochRequestInfo, version)
 }
 
-// offsetForLeaderEpochRequestSlabs allocates the slices inside array elements, many at once.
+// NewOffsetForLeaderEpochRequestOffsetForLeaderTopic returns an
+// OffsetForLeaderEpochRequestOffsetForLeaderTopic with all fields set to their
+// defaults.
+func NewOffsetForLeaderEpochRequestOffsetForLeaderTopic() *OffsetForLeaderEpochRequestOffsetForLeaderTopic {
+	return new(OffsetForLeaderEpochRequestOffsetForLeaderTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) SetDefaults() {
+	*m = OffsetForLeaderEpochRequestOffsetForLeaderTopic{}
+}
+
+// NewOffsetForLeaderEpochRequestOffsetForLeaderPartition returns an
+// OffsetForLeaderEpochRequestOffsetForLeaderPartition with all fields set to
+// their defaults.
+func NewOffsetForLeaderEpochRequestOffsetForLeaderPartition() *OffsetForLeaderEpochRequestOffsetForLeaderPartition {
+	m := new(OffsetForLeaderEpochRequestOffsetForLeaderPartition)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetForLeaderEpochRequestOffsetForLeaderPartition) SetDefaults() {
+	*m = OffsetForLeaderEpochRequestOffsetForLeaderPartition{
+		CurrentLeaderEpoch: -1,
+	}
+}
+
+// offsetForLeaderEpochRequestSlabs batches the allocations of nested slices.
 type offsetForLeaderEpochRequestSlabs struct {
 	offsetForLeaderEpochRequestOffsetForLeaderPartitionList codec.Slab[OffsetForLeaderEpochRequestOffsetForLeaderPartition]
 }
@@ -139,6 +215,8 @@ func (m *OffsetForLeaderEpochRequest) decode(d *codec.Decoder, b []byte, i int, 
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]OffsetForLeaderEpochRequestOffsetForLeaderTopic, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	if version <= 3 {
@@ -155,36 +233,6 @@ func (m *OffsetForLeaderEpochRequest) decode(d *codec.Decoder, b []byte, i int, 
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// OffsetForLeaderEpochRequestOffsetForLeaderTopic is an element of
-// OffsetForLeaderEpochRequest.Topics.
-//
-//	field       versions  wire type
-//	Topic       2+        string
-//	Partitions  2+        []OffsetForLeaderPartition
-type OffsetForLeaderEpochRequestOffsetForLeaderTopic struct {
-	// Name of the topic that this entry describes.
-	//
-	// Key of the element.
-	Topic string
-
-	// Partitions of this topic to look up and the epoch to find in each.
-	Partitions []OffsetForLeaderEpochRequestOffsetForLeaderPartition
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewOffsetForLeaderEpochRequestOffsetForLeaderTopic returns an
-// OffsetForLeaderEpochRequestOffsetForLeaderTopic with all fields set to their
-// defaults.
-func NewOffsetForLeaderEpochRequestOffsetForLeaderTopic() *OffsetForLeaderEpochRequestOffsetForLeaderTopic {
-	return new(OffsetForLeaderEpochRequestOffsetForLeaderTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) SetDefaults() {
-	*m = OffsetForLeaderEpochRequestOffsetForLeaderTopic{}
 }
 
 func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
@@ -277,44 +325,4 @@ func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) decodeFlexible(d *code
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// OffsetForLeaderEpochRequestOffsetForLeaderPartition is an element of
-// OffsetForLeaderEpochRequestOffsetForLeaderTopic.Partitions.
-//
-//	field               versions  wire type
-//	Partition           2+        int32
-//	CurrentLeaderEpoch  2+        int32
-//	LeaderEpoch         2+        int32
-type OffsetForLeaderEpochRequestOffsetForLeaderPartition struct {
-	// Partition number within the topic, counted from 0.
-	Partition int32
-
-	// Leader epoch that the client has for the partition (KIP-320). The error
-	// is FENCED_LEADER_EPOCH if it is too old, and UNKNOWN_LEADER_EPOCH if it
-	// is too new. -1 skips the check.
-	//
-	// Default -1.
-	CurrentLeaderEpoch int32
-
-	// Past or current leader epoch whose end is requested.
-	LeaderEpoch int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewOffsetForLeaderEpochRequestOffsetForLeaderPartition returns an
-// OffsetForLeaderEpochRequestOffsetForLeaderPartition with all fields set to
-// their defaults.
-func NewOffsetForLeaderEpochRequestOffsetForLeaderPartition() *OffsetForLeaderEpochRequestOffsetForLeaderPartition {
-	m := new(OffsetForLeaderEpochRequestOffsetForLeaderPartition)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetForLeaderEpochRequestOffsetForLeaderPartition) SetDefaults() {
-	*m = OffsetForLeaderEpochRequestOffsetForLeaderPartition{
-		CurrentLeaderEpoch: -1,
-	}
 }

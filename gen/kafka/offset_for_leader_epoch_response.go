@@ -40,6 +40,57 @@ type OffsetForLeaderEpochResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// OffsetForLeaderEpochResponseOffsetForLeaderTopicResult is an element of
+// OffsetForLeaderEpochResponse.Topics.
+//
+//	field       versions  wire type
+//	Topic       2+        string
+//	Partitions  2+        []EpochEndOffset
+type OffsetForLeaderEpochResponseOffsetForLeaderTopicResult struct {
+	// Name of the topic that this entry describes.
+	//
+	// Key of the element.
+	Topic string
+
+	// Ends of the epochs in each partition of this topic.
+	Partitions []OffsetForLeaderEpochResponseEpochEndOffset
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// OffsetForLeaderEpochResponseEpochEndOffset is an element of
+// OffsetForLeaderEpochResponseOffsetForLeaderTopicResult.Partitions.
+//
+// The zero value differs from the defaults in LeaderEpoch and EndOffset; see
+// [NewOffsetForLeaderEpochResponseEpochEndOffset].
+//
+//	field        versions  wire type
+//	ErrorCode    2+        int16
+//	Partition    2+        int32
+//	LeaderEpoch  2+        int32
+//	EndOffset    2+        int64
+type OffsetForLeaderEpochResponseEpochEndOffset struct {
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	// Partition number within the topic, counted from 0.
+	Partition int32
+
+	// Largest epoch in the leader's log that is not above the requested one
+	// (KIP-279); -1 when there is none.
+	//
+	// Default -1.
+	LeaderEpoch int32
+
+	// Offset that follows the last record of that epoch in the leader's log; -1
+	// when the epoch is unknown.
+	//
+	// Default -1.
+	EndOffset int64
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewOffsetForLeaderEpochResponse returns an OffsetForLeaderEpochResponse with
 // all fields set to their defaults.
 func NewOffsetForLeaderEpochResponse() *OffsetForLeaderEpochResponse {
@@ -53,7 +104,7 @@ var offsetForLeaderEpochResponseInfo = kwire.Info{
 	Lowest:         2,
 	Highest:        4,
 	FirstFlexible:  4,
-	HeaderVersions: "\x00\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x00\x01", // header v0, then v1 from version 4
 }
 
 // Info returns the name, API key and versions of the message.
@@ -64,7 +115,7 @@ func (m *OffsetForLeaderEpochResponse) SetDefaults() { *m = OffsetForLeaderEpoch
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *OffsetForLeaderEpochResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&offsetForLeaderEpochResponseInfo, version) {
+	if m == nil || version < 2 || version > 4 {
 		return dst, codec.Unsupported(&offsetForLeaderEpochResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -84,7 +135,7 @@ func (m *OffsetForLeaderEpochResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *OffsetForLeaderEpochResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&offsetForLeaderEpochResponseInfo, version) {
+	if m == nil || version < 2 || version > 4 {
 		return codec.Unsupported(&offsetForLeaderEpochResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -94,7 +145,36 @@ func (m *OffsetForLeaderEpochResponse) DecodeWith(src []byte, version int16, fla
 	return d.End(src, i, &offsetForLeaderEpochResponseInfo, version)
 }
 
-// offsetForLeaderEpochResponseSlabs allocates the slices inside array elements, many at once.
+// NewOffsetForLeaderEpochResponseOffsetForLeaderTopicResult returns an
+// OffsetForLeaderEpochResponseOffsetForLeaderTopicResult with all fields set
+// to their defaults.
+func NewOffsetForLeaderEpochResponseOffsetForLeaderTopicResult() *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult {
+	return new(OffsetForLeaderEpochResponseOffsetForLeaderTopicResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) SetDefaults() {
+	*m = OffsetForLeaderEpochResponseOffsetForLeaderTopicResult{}
+}
+
+// NewOffsetForLeaderEpochResponseEpochEndOffset returns an
+// OffsetForLeaderEpochResponseEpochEndOffset with all fields set to their
+// defaults.
+func NewOffsetForLeaderEpochResponseEpochEndOffset() *OffsetForLeaderEpochResponseEpochEndOffset {
+	m := new(OffsetForLeaderEpochResponseEpochEndOffset)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetForLeaderEpochResponseEpochEndOffset) SetDefaults() {
+	*m = OffsetForLeaderEpochResponseEpochEndOffset{
+		LeaderEpoch: -1,
+		EndOffset:   -1,
+	}
+}
+
+// offsetForLeaderEpochResponseSlabs batches the allocations of nested slices.
 type offsetForLeaderEpochResponseSlabs struct {
 	offsetForLeaderEpochResponseEpochEndOffsetList codec.Slab[OffsetForLeaderEpochResponseEpochEndOffset]
 }
@@ -125,6 +205,8 @@ func (m *OffsetForLeaderEpochResponse) decode(d *codec.Decoder, b []byte, i int,
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]OffsetForLeaderEpochResponseOffsetForLeaderTopicResult, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	if version <= 3 {
@@ -141,36 +223,6 @@ func (m *OffsetForLeaderEpochResponse) decode(d *codec.Decoder, b []byte, i int,
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// OffsetForLeaderEpochResponseOffsetForLeaderTopicResult is an element of
-// OffsetForLeaderEpochResponse.Topics.
-//
-//	field       versions  wire type
-//	Topic       2+        string
-//	Partitions  2+        []EpochEndOffset
-type OffsetForLeaderEpochResponseOffsetForLeaderTopicResult struct {
-	// Name of the topic that this entry describes.
-	//
-	// Key of the element.
-	Topic string
-
-	// Ends of the epochs in each partition of this topic.
-	Partitions []OffsetForLeaderEpochResponseEpochEndOffset
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewOffsetForLeaderEpochResponseOffsetForLeaderTopicResult returns an
-// OffsetForLeaderEpochResponseOffsetForLeaderTopicResult with all fields set
-// to their defaults.
-func NewOffsetForLeaderEpochResponseOffsetForLeaderTopicResult() *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult {
-	return new(OffsetForLeaderEpochResponseOffsetForLeaderTopicResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) SetDefaults() {
-	*m = OffsetForLeaderEpochResponseOffsetForLeaderTopicResult{}
 }
 
 func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
@@ -267,51 +319,4 @@ func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) decodeFlexible(
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// OffsetForLeaderEpochResponseEpochEndOffset is an element of
-// OffsetForLeaderEpochResponseOffsetForLeaderTopicResult.Partitions.
-//
-//	field        versions  wire type
-//	ErrorCode    2+        int16
-//	Partition    2+        int32
-//	LeaderEpoch  2+        int32
-//	EndOffset    2+        int64
-type OffsetForLeaderEpochResponseEpochEndOffset struct {
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	// Partition number within the topic, counted from 0.
-	Partition int32
-
-	// Largest epoch in the leader's log that is not above the requested one
-	// (KIP-279); -1 when there is none.
-	//
-	// Default -1.
-	LeaderEpoch int32
-
-	// Offset that follows the last record of that epoch in the leader's log; -1
-	// when the epoch is unknown.
-	//
-	// Default -1.
-	EndOffset int64
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewOffsetForLeaderEpochResponseEpochEndOffset returns an
-// OffsetForLeaderEpochResponseEpochEndOffset with all fields set to their
-// defaults.
-func NewOffsetForLeaderEpochResponseEpochEndOffset() *OffsetForLeaderEpochResponseEpochEndOffset {
-	m := new(OffsetForLeaderEpochResponseEpochEndOffset)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetForLeaderEpochResponseEpochEndOffset) SetDefaults() {
-	*m = OffsetForLeaderEpochResponseEpochEndOffset{
-		LeaderEpoch: -1,
-		EndOffset:   -1,
-	}
 }

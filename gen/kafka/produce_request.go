@@ -61,6 +61,8 @@ type ProduceRequest struct {
 
 	// When the broker responds: 1 after its own write, -1 (all) after all
 	// in-sync replicas have the records, 0 never.
+	//
+	// See kenum.Acks for the values.
 	Acks int16
 
 	// Maximum time in milliseconds to wait for the followers when Acks is -1.
@@ -70,130 +72,6 @@ type ProduceRequest struct {
 	TopicData []ProduceRequestTopicProduceData
 
 	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewProduceRequest returns a ProduceRequest with all fields set to their
-// defaults.
-func NewProduceRequest() *ProduceRequest { return new(ProduceRequest) }
-
-var produceRequestInfo = kwire.Info{
-	Name:           "ProduceRequest",
-	Kind:           kwire.KindRequest,
-	APIKey:         0,
-	Lowest:         3,
-	Highest:        13,
-	FirstFlexible:  9,
-	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*ProduceRequest) Info() kwire.Info { return produceRequestInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *ProduceRequest) SetDefaults() { *m = ProduceRequest{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *ProduceRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&produceRequestInfo, version) {
-		return dst, codec.Unsupported(&produceRequestInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &produceRequestInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *ProduceRequest) EncodedSize(version int16) (int, error) {
-	return codec.VectoredSize(m, version)
-}
-
-// EncodeBuffers encodes m without copying its large bytes fields. The returned
-// buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
-func (m *ProduceRequest) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&produceRequestInfo, version) {
-		return nil, codec.Unsupported(&produceRequestInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.BeginBuffers(v), version)
-	return e.EndBuffers(b, &produceRequestInfo, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *ProduceRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *ProduceRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&produceRequestInfo, version) {
-		return codec.Unsupported(&produceRequestInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs produceRequestSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &produceRequestInfo, version)
-}
-
-// produceRequestSlabs allocates the slices inside array elements, many at once.
-type produceRequestSlabs struct {
-	produceRequestPartitionProduceDataList codec.Slab[ProduceRequestPartitionProduceData]
-}
-
-func (m *ProduceRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 9)
-	b = e.NullString(b, form, m.TransactionalId, "TransactionalId")
-	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint16(p, uint16(m.Acks))
-	binary.BigEndian.PutUint32(p[2:], uint32(m.TimeoutMs))
-	b = codec.AppendLen(b, form, len(m.TopicData))
-	if e.Failed() {
-		return b
-	}
-	if version <= 8 {
-		for j := range m.TopicData {
-			if b = m.TopicData[j].encodeClassic(e, b, version); e.Failed() {
-				return e.InElement(b, "TopicData", j)
-			}
-		}
-	} else {
-		for j := range m.TopicData {
-			if b = m.TopicData[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "TopicData", j)
-			}
-		}
-	}
-	return e.Tags(b, form, m.UnknownTags)
-}
-
-func (m *ProduceRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *produceRequestSlabs) int {
-	form := codec.FormOf(version >= 9)
-	i = d.NullString(b, i, form, &m.TransactionalId, "TransactionalId")
-	m.Acks, i = d.Int16(b, i, "Acks")
-	m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
-	n, i := d.ArrayLen(b, i, form, 2, "TopicData")
-	if n > cap(m.TopicData) || m.TopicData == nil {
-		m.TopicData = make([]ProduceRequestTopicProduceData, n)
-	}
-	m.TopicData = m.TopicData[:n]
-	if version <= 8 {
-		for j := range m.TopicData {
-			if i = m.TopicData[j].decodeClassic(d, b, i, version, slabs, len(m.TopicData)-j); i < 0 {
-				return d.InElement(i, "TopicData", j)
-			}
-		}
-	} else {
-		for j := range m.TopicData {
-			if i = m.TopicData[j].decodeFlexible(d, b, i, version, slabs, len(m.TopicData)-j); i < 0 {
-				return d.InElement(i, "TopicData", j)
-			}
-		}
-	}
-	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
 // ProduceRequestTopicProduceData is an element of ProduceRequest.TopicData.
@@ -221,6 +99,90 @@ type ProduceRequestTopicProduceData struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ProduceRequestPartitionProduceData is an element of
+// ProduceRequestTopicProduceData.PartitionData.
+//
+//	field    versions  wire type
+//	Index    3+        int32
+//	Records  3+        records, nullable
+type ProduceRequestPartitionProduceData struct {
+	// Partition number within the topic, counted from 0.
+	Index int32
+
+	// Exactly one record batch in format v2 for this partition; producers never
+	// send null.
+	//
+	// Can be null, default null.
+	Records []byte
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewProduceRequest returns a ProduceRequest with all fields set to their
+// defaults.
+func NewProduceRequest() *ProduceRequest { return new(ProduceRequest) }
+
+var produceRequestInfo = kwire.Info{
+	Name:           "ProduceRequest",
+	Kind:           kwire.KindRequest,
+	APIKey:         0,
+	Lowest:         3,
+	Highest:        13,
+	FirstFlexible:  9,
+	Listeners:      "broker",
+	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 9
+}
+
+// Info returns the name, API key and versions of the message.
+func (*ProduceRequest) Info() kwire.Info { return produceRequestInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *ProduceRequest) SetDefaults() { *m = ProduceRequest{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *ProduceRequest) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 3 || version > 13 {
+		return dst, codec.Unsupported(&produceRequestInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &produceRequestInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *ProduceRequest) EncodedSize(version int16) (int, error) {
+	return codec.VectoredSize(m, version)
+}
+
+// EncodeBuffers encodes m without copying its large bytes fields. The returned
+// buffers together are the encoded message, and can be written as net.Buffers.
+// They alias those fields and v, and are valid until the next use of v.
+func (m *ProduceRequest) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
+	if m == nil || version < 3 || version > 13 {
+		return nil, codec.Unsupported(&produceRequestInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.BeginBuffers(v), version)
+	return e.EndBuffers(b, &produceRequestInfo, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *ProduceRequest) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *ProduceRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 3 || version > 13 {
+		return codec.Unsupported(&produceRequestInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs produceRequestSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &produceRequestInfo, version)
+}
+
 // NewProduceRequestTopicProduceData returns a ProduceRequestTopicProduceData
 // with all fields set to their defaults.
 func NewProduceRequestTopicProduceData() *ProduceRequestTopicProduceData {
@@ -229,6 +191,104 @@ func NewProduceRequestTopicProduceData() *ProduceRequestTopicProduceData {
 
 // SetDefaults sets all fields to their defaults.
 func (m *ProduceRequestTopicProduceData) SetDefaults() { *m = ProduceRequestTopicProduceData{} }
+
+// NewProduceRequestPartitionProduceData returns a
+// ProduceRequestPartitionProduceData with all fields set to their defaults.
+func NewProduceRequestPartitionProduceData() *ProduceRequestPartitionProduceData {
+	return new(ProduceRequestPartitionProduceData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ProduceRequestPartitionProduceData) SetDefaults() { *m = ProduceRequestPartitionProduceData{} }
+
+// produceRequestSlabs batches the allocations of nested slices.
+type produceRequestSlabs struct {
+	produceRequestPartitionProduceDataList codec.Slab[ProduceRequestPartitionProduceData]
+}
+
+func (m *ProduceRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	form := codec.FormOf(version >= 9)
+	if version <= 8 {
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.TransactionalId), "TransactionalId"), m.TransactionalId)
+	} else {
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.TransactionalId), "TransactionalId"), m.TransactionalId)
+	}
+	b = codec.Extend(b, 6)
+	p := b[len(b)-6:]
+	binary.BigEndian.PutUint16(p, uint16(m.Acks))
+	binary.BigEndian.PutUint32(p[2:], uint32(m.TimeoutMs))
+	if version <= 8 {
+		b = codec.AppendClassicLen(b, len(m.TopicData))
+		if e.Failed() {
+			return b
+		}
+		for j := range m.TopicData {
+			if b = m.TopicData[j].encodeClassic(e, b, version); e.Failed() {
+				return e.InElement(b, "TopicData", j)
+			}
+		}
+	} else {
+		b = codec.AppendCompactLen(b, len(m.TopicData))
+		if e.Failed() {
+			return b
+		}
+		for j := range m.TopicData {
+			if b = m.TopicData[j].encodeFlexible(e, b, version); e.Failed() {
+				return e.InElement(b, "TopicData", j)
+			}
+		}
+	}
+	if form == codec.Classic {
+		e.NoTags(m.UnknownTags)
+		return b
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *ProduceRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *produceRequestSlabs) int {
+	form := codec.FormOf(version >= 9)
+	var n int
+	if version <= 8 {
+		i = d.ClassicNullString(b, i, &m.TransactionalId, "TransactionalId")
+	} else {
+		i = d.CompactNullString(b, i, &m.TransactionalId, "TransactionalId")
+	}
+	if i < 0 || len(b)-i < 6 {
+		return d.ShortRun(b, i, "Acks:2 TimeoutMs:4")
+	}
+	p := b[i : i+6]
+	m.Acks = int16(binary.BigEndian.Uint16(p))
+	m.TimeoutMs = int32(binary.BigEndian.Uint32(p[2:]))
+	i += 6
+	if version <= 8 {
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "TopicData")
+		if n > cap(m.TopicData) || m.TopicData == nil {
+			m.TopicData = codec.MakeOuter[ProduceRequestTopicProduceData](n, &slabs.produceRequestPartitionProduceDataList)
+		} else if n > len(m.TopicData) {
+			clear(m.TopicData[len(m.TopicData):n])
+		}
+		m.TopicData = m.TopicData[:n]
+		for j := range m.TopicData {
+			if i = m.TopicData[j].decodeClassic(d, b, i, version, slabs, len(m.TopicData)-j); i < 0 {
+				return d.InElement(i, "TopicData", j)
+			}
+		}
+	} else {
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "TopicData")
+		if n > cap(m.TopicData) || m.TopicData == nil {
+			m.TopicData = codec.MakeOuter[ProduceRequestTopicProduceData](n, &slabs.produceRequestPartitionProduceDataList)
+		} else if n > len(m.TopicData) {
+			clear(m.TopicData[len(m.TopicData):n])
+		}
+		m.TopicData = m.TopicData[:n]
+		for j := range m.TopicData {
+			if i = m.TopicData[j].decodeFlexible(d, b, i, version, slabs, len(m.TopicData)-j); i < 0 {
+				return d.InElement(i, "TopicData", j)
+			}
+		}
+	}
+	return d.Tags(b, i, form, &m.UnknownTags)
+}
 
 func (m *ProduceRequestTopicProduceData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -331,31 +391,3 @@ func (m *ProduceRequestTopicProduceData) decodeFlexible(d *codec.Decoder, b []by
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// ProduceRequestPartitionProduceData is an element of
-// ProduceRequestTopicProduceData.PartitionData.
-//
-//	field    versions  wire type
-//	Index    3+        int32
-//	Records  3+        records, nullable
-type ProduceRequestPartitionProduceData struct {
-	// Partition number within the topic, counted from 0.
-	Index int32
-
-	// Exactly one record batch in format v2 for this partition; producers never
-	// send null.
-	//
-	// Can be null, default null.
-	Records []byte
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewProduceRequestPartitionProduceData returns a
-// ProduceRequestPartitionProduceData with all fields set to their defaults.
-func NewProduceRequestPartitionProduceData() *ProduceRequestPartitionProduceData {
-	return new(ProduceRequestPartitionProduceData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ProduceRequestPartitionProduceData) SetDefaults() { *m = ProduceRequestPartitionProduceData{} }

@@ -68,188 +68,6 @@ type ProduceResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewProduceResponse returns a ProduceResponse with all fields set to their
-// defaults.
-func NewProduceResponse() *ProduceResponse { return new(ProduceResponse) }
-
-var produceResponseInfo = kwire.Info{
-	Name:           "ProduceResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         0,
-	Lowest:         3,
-	Highest:        13,
-	FirstFlexible:  9,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*ProduceResponse) Info() kwire.Info { return produceResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *ProduceResponse) SetDefaults() { *m = ProduceResponse{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *ProduceResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&produceResponseInfo, version) {
-		return dst, codec.Unsupported(&produceResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &produceResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *ProduceResponse) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *ProduceResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *ProduceResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&produceResponseInfo, version) {
-		return codec.Unsupported(&produceResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs produceResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &produceResponseInfo, version)
-}
-
-// produceResponseSlabs allocates the slices inside array elements, many at once.
-type produceResponseSlabs struct {
-	produceResponseBatchIndexAndErrorMessageList codec.Slab[ProduceResponseBatchIndexAndErrorMessage]
-	produceResponseLeaderIdAndEpochList          codec.Slab[ProduceResponseLeaderIdAndEpoch]
-	produceResponsePartitionProduceResponseList  codec.Slab[ProduceResponsePartitionProduceResponse]
-}
-
-func (m *ProduceResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 9)
-	b = codec.AppendLen(b, form, len(m.Responses))
-	if version <= 8 {
-		for j := range m.Responses {
-			if b = m.Responses[j].encodeClassic(e, b, version); e.Failed() {
-				return e.InElement(b, "Responses", j)
-			}
-		}
-	} else {
-		for j := range m.Responses {
-			if b = m.Responses[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Responses", j)
-			}
-		}
-	}
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	if version <= 9 {
-		e.Absent(len(m.NodeEndpoints) != 0, "NodeEndpoints")
-	}
-	if version <= 8 {
-		e.NoTags(m.UnknownTags)
-		return b
-	}
-	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
-		return m.encodeTags(e, b, version)
-	}
-	return append(b, 0)
-}
-
-func (m *ProduceResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
-	count := m.UnknownTags.Len()
-	if version >= 10 && len(m.NodeEndpoints) != 0 {
-		count++
-	}
-	b = codec.AppendUvarint(b, uint32(count))
-	var start int
-	if version >= 10 && len(m.NodeEndpoints) != 0 {
-		b, start = e.BeginTag(b, 0)
-		b = codec.AppendCompactLen(b, len(m.NodeEndpoints))
-		if e.Failed() {
-			return b
-		}
-		for j := range m.NodeEndpoints {
-			if b = m.NodeEndpoints[j].encode(e, b, version); e.Failed() {
-				return e.InElement(b, "NodeEndpoints", j)
-			}
-		}
-		b = e.EndTag(b, start)
-	}
-	return e.RestOfTags(b, m.UnknownTags, 1)
-}
-
-func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs) int {
-	form := codec.FormOf(version >= 9)
-	n, i := d.ArrayLen(b, i, form, 2, "Responses")
-	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = make([]ProduceResponseTopicProduceResponse, n)
-	}
-	m.Responses = m.Responses[:n]
-	if version <= 8 {
-		for j := range m.Responses {
-			if i = m.Responses[j].decodeClassic(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
-				return d.InElement(i, "Responses", j)
-			}
-		}
-	} else {
-		for j := range m.Responses {
-			if i = m.Responses[j].decodeFlexible(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
-				return d.InElement(i, "Responses", j)
-			}
-		}
-	}
-	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	if version <= 8 {
-		m.NodeEndpoints = nil
-	}
-	if version <= 8 {
-		m.UnknownTags = kwire.Tags{}
-		return i
-	}
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.NodeEndpoints = nil
-		return i + 1
-	}
-	return m.decodeTags(d, b, i, version, slabs)
-}
-
-func (m *ProduceResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs) int {
-	var found [1]bool
-	var n int
-	m.UnknownTags = kwire.Tags{}
-	var t codec.TagReader
-	t.Begin(d, b, i)
-	for t.Next() {
-		switch t.Number {
-		case 0:
-			if version <= 9 {
-				t.NotInVersion("NodeEndpoints")
-				continue
-			}
-			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 11, "NodeEndpoints")
-			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
-				m.NodeEndpoints = make([]ProduceResponseNodeEndpoint, n)
-			}
-			m.NodeEndpoints = m.NodeEndpoints[:n]
-			for j := range m.NodeEndpoints {
-				if i = m.NodeEndpoints[j].decode(d, t.Bytes, i, version); i < 0 {
-					return d.InElement(i, "NodeEndpoints", j)
-				}
-			}
-			t.Done(i, "NodeEndpoints")
-		default:
-			t.Keep(d, &m.UnknownTags)
-		}
-	}
-	if !found[0] {
-		m.NodeEndpoints = nil
-	}
-	return t.End(d)
-}
-
 // ProduceResponseTopicProduceResponse is an element of
 // ProduceResponse.Responses.
 //
@@ -276,96 +94,11 @@ type ProduceResponseTopicProduceResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewProduceResponseTopicProduceResponse returns a
-// ProduceResponseTopicProduceResponse with all fields set to their defaults.
-func NewProduceResponseTopicProduceResponse() *ProduceResponseTopicProduceResponse {
-	return new(ProduceResponseTopicProduceResponse)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ProduceResponseTopicProduceResponse) SetDefaults() {
-	*m = ProduceResponseTopicProduceResponse{}
-}
-
-func (m *ProduceResponseTopicProduceResponse) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = codec.AppendClassicLen(b, len(m.PartitionResponses))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.PartitionResponses {
-		if b = m.PartitionResponses[j].encodeClassic(e, b, version); e.Failed() {
-			return e.InElement(b, "PartitionResponses", j)
-		}
-	}
-	e.NoTags(m.UnknownTags)
-	return b
-}
-
-func (m *ProduceResponseTopicProduceResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, groups int) int {
-	i = d.ClassicString(b, i, &m.Name, "Name")
-	m.TopicId = kwire.UUID{}
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 22, "PartitionResponses")
-	if n > cap(m.PartitionResponses) || m.PartitionResponses == nil {
-		m.PartitionResponses = slabs.produceResponsePartitionProduceResponseList.Make(n, groups, (len(b)-i)/22)
-	}
-	m.PartitionResponses = m.PartitionResponses[:n]
-	partitionResponsesLeft := codec.Groups(groups, len(m.PartitionResponses))
-	for j := range m.PartitionResponses {
-		if i = m.PartitionResponses[j].decodeClassic(d, b, i, version, slabs, partitionResponsesLeft-j); i < 0 {
-			return d.InElement(i, "PartitionResponses", j)
-		}
-	}
-	m.UnknownTags = kwire.Tags{}
-	return i
-}
-
-func (m *ProduceResponseTopicProduceResponse) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 12 {
-		b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
-	} else {
-		b = append(b, m.TopicId[:]...)
-	}
-	b = codec.AppendCompactLen(b, len(m.PartitionResponses))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.PartitionResponses {
-		if b = m.PartitionResponses[j].encodeFlexible(e, b, version); e.Failed() {
-			return e.InElement(b, "PartitionResponses", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *ProduceResponseTopicProduceResponse) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, groups int) int {
-	if version <= 12 {
-		i = d.CompactString(b, i, &m.Name, "Name")
-		m.TopicId = kwire.UUID{}
-	} else {
-		m.Name = ""
-		if i < 0 || len(b)-i < 16 {
-			return d.ShortRun(b, i, "TopicId:16")
-		}
-		m.TopicId = kwire.UUID(b[i:])
-		i += 16
-	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 33, "PartitionResponses")
-	if n > cap(m.PartitionResponses) || m.PartitionResponses == nil {
-		m.PartitionResponses = slabs.produceResponsePartitionProduceResponseList.Make(n, groups, (len(b)-i)/33)
-	}
-	m.PartitionResponses = m.PartitionResponses[:n]
-	partitionResponsesLeft := codec.Groups(groups, len(m.PartitionResponses))
-	for j := range m.PartitionResponses {
-		if i = m.PartitionResponses[j].decodeFlexible(d, b, i, version, slabs, partitionResponsesLeft-j); i < 0 {
-			return d.InElement(i, "PartitionResponses", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // ProduceResponsePartitionProduceResponse is an element of
 // ProduceResponseTopicProduceResponse.PartitionResponses.
+//
+// The zero value differs from the defaults in LogAppendTimeMs and
+// LogStartOffset; see [NewProduceResponsePartitionProduceResponse].
 //
 //	field            versions  wire type
 //	Index            3+        int32
@@ -420,6 +153,147 @@ type ProduceResponsePartitionProduceResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ProduceResponseBatchIndexAndErrorMessage is an element of
+// ProduceResponsePartitionProduceResponse.RecordErrors.
+//
+//	field                   versions  wire type
+//	BatchIndex              8+        int32
+//	BatchIndexErrorMessage  8+        string, nullable
+type ProduceResponseBatchIndexAndErrorMessage struct {
+	// Position of the invalid record in its batch, counted from 0.
+	//
+	// Versions 8+.
+	BatchIndex int32
+
+	// Explanation of the error in this record; null when there is nothing to
+	// add to ErrorMessage of the partition.
+	//
+	// Versions 8+, can be null, default null.
+	BatchIndexErrorMessage kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ProduceResponseLeaderIdAndEpoch is the type of
+// ProduceResponsePartitionProduceResponse.CurrentLeader.
+//
+// The zero value differs from the defaults in LeaderId and LeaderEpoch; see
+// [NewProduceResponseLeaderIdAndEpoch].
+//
+//	field        versions  wire type
+//	LeaderId     10+       int32
+//	LeaderEpoch  10+       int32
+type ProduceResponseLeaderIdAndEpoch struct {
+	// Node ID of the broker that leads the partition now; -1 when it is
+	// unknown.
+	//
+	// Versions 10+, default -1.
+	LeaderId int32
+
+	// Epoch of that leadership, raised at every change of leader; -1 when it is
+	// unknown.
+	//
+	// Versions 10+, default -1.
+	LeaderEpoch int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ProduceResponseNodeEndpoint is an element of ProduceResponse.NodeEndpoints.
+//
+//	field   versions  wire type
+//	NodeId  10+       int32
+//	Host    10+       string
+//	Port    10+       int32
+//	Rack    10+       string, nullable
+type ProduceResponseNodeEndpoint struct {
+	// Node ID of the broker, the node.id of its configuration.
+	//
+	// Versions 10+, key of the element.
+	NodeId int32
+
+	// Host name or IP address at which clients reach the node.
+	//
+	// Versions 10+.
+	Host string
+
+	// TCP port that clients connect to on that host.
+	//
+	// Versions 10+.
+	Port int32
+
+	// Rack or availability zone of the node (broker.rack); null when it has
+	// none.
+	//
+	// Versions 10+, can be null, default null.
+	Rack kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewProduceResponse returns a ProduceResponse with all fields set to their
+// defaults.
+func NewProduceResponse() *ProduceResponse { return new(ProduceResponse) }
+
+var produceResponseInfo = kwire.Info{
+	Name:           "ProduceResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         0,
+	Lowest:         3,
+	Highest:        13,
+	FirstFlexible:  9,
+	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 9
+}
+
+// Info returns the name, API key and versions of the message.
+func (*ProduceResponse) Info() kwire.Info { return produceResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *ProduceResponse) SetDefaults() { *m = ProduceResponse{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *ProduceResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 3 || version > 13 {
+		return dst, codec.Unsupported(&produceResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &produceResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *ProduceResponse) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *ProduceResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *ProduceResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 3 || version > 13 {
+		return codec.Unsupported(&produceResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs produceResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &produceResponseInfo, version)
+}
+
+// NewProduceResponseTopicProduceResponse returns a
+// ProduceResponseTopicProduceResponse with all fields set to their defaults.
+func NewProduceResponseTopicProduceResponse() *ProduceResponseTopicProduceResponse {
+	return new(ProduceResponseTopicProduceResponse)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ProduceResponseTopicProduceResponse) SetDefaults() {
+	*m = ProduceResponseTopicProduceResponse{}
+}
+
 // NewProduceResponsePartitionProduceResponse returns a
 // ProduceResponsePartitionProduceResponse with all fields set to their
 // defaults.
@@ -446,6 +320,267 @@ func (m *ProduceResponsePartitionProduceResponse) GetCurrentLeader() (s ProduceR
 	return s
 }
 
+// NewProduceResponseBatchIndexAndErrorMessage returns a
+// ProduceResponseBatchIndexAndErrorMessage with all fields set to their
+// defaults.
+func NewProduceResponseBatchIndexAndErrorMessage() *ProduceResponseBatchIndexAndErrorMessage {
+	return new(ProduceResponseBatchIndexAndErrorMessage)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ProduceResponseBatchIndexAndErrorMessage) SetDefaults() {
+	*m = ProduceResponseBatchIndexAndErrorMessage{}
+}
+
+// NewProduceResponseLeaderIdAndEpoch returns a ProduceResponseLeaderIdAndEpoch
+// with all fields set to their defaults.
+func NewProduceResponseLeaderIdAndEpoch() *ProduceResponseLeaderIdAndEpoch {
+	m := new(ProduceResponseLeaderIdAndEpoch)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ProduceResponseLeaderIdAndEpoch) SetDefaults() {
+	*m = ProduceResponseLeaderIdAndEpoch{
+		LeaderId:    -1,
+		LeaderEpoch: -1,
+	}
+}
+
+// NewProduceResponseNodeEndpoint returns a ProduceResponseNodeEndpoint with
+// all fields set to their defaults.
+func NewProduceResponseNodeEndpoint() *ProduceResponseNodeEndpoint {
+	return new(ProduceResponseNodeEndpoint)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ProduceResponseNodeEndpoint) SetDefaults() { *m = ProduceResponseNodeEndpoint{} }
+
+// produceResponseSlabs batches the allocations of nested slices.
+type produceResponseSlabs struct {
+	produceResponseBatchIndexAndErrorMessageList codec.Slab[ProduceResponseBatchIndexAndErrorMessage]
+	produceResponseLeaderIdAndEpochList          codec.Slab[ProduceResponseLeaderIdAndEpoch]
+	produceResponsePartitionProduceResponseList  codec.Slab[ProduceResponsePartitionProduceResponse]
+}
+
+func (m *ProduceResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	if version <= 8 {
+		b = codec.AppendClassicLen(b, len(m.Responses))
+		for j := range m.Responses {
+			if b = m.Responses[j].encodeClassic(e, b, version); e.Failed() {
+				return e.InElement(b, "Responses", j)
+			}
+		}
+	} else {
+		b = codec.AppendCompactLen(b, len(m.Responses))
+		for j := range m.Responses {
+			if b = m.Responses[j].encodeFlexible(e, b, version); e.Failed() {
+				return e.InElement(b, "Responses", j)
+			}
+		}
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	if version <= 9 {
+		e.Absent(len(m.NodeEndpoints) != 0, "NodeEndpoints")
+	}
+	if version <= 8 {
+		e.NoTags(m.UnknownTags)
+		return b
+	}
+	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
+		return m.encodeTags(e, b, version)
+	}
+	return append(b, 0)
+}
+
+func (m *ProduceResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
+	count := m.UnknownTags.Len()
+	if version >= 10 && len(m.NodeEndpoints) != 0 {
+		count++
+	}
+	b = codec.AppendUvarint(b, uint32(count))
+	var start int
+	if version >= 10 && len(m.NodeEndpoints) != 0 {
+		b, start = e.BeginTag(b, 0)
+		b = codec.AppendCompactLen(b, len(m.NodeEndpoints))
+		if e.Failed() {
+			return b
+		}
+		for j := range m.NodeEndpoints {
+			if b = m.NodeEndpoints[j].encode(e, b, version); e.Failed() {
+				return e.InElement(b, "NodeEndpoints", j)
+			}
+		}
+		b = e.EndTag(b, start)
+	}
+	return e.RestOfTags(b, m.UnknownTags, 1)
+}
+
+func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs) int {
+	var n int
+	if version <= 8 {
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Responses")
+		if n > cap(m.Responses) || m.Responses == nil {
+			m.Responses = codec.MakeOuter[ProduceResponseTopicProduceResponse](n, &slabs.produceResponsePartitionProduceResponseList)
+		} else if n > len(m.Responses) {
+			clear(m.Responses[len(m.Responses):n])
+		}
+		m.Responses = m.Responses[:n]
+		for j := range m.Responses {
+			if i = m.Responses[j].decodeClassic(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
+				return d.InElement(i, "Responses", j)
+			}
+		}
+	} else {
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Responses")
+		if n > cap(m.Responses) || m.Responses == nil {
+			m.Responses = codec.MakeOuter[ProduceResponseTopicProduceResponse](n, &slabs.produceResponsePartitionProduceResponseList)
+		} else if n > len(m.Responses) {
+			clear(m.Responses[len(m.Responses):n])
+		}
+		m.Responses = m.Responses[:n]
+		for j := range m.Responses {
+			if i = m.Responses[j].decodeFlexible(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
+				return d.InElement(i, "Responses", j)
+			}
+		}
+	}
+	if i < 0 || len(b)-i < 4 {
+		return d.ShortRun(b, i, "ThrottleTimeMs:4")
+	}
+	m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
+	i += 4
+	if version <= 8 {
+		m.NodeEndpoints = nil
+	}
+	if version <= 8 {
+		m.UnknownTags = kwire.Tags{}
+		return i
+	}
+	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
+		m.NodeEndpoints = nil
+		return i + 1
+	}
+	return m.decodeTags(d, b, i, version, slabs)
+}
+
+func (m *ProduceResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs) int {
+	var found [1]bool
+	var n int
+	m.UnknownTags = kwire.Tags{}
+	var t codec.TagReader
+	t.Begin(d, b, i)
+	for t.Next() {
+		switch t.Number {
+		case 0:
+			if version <= 9 {
+				t.NotInVersion("NodeEndpoints")
+				continue
+			}
+			found[0], i = true, t.Start
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 11, "NodeEndpoints")
+			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
+				m.NodeEndpoints = make([]ProduceResponseNodeEndpoint, n)
+			}
+			m.NodeEndpoints = m.NodeEndpoints[:n]
+			for j := range m.NodeEndpoints {
+				if i = m.NodeEndpoints[j].decode(d, t.Bytes, i, version); i < 0 {
+					return d.InElement(i, "NodeEndpoints", j)
+				}
+			}
+			t.Done(i, "NodeEndpoints")
+		default:
+			t.Keep(d, &m.UnknownTags)
+		}
+	}
+	if !found[0] {
+		m.NodeEndpoints = nil
+	}
+	return t.End(d)
+}
+
+func (m *ProduceResponseTopicProduceResponse) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
+	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
+	b = codec.AppendClassicLen(b, len(m.PartitionResponses))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.PartitionResponses {
+		if b = m.PartitionResponses[j].encodeClassic(e, b, version); e.Failed() {
+			return e.InElement(b, "PartitionResponses", j)
+		}
+	}
+	e.NoTags(m.UnknownTags)
+	return b
+}
+
+func (m *ProduceResponseTopicProduceResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, groups int) int {
+	i = d.ClassicString(b, i, &m.Name, "Name")
+	m.TopicId = kwire.UUID{}
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 22, "PartitionResponses")
+	if n > cap(m.PartitionResponses) || m.PartitionResponses == nil {
+		m.PartitionResponses = slabs.produceResponsePartitionProduceResponseList.Make(n, groups, (len(b)-i)/22)
+	} else if n > len(m.PartitionResponses) {
+		clear(m.PartitionResponses[len(m.PartitionResponses):n])
+	}
+	m.PartitionResponses = m.PartitionResponses[:n]
+	partitionResponsesLeft := codec.Groups(groups, len(m.PartitionResponses))
+	for j := range m.PartitionResponses {
+		if i = m.PartitionResponses[j].decodeClassic(d, b, i, version, slabs, partitionResponsesLeft-j); i < 0 {
+			return d.InElement(i, "PartitionResponses", j)
+		}
+	}
+	m.UnknownTags = kwire.Tags{}
+	return i
+}
+
+func (m *ProduceResponseTopicProduceResponse) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
+	if version <= 12 {
+		b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+	} else {
+		b = append(b, m.TopicId[:]...)
+	}
+	b = codec.AppendCompactLen(b, len(m.PartitionResponses))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.PartitionResponses {
+		if b = m.PartitionResponses[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "PartitionResponses", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *ProduceResponseTopicProduceResponse) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, groups int) int {
+	if version <= 12 {
+		i = d.CompactString(b, i, &m.Name, "Name")
+		m.TopicId = kwire.UUID{}
+	} else {
+		m.Name = ""
+		if i < 0 || len(b)-i < 16 {
+			return d.ShortRun(b, i, "TopicId:16")
+		}
+		m.TopicId = kwire.UUID(b[i:])
+		i += 16
+	}
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 33, "PartitionResponses")
+	if n > cap(m.PartitionResponses) || m.PartitionResponses == nil {
+		m.PartitionResponses = slabs.produceResponsePartitionProduceResponseList.Make(n, groups, (len(b)-i)/33)
+	} else if n > len(m.PartitionResponses) {
+		clear(m.PartitionResponses[len(m.PartitionResponses):n])
+	}
+	m.PartitionResponses = m.PartitionResponses[:n]
+	partitionResponsesLeft := codec.Groups(groups, len(m.PartitionResponses))
+	for j := range m.PartitionResponses {
+		if i = m.PartitionResponses[j].decodeFlexible(d, b, i, version, slabs, partitionResponsesLeft-j); i < 0 {
+			return d.InElement(i, "PartitionResponses", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
 func (m *ProduceResponsePartitionProduceResponse) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 22)
 	p := b[len(b)-22:]
@@ -461,7 +596,7 @@ func (m *ProduceResponsePartitionProduceResponse) encodeClassic(e *codec.Encoder
 		for j, list := 0, m.RecordErrors; j < len(list); j++ {
 			elem := &list[j]
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.BatchIndex))
-			b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.BatchIndexErrorMessage), "BatchIndexErrorMessage"), elem.BatchIndexErrorMessage.Value...)
+			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.BatchIndexErrorMessage), "BatchIndexErrorMessage"), elem.BatchIndexErrorMessage)
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "RecordErrors", j)
 			}
@@ -469,7 +604,7 @@ func (m *ProduceResponsePartitionProduceResponse) encodeClassic(e *codec.Encoder
 				return e.InElement(b, "RecordErrors", j)
 			}
 		}
-		b = append(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	}
 	e.Absent(m.CurrentLeader != nil && !m.CurrentLeader.isDefault(), "CurrentLeader")
 	e.NoTags(m.UnknownTags)
@@ -537,13 +672,13 @@ func (m *ProduceResponsePartitionProduceResponse) encodeFlexible(e *codec.Encode
 	for j, list := 0, m.RecordErrors; j < len(list); j++ {
 		elem := &list[j]
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.BatchIndex))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.BatchIndexErrorMessage), "BatchIndexErrorMessage"), elem.BatchIndexErrorMessage.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.BatchIndexErrorMessage), "BatchIndexErrorMessage"), elem.BatchIndexErrorMessage)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "RecordErrors", j)
 		}
 	}
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	if version <= 9 {
 		e.Absent(m.CurrentLeader != nil && !m.CurrentLeader.isDefault(), "CurrentLeader")
 	}
@@ -636,82 +771,11 @@ func (m *ProduceResponsePartitionProduceResponse) decodeTags(d *codec.Decoder, b
 	return t.End(d)
 }
 
-// ProduceResponseBatchIndexAndErrorMessage is an element of
-// ProduceResponsePartitionProduceResponse.RecordErrors.
-//
-//	field                   versions  wire type
-//	BatchIndex              8+        int32
-//	BatchIndexErrorMessage  8+        string, nullable
-type ProduceResponseBatchIndexAndErrorMessage struct {
-	// Position of the invalid record in its batch, counted from 0.
-	//
-	// Versions 8+.
-	BatchIndex int32
-
-	// Explanation of the error in this record; null when there is nothing to
-	// add to ErrorMessage of the partition.
-	//
-	// Versions 8+, can be null, default null.
-	BatchIndexErrorMessage kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewProduceResponseBatchIndexAndErrorMessage returns a
-// ProduceResponseBatchIndexAndErrorMessage with all fields set to their
-// defaults.
-func NewProduceResponseBatchIndexAndErrorMessage() *ProduceResponseBatchIndexAndErrorMessage {
-	return new(ProduceResponseBatchIndexAndErrorMessage)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ProduceResponseBatchIndexAndErrorMessage) SetDefaults() {
-	*m = ProduceResponseBatchIndexAndErrorMessage{}
-}
-
-// ProduceResponseLeaderIdAndEpoch is the type of
-// ProduceResponsePartitionProduceResponse.CurrentLeader.
-//
-//	field        versions  wire type
-//	LeaderId     10+       int32
-//	LeaderEpoch  10+       int32
-type ProduceResponseLeaderIdAndEpoch struct {
-	// Node ID of the broker that leads the partition now; -1 when it is
-	// unknown.
-	//
-	// Versions 10+, default -1.
-	LeaderId int32
-
-	// Epoch of that leadership, raised at every change of leader; -1 when it is
-	// unknown.
-	//
-	// Versions 10+, default -1.
-	LeaderEpoch int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewProduceResponseLeaderIdAndEpoch returns a ProduceResponseLeaderIdAndEpoch
-// with all fields set to their defaults.
-func NewProduceResponseLeaderIdAndEpoch() *ProduceResponseLeaderIdAndEpoch {
-	m := new(ProduceResponseLeaderIdAndEpoch)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ProduceResponseLeaderIdAndEpoch) SetDefaults() {
-	*m = ProduceResponseLeaderIdAndEpoch{
-		LeaderId:    -1,
-		LeaderEpoch: -1,
-	}
-}
-
 // isDefault reports whether all fields have their defaults.
 func (m *ProduceResponseLeaderIdAndEpoch) isDefault() bool {
-	return !(m.LeaderId != -1 ||
-		m.LeaderEpoch != -1 ||
-		!m.UnknownTags.IsEmpty())
+	return m.LeaderId == -1 &&
+		m.LeaderEpoch == -1 &&
+		m.UnknownTags.IsEmpty()
 }
 
 func (m *ProduceResponseLeaderIdAndEpoch) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -733,52 +797,11 @@ func (m *ProduceResponseLeaderIdAndEpoch) decode(d *codec.Decoder, b []byte, i i
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// ProduceResponseNodeEndpoint is an element of ProduceResponse.NodeEndpoints.
-//
-//	field   versions  wire type
-//	NodeId  10+       int32
-//	Host    10+       string
-//	Port    10+       int32
-//	Rack    10+       string, nullable
-type ProduceResponseNodeEndpoint struct {
-	// Node ID of the broker, the node.id of its configuration.
-	//
-	// Versions 10+, key of the element.
-	NodeId int32
-
-	// Host name or IP address at which clients reach the node.
-	//
-	// Versions 10+.
-	Host string
-
-	// TCP port that clients connect to on that host.
-	//
-	// Versions 10+.
-	Port int32
-
-	// Rack or availability zone of the node (broker.rack); null when it has
-	// none.
-	//
-	// Versions 10+, can be null, default null.
-	Rack kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewProduceResponseNodeEndpoint returns a ProduceResponseNodeEndpoint with
-// all fields set to their defaults.
-func NewProduceResponseNodeEndpoint() *ProduceResponseNodeEndpoint {
-	return new(ProduceResponseNodeEndpoint)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ProduceResponseNodeEndpoint) SetDefaults() { *m = ProduceResponseNodeEndpoint{} }
-
 func (m *ProduceResponseNodeEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
 	b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.Rack), "Rack"), m.Rack.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Rack), "Rack"), m.Rack)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

@@ -55,7 +55,7 @@ var pushTelemetryRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -66,7 +66,7 @@ func (m *PushTelemetryRequest) SetDefaults() { *m = PushTelemetryRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *PushTelemetryRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&pushTelemetryRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&pushTelemetryRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -81,10 +81,9 @@ func (m *PushTelemetryRequest) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *PushTelemetryRequest) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&pushTelemetryRequestInfo, version) {
+	if m == nil || version != 0 {
 		return nil, codec.Unsupported(&pushTelemetryRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -99,7 +98,7 @@ func (m *PushTelemetryRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *PushTelemetryRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&pushTelemetryRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&pushTelemetryRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

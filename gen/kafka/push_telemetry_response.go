@@ -41,7 +41,7 @@ var pushTelemetryResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -52,7 +52,7 @@ func (m *PushTelemetryResponse) SetDefaults() { *m = PushTelemetryResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *PushTelemetryResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&pushTelemetryResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&pushTelemetryResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -72,7 +72,7 @@ func (m *PushTelemetryResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *PushTelemetryResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&pushTelemetryResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&pushTelemetryResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

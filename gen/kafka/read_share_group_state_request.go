@@ -28,6 +28,39 @@ type ReadShareGroupStateRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ReadShareGroupStateRequestReadStateData is an element of
+// ReadShareGroupStateRequest.Topics.
+//
+//	field       versions  wire type
+//	TopicId     0+        uuid
+//	Partitions  0+        []PartitionData
+type ReadShareGroupStateRequestReadStateData struct {
+	// UUID of the topic whose share-partitions follow (KIP-932).
+	TopicId kwire.UUID
+
+	// Share-partitions of this topic whose state is requested.
+	Partitions []ReadShareGroupStateRequestPartitionData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ReadShareGroupStateRequestPartitionData is an element of
+// ReadShareGroupStateRequestReadStateData.Partitions.
+//
+//	field        versions  wire type
+//	Partition    0+        int32
+//	LeaderEpoch  0+        int32
+type ReadShareGroupStateRequestPartitionData struct {
+	// Partition number within the topic, counted from 0.
+	Partition int32
+
+	// Leader epoch of the partition that the share-partition leader knows; an
+	// epoch lower than the stored one is rejected.
+	LeaderEpoch int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewReadShareGroupStateRequest returns a ReadShareGroupStateRequest with all
 // fields set to their defaults.
 func NewReadShareGroupStateRequest() *ReadShareGroupStateRequest {
@@ -42,7 +75,7 @@ var readShareGroupStateRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -53,7 +86,7 @@ func (m *ReadShareGroupStateRequest) SetDefaults() { *m = ReadShareGroupStateReq
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ReadShareGroupStateRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&readShareGroupStateRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&readShareGroupStateRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -73,7 +106,7 @@ func (m *ReadShareGroupStateRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ReadShareGroupStateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&readShareGroupStateRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&readShareGroupStateRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -83,7 +116,31 @@ func (m *ReadShareGroupStateRequest) DecodeWith(src []byte, version int16, flags
 	return d.End(src, i, &readShareGroupStateRequestInfo, version)
 }
 
-// readShareGroupStateRequestSlabs allocates the slices inside array elements, many at once.
+// NewReadShareGroupStateRequestReadStateData returns a
+// ReadShareGroupStateRequestReadStateData with all fields set to their
+// defaults.
+func NewReadShareGroupStateRequestReadStateData() *ReadShareGroupStateRequestReadStateData {
+	return new(ReadShareGroupStateRequestReadStateData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ReadShareGroupStateRequestReadStateData) SetDefaults() {
+	*m = ReadShareGroupStateRequestReadStateData{}
+}
+
+// NewReadShareGroupStateRequestPartitionData returns a
+// ReadShareGroupStateRequestPartitionData with all fields set to their
+// defaults.
+func NewReadShareGroupStateRequestPartitionData() *ReadShareGroupStateRequestPartitionData {
+	return new(ReadShareGroupStateRequestPartitionData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ReadShareGroupStateRequestPartitionData) SetDefaults() {
+	*m = ReadShareGroupStateRequestPartitionData{}
+}
+
+// readShareGroupStateRequestSlabs batches the allocations of nested slices.
 type readShareGroupStateRequestSlabs struct {
 	readShareGroupStateRequestPartitionDataList codec.Slab[ReadShareGroupStateRequestPartitionData]
 }
@@ -107,6 +164,8 @@ func (m *ReadShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, v
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]ReadShareGroupStateRequestReadStateData, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -115,34 +174,6 @@ func (m *ReadShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, v
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ReadShareGroupStateRequestReadStateData is an element of
-// ReadShareGroupStateRequest.Topics.
-//
-//	field       versions  wire type
-//	TopicId     0+        uuid
-//	Partitions  0+        []PartitionData
-type ReadShareGroupStateRequestReadStateData struct {
-	// UUID of the topic whose share-partitions follow (KIP-932).
-	TopicId kwire.UUID
-
-	// Share-partitions of this topic whose state is requested.
-	Partitions []ReadShareGroupStateRequestPartitionData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewReadShareGroupStateRequestReadStateData returns a
-// ReadShareGroupStateRequestReadStateData with all fields set to their
-// defaults.
-func NewReadShareGroupStateRequestReadStateData() *ReadShareGroupStateRequestReadStateData {
-	return new(ReadShareGroupStateRequestReadStateData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ReadShareGroupStateRequestReadStateData) SetDefaults() {
-	*m = ReadShareGroupStateRequestReadStateData{}
 }
 
 func (m *ReadShareGroupStateRequestReadStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -190,33 +221,4 @@ func (m *ReadShareGroupStateRequestReadStateData) decode(d *codec.Decoder, b []b
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ReadShareGroupStateRequestPartitionData is an element of
-// ReadShareGroupStateRequestReadStateData.Partitions.
-//
-//	field        versions  wire type
-//	Partition    0+        int32
-//	LeaderEpoch  0+        int32
-type ReadShareGroupStateRequestPartitionData struct {
-	// Partition number within the topic, counted from 0.
-	Partition int32
-
-	// Leader epoch of the partition that the share-partition leader knows; an
-	// epoch lower than the stored one is rejected.
-	LeaderEpoch int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewReadShareGroupStateRequestPartitionData returns a
-// ReadShareGroupStateRequestPartitionData with all fields set to their
-// defaults.
-func NewReadShareGroupStateRequestPartitionData() *ReadShareGroupStateRequestPartitionData {
-	return new(ReadShareGroupStateRequestPartitionData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ReadShareGroupStateRequestPartitionData) SetDefaults() {
-	*m = ReadShareGroupStateRequestPartitionData{}
 }

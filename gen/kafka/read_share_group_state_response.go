@@ -28,90 +28,6 @@ type ReadShareGroupStateResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewReadShareGroupStateResponse returns a ReadShareGroupStateResponse with
-// all fields set to their defaults.
-func NewReadShareGroupStateResponse() *ReadShareGroupStateResponse {
-	return new(ReadShareGroupStateResponse)
-}
-
-var readShareGroupStateResponseInfo = kwire.Info{
-	Name:           "ReadShareGroupStateResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         84,
-	Lowest:         0,
-	Highest:        0,
-	FirstFlexible:  0,
-	HeaderVersions: "\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*ReadShareGroupStateResponse) Info() kwire.Info { return readShareGroupStateResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *ReadShareGroupStateResponse) SetDefaults() { *m = ReadShareGroupStateResponse{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *ReadShareGroupStateResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&readShareGroupStateResponseInfo, version) {
-		return dst, codec.Unsupported(&readShareGroupStateResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &readShareGroupStateResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *ReadShareGroupStateResponse) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *ReadShareGroupStateResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *ReadShareGroupStateResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&readShareGroupStateResponseInfo, version) {
-		return codec.Unsupported(&readShareGroupStateResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs readShareGroupStateResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &readShareGroupStateResponseInfo, version)
-}
-
-// readShareGroupStateResponseSlabs allocates the slices inside array elements, many at once.
-type readShareGroupStateResponseSlabs struct {
-	readShareGroupStateResponsePartitionResultList codec.Slab[ReadShareGroupStateResponsePartitionResult]
-	readShareGroupStateResponseStateBatchList      codec.Slab[ReadShareGroupStateResponseStateBatch]
-}
-
-func (m *ReadShareGroupStateResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendCompactLen(b, len(m.Results))
-	for j := range m.Results {
-		if b = m.Results[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Results", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *ReadShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateResponseSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results")
-	if n > cap(m.Results) || m.Results == nil {
-		m.Results = make([]ReadShareGroupStateResponseReadStateResult, n)
-	}
-	m.Results = m.Results[:n]
-	for j := range m.Results {
-		if i = m.Results[j].decode(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
-			return d.InElement(i, "Results", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // ReadShareGroupStateResponseReadStateResult is an element of
 // ReadShareGroupStateResponse.Results.
 //
@@ -126,49 +42,6 @@ type ReadShareGroupStateResponseReadStateResult struct {
 	Partitions []ReadShareGroupStateResponsePartitionResult
 
 	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewReadShareGroupStateResponseReadStateResult returns a
-// ReadShareGroupStateResponseReadStateResult with all fields set to their
-// defaults.
-func NewReadShareGroupStateResponseReadStateResult() *ReadShareGroupStateResponseReadStateResult {
-	return new(ReadShareGroupStateResponseReadStateResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ReadShareGroupStateResponseReadStateResult) SetDefaults() {
-	*m = ReadShareGroupStateResponseReadStateResult{}
-}
-
-func (m *ReadShareGroupStateResponseReadStateResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
-	b = codec.AppendCompactLen(b, len(m.Partitions))
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Partitions", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *ReadShareGroupStateResponseReadStateResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateResponseSlabs, groups int) int {
-	if len(b)-i < 16 {
-		return d.ShortRun(b, i, "TopicId:16")
-	}
-	m.TopicId = kwire.UUID(b[i:])
-	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Partitions")
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.readShareGroupStateResponsePartitionResultList.Make(n, groups, (len(b)-i)/21)
-	}
-	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
-			return d.InElement(i, "Partitions", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 // ReadShareGroupStateResponsePartitionResult is an element of
@@ -208,6 +81,97 @@ type ReadShareGroupStateResponsePartitionResult struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ReadShareGroupStateResponseStateBatch is an element of
+// ReadShareGroupStateResponsePartitionResult.StateBatches.
+//
+//	field          versions  wire type
+//	FirstOffset    0+        int64
+//	LastOffset     0+        int64
+//	DeliveryState  0+        int8
+//	DeliveryCount  0+        int16
+type ReadShareGroupStateResponseStateBatch struct {
+	// First offset of the range of records that this entry describes.
+	FirstOffset int64
+
+	// Last offset of that range (inclusive).
+	LastOffset int64
+
+	// State of these records: 0 available for delivery, 2 acknowledged, 4
+	// archived, which means that they are not delivered again.
+	DeliveryState int8
+
+	// How often these records have been handed to a consumer so far.
+	DeliveryCount int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewReadShareGroupStateResponse returns a ReadShareGroupStateResponse with
+// all fields set to their defaults.
+func NewReadShareGroupStateResponse() *ReadShareGroupStateResponse {
+	return new(ReadShareGroupStateResponse)
+}
+
+var readShareGroupStateResponseInfo = kwire.Info{
+	Name:           "ReadShareGroupStateResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         84,
+	Lowest:         0,
+	Highest:        0,
+	FirstFlexible:  0,
+	HeaderVersions: "\x01", // header v1
+}
+
+// Info returns the name, API key and versions of the message.
+func (*ReadShareGroupStateResponse) Info() kwire.Info { return readShareGroupStateResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *ReadShareGroupStateResponse) SetDefaults() { *m = ReadShareGroupStateResponse{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *ReadShareGroupStateResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version != 0 {
+		return dst, codec.Unsupported(&readShareGroupStateResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &readShareGroupStateResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *ReadShareGroupStateResponse) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *ReadShareGroupStateResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *ReadShareGroupStateResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version != 0 {
+		return codec.Unsupported(&readShareGroupStateResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs readShareGroupStateResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &readShareGroupStateResponseInfo, version)
+}
+
+// NewReadShareGroupStateResponseReadStateResult returns a
+// ReadShareGroupStateResponseReadStateResult with all fields set to their
+// defaults.
+func NewReadShareGroupStateResponseReadStateResult() *ReadShareGroupStateResponseReadStateResult {
+	return new(ReadShareGroupStateResponseReadStateResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ReadShareGroupStateResponseReadStateResult) SetDefaults() {
+	*m = ReadShareGroupStateResponseReadStateResult{}
+}
+
 // NewReadShareGroupStateResponsePartitionResult returns a
 // ReadShareGroupStateResponsePartitionResult with all fields set to their
 // defaults.
@@ -220,12 +184,88 @@ func (m *ReadShareGroupStateResponsePartitionResult) SetDefaults() {
 	*m = ReadShareGroupStateResponsePartitionResult{}
 }
 
+// NewReadShareGroupStateResponseStateBatch returns a
+// ReadShareGroupStateResponseStateBatch with all fields set to their defaults.
+func NewReadShareGroupStateResponseStateBatch() *ReadShareGroupStateResponseStateBatch {
+	return new(ReadShareGroupStateResponseStateBatch)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ReadShareGroupStateResponseStateBatch) SetDefaults() {
+	*m = ReadShareGroupStateResponseStateBatch{}
+}
+
+// readShareGroupStateResponseSlabs batches the allocations of nested slices.
+type readShareGroupStateResponseSlabs struct {
+	readShareGroupStateResponsePartitionResultList codec.Slab[ReadShareGroupStateResponsePartitionResult]
+	readShareGroupStateResponseStateBatchList      codec.Slab[ReadShareGroupStateResponseStateBatch]
+}
+
+func (m *ReadShareGroupStateResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = codec.AppendCompactLen(b, len(m.Results))
+	for j := range m.Results {
+		if b = m.Results[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Results", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *ReadShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateResponseSlabs) int {
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results")
+	if n > cap(m.Results) || m.Results == nil {
+		m.Results = make([]ReadShareGroupStateResponseReadStateResult, n)
+	} else if n > len(m.Results) {
+		clear(m.Results[len(m.Results):n])
+	}
+	m.Results = m.Results[:n]
+	for j := range m.Results {
+		if i = m.Results[j].decode(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
+			return d.InElement(i, "Results", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+func (m *ReadShareGroupStateResponseReadStateResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = append(b, m.TopicId[:]...)
+	b = codec.AppendCompactLen(b, len(m.Partitions))
+	for j := range m.Partitions {
+		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Partitions", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *ReadShareGroupStateResponseReadStateResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateResponseSlabs, groups int) int {
+	if len(b)-i < 16 {
+		return d.ShortRun(b, i, "TopicId:16")
+	}
+	m.TopicId = kwire.UUID(b[i:])
+	i += 16
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Partitions")
+	if n > cap(m.Partitions) || m.Partitions == nil {
+		m.Partitions = slabs.readShareGroupStateResponsePartitionResultList.Make(n, groups, (len(b)-i)/21)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
+	}
+	m.Partitions = m.Partitions[:n]
+	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	for j := range m.Partitions {
+		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
 func (m *ReadShareGroupStateResponsePartitionResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.Partition))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	b = codec.Extend(b, 12)
 	p = b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.StateEpoch))
@@ -290,40 +330,4 @@ func (m *ReadShareGroupStateResponsePartitionResult) decode(d *codec.Decoder, b 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ReadShareGroupStateResponseStateBatch is an element of
-// ReadShareGroupStateResponsePartitionResult.StateBatches.
-//
-//	field          versions  wire type
-//	FirstOffset    0+        int64
-//	LastOffset     0+        int64
-//	DeliveryState  0+        int8
-//	DeliveryCount  0+        int16
-type ReadShareGroupStateResponseStateBatch struct {
-	// First offset of the range of records that this entry describes.
-	FirstOffset int64
-
-	// Last offset of that range (inclusive).
-	LastOffset int64
-
-	// State of these records: 0 available for delivery, 2 acknowledged, 4
-	// archived, which means that they are not delivered again.
-	DeliveryState int8
-
-	// How often these records have been handed to a consumer so far.
-	DeliveryCount int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewReadShareGroupStateResponseStateBatch returns a
-// ReadShareGroupStateResponseStateBatch with all fields set to their defaults.
-func NewReadShareGroupStateResponseStateBatch() *ReadShareGroupStateResponseStateBatch {
-	return new(ReadShareGroupStateResponseStateBatch)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ReadShareGroupStateResponseStateBatch) SetDefaults() {
-	*m = ReadShareGroupStateResponseStateBatch{}
 }

@@ -31,6 +31,38 @@ type ReadShareGroupStateSummaryRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ReadShareGroupStateSummaryRequestReadStateSummaryData is an element of
+// ReadShareGroupStateSummaryRequest.Topics.
+//
+//	field       versions  wire type
+//	TopicId     0+        uuid
+//	Partitions  0+        []PartitionData
+type ReadShareGroupStateSummaryRequestReadStateSummaryData struct {
+	// UUID of the topic whose share-partitions follow (KIP-932).
+	TopicId kwire.UUID
+
+	// Share-partitions of this topic whose summary is requested.
+	Partitions []ReadShareGroupStateSummaryRequestPartitionData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ReadShareGroupStateSummaryRequestPartitionData is an element of
+// ReadShareGroupStateSummaryRequestReadStateSummaryData.Partitions.
+//
+//	field        versions  wire type
+//	Partition    0+        int32
+//	LeaderEpoch  0+        int32
+type ReadShareGroupStateSummaryRequestPartitionData struct {
+	// Partition number within the topic, counted from 0.
+	Partition int32
+
+	// Leader epoch of the partition as far as the requester knows it.
+	LeaderEpoch int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewReadShareGroupStateSummaryRequest returns a
 // ReadShareGroupStateSummaryRequest with all fields set to their defaults.
 func NewReadShareGroupStateSummaryRequest() *ReadShareGroupStateSummaryRequest {
@@ -45,7 +77,7 @@ var readShareGroupStateSummaryRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -58,7 +90,7 @@ func (m *ReadShareGroupStateSummaryRequest) SetDefaults() { *m = ReadShareGroupS
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ReadShareGroupStateSummaryRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&readShareGroupStateSummaryRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&readShareGroupStateSummaryRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -78,7 +110,7 @@ func (m *ReadShareGroupStateSummaryRequest) Decode(src []byte, version int16) er
 
 // DecodeWith is like Decode but takes flags.
 func (m *ReadShareGroupStateSummaryRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&readShareGroupStateSummaryRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&readShareGroupStateSummaryRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -88,7 +120,31 @@ func (m *ReadShareGroupStateSummaryRequest) DecodeWith(src []byte, version int16
 	return d.End(src, i, &readShareGroupStateSummaryRequestInfo, version)
 }
 
-// readShareGroupStateSummaryRequestSlabs allocates the slices inside array elements, many at once.
+// NewReadShareGroupStateSummaryRequestReadStateSummaryData returns a
+// ReadShareGroupStateSummaryRequestReadStateSummaryData with all fields set to
+// their defaults.
+func NewReadShareGroupStateSummaryRequestReadStateSummaryData() *ReadShareGroupStateSummaryRequestReadStateSummaryData {
+	return new(ReadShareGroupStateSummaryRequestReadStateSummaryData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ReadShareGroupStateSummaryRequestReadStateSummaryData) SetDefaults() {
+	*m = ReadShareGroupStateSummaryRequestReadStateSummaryData{}
+}
+
+// NewReadShareGroupStateSummaryRequestPartitionData returns a
+// ReadShareGroupStateSummaryRequestPartitionData with all fields set to their
+// defaults.
+func NewReadShareGroupStateSummaryRequestPartitionData() *ReadShareGroupStateSummaryRequestPartitionData {
+	return new(ReadShareGroupStateSummaryRequestPartitionData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ReadShareGroupStateSummaryRequestPartitionData) SetDefaults() {
+	*m = ReadShareGroupStateSummaryRequestPartitionData{}
+}
+
+// readShareGroupStateSummaryRequestSlabs batches the allocations of nested slices.
 type readShareGroupStateSummaryRequestSlabs struct {
 	readShareGroupStateSummaryRequestPartitionDataList codec.Slab[ReadShareGroupStateSummaryRequestPartitionData]
 }
@@ -112,6 +168,8 @@ func (m *ReadShareGroupStateSummaryRequest) decode(d *codec.Decoder, b []byte, i
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]ReadShareGroupStateSummaryRequestReadStateSummaryData, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -120,34 +178,6 @@ func (m *ReadShareGroupStateSummaryRequest) decode(d *codec.Decoder, b []byte, i
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ReadShareGroupStateSummaryRequestReadStateSummaryData is an element of
-// ReadShareGroupStateSummaryRequest.Topics.
-//
-//	field       versions  wire type
-//	TopicId     0+        uuid
-//	Partitions  0+        []PartitionData
-type ReadShareGroupStateSummaryRequestReadStateSummaryData struct {
-	// UUID of the topic whose share-partitions follow (KIP-932).
-	TopicId kwire.UUID
-
-	// Share-partitions of this topic whose summary is requested.
-	Partitions []ReadShareGroupStateSummaryRequestPartitionData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewReadShareGroupStateSummaryRequestReadStateSummaryData returns a
-// ReadShareGroupStateSummaryRequestReadStateSummaryData with all fields set to
-// their defaults.
-func NewReadShareGroupStateSummaryRequestReadStateSummaryData() *ReadShareGroupStateSummaryRequestReadStateSummaryData {
-	return new(ReadShareGroupStateSummaryRequestReadStateSummaryData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ReadShareGroupStateSummaryRequestReadStateSummaryData) SetDefaults() {
-	*m = ReadShareGroupStateSummaryRequestReadStateSummaryData{}
 }
 
 func (m *ReadShareGroupStateSummaryRequestReadStateSummaryData) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -195,32 +225,4 @@ func (m *ReadShareGroupStateSummaryRequestReadStateSummaryData) decode(d *codec.
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ReadShareGroupStateSummaryRequestPartitionData is an element of
-// ReadShareGroupStateSummaryRequestReadStateSummaryData.Partitions.
-//
-//	field        versions  wire type
-//	Partition    0+        int32
-//	LeaderEpoch  0+        int32
-type ReadShareGroupStateSummaryRequestPartitionData struct {
-	// Partition number within the topic, counted from 0.
-	Partition int32
-
-	// Leader epoch of the partition as far as the requester knows it.
-	LeaderEpoch int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewReadShareGroupStateSummaryRequestPartitionData returns a
-// ReadShareGroupStateSummaryRequestPartitionData with all fields set to their
-// defaults.
-func NewReadShareGroupStateSummaryRequestPartitionData() *ReadShareGroupStateSummaryRequestPartitionData {
-	return new(ReadShareGroupStateSummaryRequestPartitionData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ReadShareGroupStateSummaryRequestPartitionData) SetDefaults() {
-	*m = ReadShareGroupStateSummaryRequestPartitionData{}
 }

@@ -27,6 +27,70 @@ type ReadShareGroupStateSummaryResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ReadShareGroupStateSummaryResponseReadStateSummaryResult is an element of
+// ReadShareGroupStateSummaryResponse.Results.
+//
+//	field       versions  wire type
+//	TopicId     0+        uuid
+//	Partitions  0+        []PartitionResult
+type ReadShareGroupStateSummaryResponseReadStateSummaryResult struct {
+	// UUID of the topic whose share-partitions follow (KIP-932).
+	TopicId kwire.UUID
+
+	// Summaries of each share-partition of this topic.
+	Partitions []ReadShareGroupStateSummaryResponsePartitionResult
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ReadShareGroupStateSummaryResponsePartitionResult is an element of
+// ReadShareGroupStateSummaryResponseReadStateSummaryResult.Partitions.
+//
+// The zero value differs from the defaults in DeliveryCompleteCount; see
+// [NewReadShareGroupStateSummaryResponsePartitionResult].
+//
+//	field                  versions  wire type
+//	Partition              0+        int32
+//	ErrorCode              0+        int16
+//	ErrorMessage           0+        string, nullable
+//	StateEpoch             0+        int32
+//	LeaderEpoch            0+        int32
+//	StartOffset            0+        int64
+//	DeliveryCompleteCount  1+        int32
+type ReadShareGroupStateSummaryResponsePartitionResult struct {
+	// Partition number within the topic, counted from 0.
+	Partition int32
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Can be null, default null.
+	ErrorMessage kwire.NullString
+
+	// Epoch of the share-partition's state, raised by the group coordinator
+	// each time it initializes the state again.
+	StateEpoch int32
+
+	// Leader epoch of the partition under which the state was last read or
+	// written.
+	LeaderEpoch int32
+
+	// Share-partition start offset: delivery of all records before it is
+	// complete. -1 when no state is stored.
+	StartOffset int64
+
+	// Number of offsets at or after StartOffset whose delivery is finished,
+	// used to work out the group's lag (KIP-1226); -1 when unknown.
+	//
+	// Versions 1+ (omitted in others), default -1.
+	DeliveryCompleteCount int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewReadShareGroupStateSummaryResponse returns a
 // ReadShareGroupStateSummaryResponse with all fields set to their defaults.
 func NewReadShareGroupStateSummaryResponse() *ReadShareGroupStateSummaryResponse {
@@ -40,7 +104,7 @@ var readShareGroupStateSummaryResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -53,7 +117,7 @@ func (m *ReadShareGroupStateSummaryResponse) SetDefaults() { *m = ReadShareGroup
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ReadShareGroupStateSummaryResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&readShareGroupStateSummaryResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&readShareGroupStateSummaryResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -73,7 +137,7 @@ func (m *ReadShareGroupStateSummaryResponse) Decode(src []byte, version int16) e
 
 // DecodeWith is like Decode but takes flags.
 func (m *ReadShareGroupStateSummaryResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&readShareGroupStateSummaryResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&readShareGroupStateSummaryResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -83,7 +147,35 @@ func (m *ReadShareGroupStateSummaryResponse) DecodeWith(src []byte, version int1
 	return d.End(src, i, &readShareGroupStateSummaryResponseInfo, version)
 }
 
-// readShareGroupStateSummaryResponseSlabs allocates the slices inside array elements, many at once.
+// NewReadShareGroupStateSummaryResponseReadStateSummaryResult returns a
+// ReadShareGroupStateSummaryResponseReadStateSummaryResult with all fields set
+// to their defaults.
+func NewReadShareGroupStateSummaryResponseReadStateSummaryResult() *ReadShareGroupStateSummaryResponseReadStateSummaryResult {
+	return new(ReadShareGroupStateSummaryResponseReadStateSummaryResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) SetDefaults() {
+	*m = ReadShareGroupStateSummaryResponseReadStateSummaryResult{}
+}
+
+// NewReadShareGroupStateSummaryResponsePartitionResult returns a
+// ReadShareGroupStateSummaryResponsePartitionResult with all fields set to
+// their defaults.
+func NewReadShareGroupStateSummaryResponsePartitionResult() *ReadShareGroupStateSummaryResponsePartitionResult {
+	m := new(ReadShareGroupStateSummaryResponsePartitionResult)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ReadShareGroupStateSummaryResponsePartitionResult) SetDefaults() {
+	*m = ReadShareGroupStateSummaryResponsePartitionResult{
+		DeliveryCompleteCount: -1,
+	}
+}
+
+// readShareGroupStateSummaryResponseSlabs batches the allocations of nested slices.
 type readShareGroupStateSummaryResponseSlabs struct {
 	readShareGroupStateSummaryResponsePartitionResultList codec.Slab[ReadShareGroupStateSummaryResponsePartitionResult]
 }
@@ -102,6 +194,8 @@ func (m *ReadShareGroupStateSummaryResponse) decode(d *codec.Decoder, b []byte, 
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results")
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = make([]ReadShareGroupStateSummaryResponseReadStateSummaryResult, n)
+	} else if n > len(m.Results) {
+		clear(m.Results[len(m.Results):n])
 	}
 	m.Results = m.Results[:n]
 	for j := range m.Results {
@@ -110,34 +204,6 @@ func (m *ReadShareGroupStateSummaryResponse) decode(d *codec.Decoder, b []byte, 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ReadShareGroupStateSummaryResponseReadStateSummaryResult is an element of
-// ReadShareGroupStateSummaryResponse.Results.
-//
-//	field       versions  wire type
-//	TopicId     0+        uuid
-//	Partitions  0+        []PartitionResult
-type ReadShareGroupStateSummaryResponseReadStateSummaryResult struct {
-	// UUID of the topic whose share-partitions follow (KIP-932).
-	TopicId kwire.UUID
-
-	// Summaries of each share-partition of this topic.
-	Partitions []ReadShareGroupStateSummaryResponsePartitionResult
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewReadShareGroupStateSummaryResponseReadStateSummaryResult returns a
-// ReadShareGroupStateSummaryResponseReadStateSummaryResult with all fields set
-// to their defaults.
-func NewReadShareGroupStateSummaryResponseReadStateSummaryResult() *ReadShareGroupStateSummaryResponseReadStateSummaryResult {
-	return new(ReadShareGroupStateSummaryResponseReadStateSummaryResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) SetDefaults() {
-	*m = ReadShareGroupStateSummaryResponseReadStateSummaryResult{}
 }
 
 func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -149,7 +215,7 @@ func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) encode(e *cod
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = codec.Extend(b, 16)
 		p = b[len(b)-16:]
 		binary.BigEndian.PutUint32(p, uint32(elem.StateEpoch))
@@ -211,65 +277,4 @@ func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) decode(d *cod
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ReadShareGroupStateSummaryResponsePartitionResult is an element of
-// ReadShareGroupStateSummaryResponseReadStateSummaryResult.Partitions.
-//
-//	field                  versions  wire type
-//	Partition              0+        int32
-//	ErrorCode              0+        int16
-//	ErrorMessage           0+        string, nullable
-//	StateEpoch             0+        int32
-//	LeaderEpoch            0+        int32
-//	StartOffset            0+        int64
-//	DeliveryCompleteCount  1+        int32
-type ReadShareGroupStateSummaryResponsePartitionResult struct {
-	// Partition number within the topic, counted from 0.
-	Partition int32
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Can be null, default null.
-	ErrorMessage kwire.NullString
-
-	// Epoch of the share-partition's state, raised by the group coordinator
-	// each time it initializes the state again.
-	StateEpoch int32
-
-	// Leader epoch of the partition under which the state was last read or
-	// written.
-	LeaderEpoch int32
-
-	// Share-partition start offset: delivery of all records before it is
-	// complete. -1 when no state is stored.
-	StartOffset int64
-
-	// Number of offsets at or after StartOffset whose delivery is finished,
-	// used to work out the group's lag (KIP-1226); -1 when unknown.
-	//
-	// Versions 1+ (omitted in others), default -1.
-	DeliveryCompleteCount int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewReadShareGroupStateSummaryResponsePartitionResult returns a
-// ReadShareGroupStateSummaryResponsePartitionResult with all fields set to
-// their defaults.
-func NewReadShareGroupStateSummaryResponsePartitionResult() *ReadShareGroupStateSummaryResponsePartitionResult {
-	m := new(ReadShareGroupStateSummaryResponsePartitionResult)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ReadShareGroupStateSummaryResponsePartitionResult) SetDefaults() {
-	*m = ReadShareGroupStateSummaryResponsePartitionResult{
-		DeliveryCompleteCount: -1,
-	}
 }

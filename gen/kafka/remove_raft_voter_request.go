@@ -13,6 +13,9 @@ import (
 //
 // Removes a controller from the voters of the KRaft quorum (KIP-853).
 //
+// The zero value differs from the defaults in ClusterId; see
+// [NewRemoveRaftVoterRequest].
+//
 //	field             versions  wire type
 //	ClusterId         0+        string, nullable
 //	VoterId           0+        int32
@@ -49,7 +52,7 @@ var removeRaftVoterRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "controller,broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -64,7 +67,7 @@ func (m *RemoveRaftVoterRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RemoveRaftVoterRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&removeRaftVoterRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&removeRaftVoterRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -84,7 +87,7 @@ func (m *RemoveRaftVoterRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *RemoveRaftVoterRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&removeRaftVoterRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&removeRaftVoterRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -16,6 +16,9 @@ import (
 // Reports whether a RemoveRaftVoter request has changed the set of voters
 // (KIP-853).
 //
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewRemoveRaftVoterResponse].
+//
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
@@ -53,7 +56,7 @@ var removeRaftVoterResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -68,7 +71,7 @@ func (m *RemoveRaftVoterResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RemoveRaftVoterResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&removeRaftVoterResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&removeRaftVoterResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -88,7 +91,7 @@ func (m *RemoveRaftVoterResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *RemoveRaftVoterResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&removeRaftVoterResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&removeRaftVoterResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -51,7 +51,7 @@ var renewDelegationTokenRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -62,7 +62,7 @@ func (m *RenewDelegationTokenRequest) SetDefaults() { *m = RenewDelegationTokenR
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RenewDelegationTokenRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&renewDelegationTokenRequestInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return dst, codec.Unsupported(&renewDelegationTokenRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -77,10 +77,9 @@ func (m *RenewDelegationTokenRequest) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *RenewDelegationTokenRequest) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&renewDelegationTokenRequestInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return nil, codec.Unsupported(&renewDelegationTokenRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -95,7 +94,7 @@ func (m *RenewDelegationTokenRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *RenewDelegationTokenRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&renewDelegationTokenRequestInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&renewDelegationTokenRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -54,7 +54,7 @@ var renewDelegationTokenResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        2,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -65,7 +65,7 @@ func (m *RenewDelegationTokenResponse) SetDefaults() { *m = RenewDelegationToken
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RenewDelegationTokenResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&renewDelegationTokenResponseInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return dst, codec.Unsupported(&renewDelegationTokenResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -85,7 +85,7 @@ func (m *RenewDelegationTokenResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *RenewDelegationTokenResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&renewDelegationTokenResponseInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&renewDelegationTokenResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -39,7 +39,7 @@ var saslAuthenticateRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -50,7 +50,7 @@ func (m *SaslAuthenticateRequest) SetDefaults() { *m = SaslAuthenticateRequest{}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *SaslAuthenticateRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&saslAuthenticateRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&saslAuthenticateRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -65,10 +65,9 @@ func (m *SaslAuthenticateRequest) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *SaslAuthenticateRequest) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&saslAuthenticateRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return nil, codec.Unsupported(&saslAuthenticateRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -83,7 +82,7 @@ func (m *SaslAuthenticateRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *SaslAuthenticateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&saslAuthenticateRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&saslAuthenticateRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -20,6 +20,9 @@ import (
 //
 // Version 2 switches to flexible encoding (KIP-482).
 //
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewSaslAuthenticateResponse].
+//
 //	field              versions  wire type
 //	ErrorCode          0+        int16
 //	ErrorMessage       0+        string, nullable
@@ -65,7 +68,7 @@ var saslAuthenticateResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        2,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -80,7 +83,7 @@ func (m *SaslAuthenticateResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *SaslAuthenticateResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&saslAuthenticateResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&saslAuthenticateResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -95,10 +98,9 @@ func (m *SaslAuthenticateResponse) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *SaslAuthenticateResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&saslAuthenticateResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return nil, codec.Unsupported(&saslAuthenticateResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -113,7 +115,7 @@ func (m *SaslAuthenticateResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *SaslAuthenticateResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&saslAuthenticateResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&saslAuthenticateResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -39,7 +39,7 @@ var saslHandshakeRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -50,7 +50,7 @@ func (m *SaslHandshakeRequest) SetDefaults() { *m = SaslHandshakeRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *SaslHandshakeRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&saslHandshakeRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&saslHandshakeRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -70,7 +70,7 @@ func (m *SaslHandshakeRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *SaslHandshakeRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&saslHandshakeRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&saslHandshakeRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

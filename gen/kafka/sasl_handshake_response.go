@@ -42,7 +42,7 @@ var saslHandshakeResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00",
+	HeaderVersions: "\x00", // header v0
 }
 
 // Info returns the name, API key and versions of the message.
@@ -53,7 +53,7 @@ func (m *SaslHandshakeResponse) SetDefaults() { *m = SaslHandshakeResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *SaslHandshakeResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&saslHandshakeResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&saslHandshakeResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -73,7 +73,7 @@ func (m *SaslHandshakeResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *SaslHandshakeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&saslHandshakeResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&saslHandshakeResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -23,6 +23,9 @@ import (
 // Version 2 adds IsRenewAck and the acknowledgement type renew, which keeps
 // records locked for longer (KIP-1222).
 //
+// The zero value differs from the defaults in MemberId; see
+// [NewShareAcknowledgeRequest].
+//
 //	field              versions  wire type
 //	GroupId            1+        string, nullable
 //	MemberId           1+        string, nullable
@@ -56,6 +59,65 @@ type ShareAcknowledgeRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ShareAcknowledgeRequestAcknowledgeTopic is an element of
+// ShareAcknowledgeRequest.Topics.
+//
+//	field       versions  wire type
+//	TopicId     1+        uuid
+//	Partitions  1+        []AcknowledgePartition
+type ShareAcknowledgeRequestAcknowledgeTopic struct {
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	//
+	// Key of the element.
+	TopicId kwire.UUID
+
+	// Records to acknowledge in each partition of this topic.
+	Partitions []ShareAcknowledgeRequestAcknowledgePartition
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ShareAcknowledgeRequestAcknowledgePartition is an element of
+// ShareAcknowledgeRequestAcknowledgeTopic.Partitions.
+//
+//	field                   versions  wire type
+//	PartitionIndex          1+        int32
+//	AcknowledgementBatches  1+        []AcknowledgementBatch
+type ShareAcknowledgeRequestAcknowledgePartition struct {
+	// Partition number within the topic, counted from 0.
+	//
+	// Key of the element.
+	PartitionIndex int32
+
+	// Ranges of consecutive offsets that are acknowledged together.
+	AcknowledgementBatches []ShareAcknowledgeRequestAcknowledgementBatch
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ShareAcknowledgeRequestAcknowledgementBatch is an element of
+// ShareAcknowledgeRequestAcknowledgePartition.AcknowledgementBatches.
+//
+//	field             versions  wire type
+//	FirstOffset       1+        int64
+//	LastOffset        1+        int64
+//	AcknowledgeTypes  1+        []int8
+type ShareAcknowledgeRequestAcknowledgementBatch struct {
+	// First offset of the range of records that this entry describes.
+	FirstOffset int64
+
+	// Last offset of that range (inclusive).
+	LastOffset int64
+
+	// Result for the records: 1 accept, 2 release, 3 reject, 4 renew (version
+	// 2+); 0 marks a gap, an offset without a record. Either one value for the
+	// whole range or one per offset.
+	AcknowledgeTypes []int8
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewShareAcknowledgeRequest returns a ShareAcknowledgeRequest with all fields
 // set to their defaults.
 func NewShareAcknowledgeRequest() *ShareAcknowledgeRequest {
@@ -72,7 +134,7 @@ var shareAcknowledgeRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  1,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -87,7 +149,7 @@ func (m *ShareAcknowledgeRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareAcknowledgeRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareAcknowledgeRequestInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return dst, codec.Unsupported(&shareAcknowledgeRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -107,7 +169,7 @@ func (m *ShareAcknowledgeRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareAcknowledgeRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareAcknowledgeRequestInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&shareAcknowledgeRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -117,7 +179,43 @@ func (m *ShareAcknowledgeRequest) DecodeWith(src []byte, version int16, flags kw
 	return d.End(src, i, &shareAcknowledgeRequestInfo, version)
 }
 
-// shareAcknowledgeRequestSlabs allocates the slices inside array elements, many at once.
+// NewShareAcknowledgeRequestAcknowledgeTopic returns a
+// ShareAcknowledgeRequestAcknowledgeTopic with all fields set to their
+// defaults.
+func NewShareAcknowledgeRequestAcknowledgeTopic() *ShareAcknowledgeRequestAcknowledgeTopic {
+	return new(ShareAcknowledgeRequestAcknowledgeTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareAcknowledgeRequestAcknowledgeTopic) SetDefaults() {
+	*m = ShareAcknowledgeRequestAcknowledgeTopic{}
+}
+
+// NewShareAcknowledgeRequestAcknowledgePartition returns a
+// ShareAcknowledgeRequestAcknowledgePartition with all fields set to their
+// defaults.
+func NewShareAcknowledgeRequestAcknowledgePartition() *ShareAcknowledgeRequestAcknowledgePartition {
+	return new(ShareAcknowledgeRequestAcknowledgePartition)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareAcknowledgeRequestAcknowledgePartition) SetDefaults() {
+	*m = ShareAcknowledgeRequestAcknowledgePartition{}
+}
+
+// NewShareAcknowledgeRequestAcknowledgementBatch returns a
+// ShareAcknowledgeRequestAcknowledgementBatch with all fields set to their
+// defaults.
+func NewShareAcknowledgeRequestAcknowledgementBatch() *ShareAcknowledgeRequestAcknowledgementBatch {
+	return new(ShareAcknowledgeRequestAcknowledgementBatch)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareAcknowledgeRequestAcknowledgementBatch) SetDefaults() {
+	*m = ShareAcknowledgeRequestAcknowledgementBatch{}
+}
+
+// shareAcknowledgeRequestSlabs batches the allocations of nested slices.
 type shareAcknowledgeRequestSlabs struct {
 	int8s                                           codec.Slab[int8]
 	shareAcknowledgeRequestAcknowledgePartitionList codec.Slab[ShareAcknowledgeRequestAcknowledgePartition]
@@ -125,8 +223,8 @@ type shareAcknowledgeRequestSlabs struct {
 }
 
 func (m *ShareAcknowledgeRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.NullString(b, codec.Compact, m.GroupId, "GroupId")
-	b = e.NullString(b, codec.Compact, m.MemberId, "MemberId")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.GroupId), "GroupId"), m.GroupId)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.MemberId), "MemberId"), m.MemberId)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ShareSessionEpoch))
 	if version >= 2 {
 		b = append(b, codec.BoolByte(m.IsRenewAck))
@@ -148,15 +246,25 @@ func (m *ShareAcknowledgeRequest) encode(e *codec.Encoder, b []byte, version int
 func (m *ShareAcknowledgeRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareAcknowledgeRequestSlabs) int {
 	i = d.CompactNullString(b, i, &m.GroupId, "GroupId")
 	i = d.CompactNullString(b, i, &m.MemberId, "MemberId")
-	m.ShareSessionEpoch, i = d.Int32(b, i, "ShareSessionEpoch")
+	if i < 0 || len(b)-i < 4 {
+		return d.ShortRun(b, i, "ShareSessionEpoch:4")
+	}
+	m.ShareSessionEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+	i += 4
 	if version >= 2 {
-		m.IsRenewAck, i = d.Bool(b, i, "IsRenewAck")
+		if len(b)-i < 1 {
+			return d.ShortRun(b, i, "IsRenewAck:1")
+		}
+		m.IsRenewAck = b[i] != 0
+		i++
 	} else {
 		m.IsRenewAck = false
 	}
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]ShareAcknowledgeRequestAcknowledgeTopic, n)
+		m.Topics = codec.MakeOuter[ShareAcknowledgeRequestAcknowledgeTopic](n, &slabs.shareAcknowledgeRequestAcknowledgePartitionList)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -165,37 +273,6 @@ func (m *ShareAcknowledgeRequest) decode(d *codec.Decoder, b []byte, i int, vers
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ShareAcknowledgeRequestAcknowledgeTopic is an element of
-// ShareAcknowledgeRequest.Topics.
-//
-//	field       versions  wire type
-//	TopicId     1+        uuid
-//	Partitions  1+        []AcknowledgePartition
-type ShareAcknowledgeRequestAcknowledgeTopic struct {
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	//
-	// Key of the element.
-	TopicId kwire.UUID
-
-	// Records to acknowledge in each partition of this topic.
-	Partitions []ShareAcknowledgeRequestAcknowledgePartition
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareAcknowledgeRequestAcknowledgeTopic returns a
-// ShareAcknowledgeRequestAcknowledgeTopic with all fields set to their
-// defaults.
-func NewShareAcknowledgeRequestAcknowledgeTopic() *ShareAcknowledgeRequestAcknowledgeTopic {
-	return new(ShareAcknowledgeRequestAcknowledgeTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareAcknowledgeRequestAcknowledgeTopic) SetDefaults() {
-	*m = ShareAcknowledgeRequestAcknowledgeTopic{}
 }
 
 func (m *ShareAcknowledgeRequestAcknowledgeTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -218,6 +295,8 @@ func (m *ShareAcknowledgeRequestAcknowledgeTopic) decode(d *codec.Decoder, b []b
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions")
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.shareAcknowledgeRequestAcknowledgePartitionList.Make(n, groups, (len(b)-i)/6)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
 	}
 	m.Partitions = m.Partitions[:n]
 	partitionsLeft := codec.Groups(groups, len(m.Partitions))
@@ -227,36 +306,6 @@ func (m *ShareAcknowledgeRequestAcknowledgeTopic) decode(d *codec.Decoder, b []b
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ShareAcknowledgeRequestAcknowledgePartition is an element of
-// ShareAcknowledgeRequestAcknowledgeTopic.Partitions.
-//
-//	field                   versions  wire type
-//	PartitionIndex          1+        int32
-//	AcknowledgementBatches  1+        []AcknowledgementBatch
-type ShareAcknowledgeRequestAcknowledgePartition struct {
-	// Partition number within the topic, counted from 0.
-	//
-	// Key of the element.
-	PartitionIndex int32
-
-	// Ranges of consecutive offsets that are acknowledged together.
-	AcknowledgementBatches []ShareAcknowledgeRequestAcknowledgementBatch
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareAcknowledgeRequestAcknowledgePartition returns a
-// ShareAcknowledgeRequestAcknowledgePartition with all fields set to their
-// defaults.
-func NewShareAcknowledgeRequestAcknowledgePartition() *ShareAcknowledgeRequestAcknowledgePartition {
-	return new(ShareAcknowledgeRequestAcknowledgePartition)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareAcknowledgeRequestAcknowledgePartition) SetDefaults() {
-	*m = ShareAcknowledgeRequestAcknowledgePartition{}
 }
 
 func (m *ShareAcknowledgeRequestAcknowledgePartition) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -287,6 +336,8 @@ func (m *ShareAcknowledgeRequestAcknowledgePartition) decode(d *codec.Decoder, b
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AcknowledgementBatches")
 	if n > cap(m.AcknowledgementBatches) || m.AcknowledgementBatches == nil {
 		m.AcknowledgementBatches = slabs.shareAcknowledgeRequestAcknowledgementBatchList.Make(n, groups, (len(b)-i)/18)
+	} else if n > len(m.AcknowledgementBatches) {
+		clear(m.AcknowledgementBatches[len(m.AcknowledgementBatches):n])
 	}
 	m.AcknowledgementBatches = m.AcknowledgementBatches[:n]
 	acknowledgementBatchesLeft := codec.Groups(groups, len(m.AcknowledgementBatches))
@@ -307,38 +358,4 @@ func (m *ShareAcknowledgeRequestAcknowledgePartition) decode(d *codec.Decoder, b
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ShareAcknowledgeRequestAcknowledgementBatch is an element of
-// ShareAcknowledgeRequestAcknowledgePartition.AcknowledgementBatches.
-//
-//	field             versions  wire type
-//	FirstOffset       1+        int64
-//	LastOffset        1+        int64
-//	AcknowledgeTypes  1+        []int8
-type ShareAcknowledgeRequestAcknowledgementBatch struct {
-	// First offset of the range of records that this entry describes.
-	FirstOffset int64
-
-	// Last offset of that range (inclusive).
-	LastOffset int64
-
-	// Result for the records: 1 accept, 2 release, 3 reject, 4 renew (version
-	// 2+); 0 marks a gap, an offset without a record. Either one value for the
-	// whole range or one per offset.
-	AcknowledgeTypes []int8
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareAcknowledgeRequestAcknowledgementBatch returns a
-// ShareAcknowledgeRequestAcknowledgementBatch with all fields set to their
-// defaults.
-func NewShareAcknowledgeRequestAcknowledgementBatch() *ShareAcknowledgeRequestAcknowledgementBatch {
-	return new(ShareAcknowledgeRequestAcknowledgementBatch)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareAcknowledgeRequestAcknowledgementBatch) SetDefaults() {
-	*m = ShareAcknowledgeRequestAcknowledgementBatch{}
 }

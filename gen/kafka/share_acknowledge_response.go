@@ -62,6 +62,100 @@ type ShareAcknowledgeResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ShareAcknowledgeResponseTopicResponse is an element of
+// ShareAcknowledgeResponse.Responses.
+//
+//	field       versions  wire type
+//	TopicId     1+        uuid
+//	Partitions  1+        []PartitionData
+type ShareAcknowledgeResponseTopicResponse struct {
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	//
+	// Key of the element.
+	TopicId kwire.UUID
+
+	// Outcome for each partition of this topic.
+	Partitions []ShareAcknowledgeResponsePartitionData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ShareAcknowledgeResponsePartitionData is an element of
+// ShareAcknowledgeResponseTopicResponse.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  1+        int32
+//	ErrorCode       1+        int16
+//	ErrorMessage    1+        string, nullable
+//	CurrentLeader   1+        LeaderIdAndEpoch
+type ShareAcknowledgeResponsePartitionData struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Error code for this partition, for instance INVALID_RECORD_STATE when the
+	// lock on a record has run out; 0 means success.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Can be null, default null.
+	ErrorMessage kwire.NullString
+
+	// Leader that the broker knows for the partition; useful only with the
+	// error NOT_LEADER_OR_FOLLOWER.
+	CurrentLeader ShareAcknowledgeResponseLeaderIdAndEpoch
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ShareAcknowledgeResponseLeaderIdAndEpoch is the type of
+// ShareAcknowledgeResponsePartitionData.CurrentLeader.
+//
+//	field        versions  wire type
+//	LeaderId     1+        int32
+//	LeaderEpoch  1+        int32
+type ShareAcknowledgeResponseLeaderIdAndEpoch struct {
+	// Node ID of the broker that leads the partition now; -1 when it is
+	// unknown.
+	LeaderId int32
+
+	// Epoch of that leadership, raised at every change of leader.
+	LeaderEpoch int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ShareAcknowledgeResponseNodeEndpoint is an element of
+// ShareAcknowledgeResponse.NodeEndpoints.
+//
+//	field   versions  wire type
+//	NodeId  1+        int32
+//	Host    1+        string
+//	Port    1+        int32
+//	Rack    1+        string, nullable
+type ShareAcknowledgeResponseNodeEndpoint struct {
+	// Node ID of the broker, the node.id of its configuration.
+	//
+	// Key of the element.
+	NodeId int32
+
+	// Host name or IP address at which clients reach the node.
+	Host string
+
+	// TCP port that clients connect to on that host.
+	Port int32
+
+	// Rack or availability zone of the node (broker.rack); null when it has
+	// none.
+	//
+	// Can be null, default null.
+	Rack kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewShareAcknowledgeResponse returns a ShareAcknowledgeResponse with all
 // fields set to their defaults.
 func NewShareAcknowledgeResponse() *ShareAcknowledgeResponse { return new(ShareAcknowledgeResponse) }
@@ -73,7 +167,7 @@ var shareAcknowledgeResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        2,
 	FirstFlexible:  1,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -84,7 +178,7 @@ func (m *ShareAcknowledgeResponse) SetDefaults() { *m = ShareAcknowledgeResponse
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareAcknowledgeResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareAcknowledgeResponseInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return dst, codec.Unsupported(&shareAcknowledgeResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -104,7 +198,7 @@ func (m *ShareAcknowledgeResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareAcknowledgeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareAcknowledgeResponseInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&shareAcknowledgeResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -114,7 +208,52 @@ func (m *ShareAcknowledgeResponse) DecodeWith(src []byte, version int16, flags k
 	return d.End(src, i, &shareAcknowledgeResponseInfo, version)
 }
 
-// shareAcknowledgeResponseSlabs allocates the slices inside array elements, many at once.
+// NewShareAcknowledgeResponseTopicResponse returns a
+// ShareAcknowledgeResponseTopicResponse with all fields set to their defaults.
+func NewShareAcknowledgeResponseTopicResponse() *ShareAcknowledgeResponseTopicResponse {
+	return new(ShareAcknowledgeResponseTopicResponse)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareAcknowledgeResponseTopicResponse) SetDefaults() {
+	*m = ShareAcknowledgeResponseTopicResponse{}
+}
+
+// NewShareAcknowledgeResponsePartitionData returns a
+// ShareAcknowledgeResponsePartitionData with all fields set to their defaults.
+func NewShareAcknowledgeResponsePartitionData() *ShareAcknowledgeResponsePartitionData {
+	return new(ShareAcknowledgeResponsePartitionData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareAcknowledgeResponsePartitionData) SetDefaults() {
+	*m = ShareAcknowledgeResponsePartitionData{}
+}
+
+// NewShareAcknowledgeResponseLeaderIdAndEpoch returns a
+// ShareAcknowledgeResponseLeaderIdAndEpoch with all fields set to their
+// defaults.
+func NewShareAcknowledgeResponseLeaderIdAndEpoch() *ShareAcknowledgeResponseLeaderIdAndEpoch {
+	return new(ShareAcknowledgeResponseLeaderIdAndEpoch)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareAcknowledgeResponseLeaderIdAndEpoch) SetDefaults() {
+	*m = ShareAcknowledgeResponseLeaderIdAndEpoch{}
+}
+
+// NewShareAcknowledgeResponseNodeEndpoint returns a
+// ShareAcknowledgeResponseNodeEndpoint with all fields set to their defaults.
+func NewShareAcknowledgeResponseNodeEndpoint() *ShareAcknowledgeResponseNodeEndpoint {
+	return new(ShareAcknowledgeResponseNodeEndpoint)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareAcknowledgeResponseNodeEndpoint) SetDefaults() {
+	*m = ShareAcknowledgeResponseNodeEndpoint{}
+}
+
+// shareAcknowledgeResponseSlabs batches the allocations of nested slices.
 type shareAcknowledgeResponseSlabs struct {
 	shareAcknowledgeResponsePartitionDataList codec.Slab[ShareAcknowledgeResponsePartitionData]
 }
@@ -124,7 +263,7 @@ func (m *ShareAcknowledgeResponse) encode(e *codec.Encoder, b []byte, version in
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	if version >= 2 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.AcquisitionLockTimeoutMs))
 	}
@@ -143,7 +282,7 @@ func (m *ShareAcknowledgeResponse) encode(e *codec.Encoder, b []byte, version in
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.Rack), "Rack"), elem.Rack.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Rack), "Rack"), elem.Rack)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "NodeEndpoints", j)
@@ -153,17 +292,28 @@ func (m *ShareAcknowledgeResponse) encode(e *codec.Encoder, b []byte, version in
 }
 
 func (m *ShareAcknowledgeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareAcknowledgeResponseSlabs) int {
-	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
+	if len(b)-i < 6 {
+		return d.ShortRun(b, i, "ThrottleTimeMs:4 ErrorCode:2")
+	}
+	p := b[i : i+6]
+	m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(p))
+	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+	i += 6
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	if version >= 2 {
-		m.AcquisitionLockTimeoutMs, i = d.Int32(b, i, "AcquisitionLockTimeoutMs")
+		if i < 0 || len(b)-i < 4 {
+			return d.ShortRun(b, i, "AcquisitionLockTimeoutMs:4")
+		}
+		m.AcquisitionLockTimeoutMs = int32(binary.BigEndian.Uint32(b[i:]))
+		i += 4
 	} else {
 		m.AcquisitionLockTimeoutMs = 0
 	}
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Responses")
 	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = make([]ShareAcknowledgeResponseTopicResponse, n)
+		m.Responses = codec.MakeOuter[ShareAcknowledgeResponseTopicResponse](n, &slabs.shareAcknowledgeResponsePartitionDataList)
+	} else if n > len(m.Responses) {
+		clear(m.Responses[len(m.Responses):n])
 	}
 	m.Responses = m.Responses[:n]
 	for j := range m.Responses {
@@ -199,36 +349,6 @@ func (m *ShareAcknowledgeResponse) decode(d *codec.Decoder, b []byte, i int, ver
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// ShareAcknowledgeResponseTopicResponse is an element of
-// ShareAcknowledgeResponse.Responses.
-//
-//	field       versions  wire type
-//	TopicId     1+        uuid
-//	Partitions  1+        []PartitionData
-type ShareAcknowledgeResponseTopicResponse struct {
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	//
-	// Key of the element.
-	TopicId kwire.UUID
-
-	// Outcome for each partition of this topic.
-	Partitions []ShareAcknowledgeResponsePartitionData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareAcknowledgeResponseTopicResponse returns a
-// ShareAcknowledgeResponseTopicResponse with all fields set to their defaults.
-func NewShareAcknowledgeResponseTopicResponse() *ShareAcknowledgeResponseTopicResponse {
-	return new(ShareAcknowledgeResponseTopicResponse)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareAcknowledgeResponseTopicResponse) SetDefaults() {
-	*m = ShareAcknowledgeResponseTopicResponse{}
-}
-
 func (m *ShareAcknowledgeResponseTopicResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
 	b = codec.AppendCompactLen(b, len(m.Partitions))
@@ -259,52 +379,12 @@ func (m *ShareAcknowledgeResponseTopicResponse) decode(d *codec.Decoder, b []byt
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// ShareAcknowledgeResponsePartitionData is an element of
-// ShareAcknowledgeResponseTopicResponse.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  1+        int32
-//	ErrorCode       1+        int16
-//	ErrorMessage    1+        string, nullable
-//	CurrentLeader   1+        LeaderIdAndEpoch
-type ShareAcknowledgeResponsePartitionData struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Error code for this partition, for instance INVALID_RECORD_STATE when the
-	// lock on a record has run out; 0 means success.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Can be null, default null.
-	ErrorMessage kwire.NullString
-
-	// Leader that the broker knows for the partition; useful only with the
-	// error NOT_LEADER_OR_FOLLOWER.
-	CurrentLeader ShareAcknowledgeResponseLeaderIdAndEpoch
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareAcknowledgeResponsePartitionData returns a
-// ShareAcknowledgeResponsePartitionData with all fields set to their defaults.
-func NewShareAcknowledgeResponsePartitionData() *ShareAcknowledgeResponsePartitionData {
-	return new(ShareAcknowledgeResponsePartitionData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareAcknowledgeResponsePartitionData) SetDefaults() {
-	*m = ShareAcknowledgeResponsePartitionData{}
-}
-
 func (m *ShareAcknowledgeResponsePartitionData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	if !e.Failed() {
 		b = e.InField(m.CurrentLeader.encode(e, b, version), "CurrentLeader")
 	}
@@ -326,35 +406,6 @@ func (m *ShareAcknowledgeResponsePartitionData) decode(d *codec.Decoder, b []byt
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// ShareAcknowledgeResponseLeaderIdAndEpoch is the type of
-// ShareAcknowledgeResponsePartitionData.CurrentLeader.
-//
-//	field        versions  wire type
-//	LeaderId     1+        int32
-//	LeaderEpoch  1+        int32
-type ShareAcknowledgeResponseLeaderIdAndEpoch struct {
-	// Node ID of the broker that leads the partition now; -1 when it is
-	// unknown.
-	LeaderId int32
-
-	// Epoch of that leadership, raised at every change of leader.
-	LeaderEpoch int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareAcknowledgeResponseLeaderIdAndEpoch returns a
-// ShareAcknowledgeResponseLeaderIdAndEpoch with all fields set to their
-// defaults.
-func NewShareAcknowledgeResponseLeaderIdAndEpoch() *ShareAcknowledgeResponseLeaderIdAndEpoch {
-	return new(ShareAcknowledgeResponseLeaderIdAndEpoch)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareAcknowledgeResponseLeaderIdAndEpoch) SetDefaults() {
-	*m = ShareAcknowledgeResponseLeaderIdAndEpoch{}
-}
-
 func (m *ShareAcknowledgeResponseLeaderIdAndEpoch) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 8)
 	p := b[len(b)-8:]
@@ -372,44 +423,4 @@ func (m *ShareAcknowledgeResponseLeaderIdAndEpoch) decode(d *codec.Decoder, b []
 	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 	i += 8
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ShareAcknowledgeResponseNodeEndpoint is an element of
-// ShareAcknowledgeResponse.NodeEndpoints.
-//
-//	field   versions  wire type
-//	NodeId  1+        int32
-//	Host    1+        string
-//	Port    1+        int32
-//	Rack    1+        string, nullable
-type ShareAcknowledgeResponseNodeEndpoint struct {
-	// Node ID of the broker, the node.id of its configuration.
-	//
-	// Key of the element.
-	NodeId int32
-
-	// Host name or IP address at which clients reach the node.
-	Host string
-
-	// TCP port that clients connect to on that host.
-	Port int32
-
-	// Rack or availability zone of the node (broker.rack); null when it has
-	// none.
-	//
-	// Can be null, default null.
-	Rack kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareAcknowledgeResponseNodeEndpoint returns a
-// ShareAcknowledgeResponseNodeEndpoint with all fields set to their defaults.
-func NewShareAcknowledgeResponseNodeEndpoint() *ShareAcknowledgeResponseNodeEndpoint {
-	return new(ShareAcknowledgeResponseNodeEndpoint)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareAcknowledgeResponseNodeEndpoint) SetDefaults() {
-	*m = ShareAcknowledgeResponseNodeEndpoint{}
 }

@@ -23,6 +23,9 @@ import (
 // Version 2 adds ShareAcquireMode (KIP-1206) and IsRenewAck, with the
 // acknowledgement type renew (KIP-1222).
 //
+// The zero value differs from the defaults in MemberId and MaxBytes; see
+// [NewShareFetchRequest].
+//
 //	field                versions  wire type
 //	GroupId              1+        string, nullable
 //	MemberId             1+        string, nullable
@@ -96,6 +99,82 @@ type ShareFetchRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ShareFetchRequestFetchTopic is an element of ShareFetchRequest.Topics.
+//
+//	field       versions  wire type
+//	TopicId     1+        uuid
+//	Partitions  1+        []FetchPartition
+type ShareFetchRequestFetchTopic struct {
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	//
+	// Key of the element.
+	TopicId kwire.UUID
+
+	// Partitions of this topic to read or to acknowledge in.
+	Partitions []ShareFetchRequestFetchPartition
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ShareFetchRequestFetchPartition is an element of
+// ShareFetchRequestFetchTopic.Partitions.
+//
+//	field                   versions  wire type
+//	PartitionIndex          1+        int32
+//	AcknowledgementBatches  1+        []AcknowledgementBatch
+type ShareFetchRequestFetchPartition struct {
+	// Partition number within the topic, counted from 0.
+	//
+	// Key of the element.
+	PartitionIndex int32
+
+	// Ranges of consecutive offsets that are acknowledged together; empty when
+	// there is nothing to acknowledge.
+	AcknowledgementBatches []ShareFetchRequestAcknowledgementBatch
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ShareFetchRequestAcknowledgementBatch is an element of
+// ShareFetchRequestFetchPartition.AcknowledgementBatches.
+//
+//	field             versions  wire type
+//	FirstOffset       1+        int64
+//	LastOffset        1+        int64
+//	AcknowledgeTypes  1+        []int8
+type ShareFetchRequestAcknowledgementBatch struct {
+	// First offset of the range of records that this entry describes.
+	FirstOffset int64
+
+	// Last offset of that range (inclusive).
+	LastOffset int64
+
+	// Result for the records: 1 accept, 2 release, 3 reject, 4 renew (version
+	// 2+); 0 marks a gap, an offset without a record. Either one value for the
+	// whole range or one per offset.
+	AcknowledgeTypes []int8
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ShareFetchRequestForgottenTopic is an element of
+// ShareFetchRequest.ForgottenTopicsData.
+//
+//	field       versions  wire type
+//	TopicId     1+        uuid
+//	Partitions  1+        []int32
+type ShareFetchRequestForgottenTopic struct {
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	TopicId kwire.UUID
+
+	// Numbers of the partitions that the session no longer includes.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewShareFetchRequest returns a ShareFetchRequest with all fields set to
 // their defaults.
 func NewShareFetchRequest() *ShareFetchRequest {
@@ -112,7 +191,7 @@ var shareFetchRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  1,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -128,7 +207,7 @@ func (m *ShareFetchRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareFetchRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareFetchRequestInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return dst, codec.Unsupported(&shareFetchRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -148,7 +227,7 @@ func (m *ShareFetchRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareFetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareFetchRequestInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&shareFetchRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -158,7 +237,45 @@ func (m *ShareFetchRequest) DecodeWith(src []byte, version int16, flags kwire.De
 	return d.End(src, i, &shareFetchRequestInfo, version)
 }
 
-// shareFetchRequestSlabs allocates the slices inside array elements, many at once.
+// NewShareFetchRequestFetchTopic returns a ShareFetchRequestFetchTopic with
+// all fields set to their defaults.
+func NewShareFetchRequestFetchTopic() *ShareFetchRequestFetchTopic {
+	return new(ShareFetchRequestFetchTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareFetchRequestFetchTopic) SetDefaults() { *m = ShareFetchRequestFetchTopic{} }
+
+// NewShareFetchRequestFetchPartition returns a ShareFetchRequestFetchPartition
+// with all fields set to their defaults.
+func NewShareFetchRequestFetchPartition() *ShareFetchRequestFetchPartition {
+	return new(ShareFetchRequestFetchPartition)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareFetchRequestFetchPartition) SetDefaults() { *m = ShareFetchRequestFetchPartition{} }
+
+// NewShareFetchRequestAcknowledgementBatch returns a
+// ShareFetchRequestAcknowledgementBatch with all fields set to their defaults.
+func NewShareFetchRequestAcknowledgementBatch() *ShareFetchRequestAcknowledgementBatch {
+	return new(ShareFetchRequestAcknowledgementBatch)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareFetchRequestAcknowledgementBatch) SetDefaults() {
+	*m = ShareFetchRequestAcknowledgementBatch{}
+}
+
+// NewShareFetchRequestForgottenTopic returns a ShareFetchRequestForgottenTopic
+// with all fields set to their defaults.
+func NewShareFetchRequestForgottenTopic() *ShareFetchRequestForgottenTopic {
+	return new(ShareFetchRequestForgottenTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareFetchRequestForgottenTopic) SetDefaults() { *m = ShareFetchRequestForgottenTopic{} }
+
+// shareFetchRequestSlabs batches the allocations of nested slices.
 type shareFetchRequestSlabs struct {
 	int32s                                    codec.Slab[int32]
 	int8s                                     codec.Slab[int8]
@@ -167,8 +284,8 @@ type shareFetchRequestSlabs struct {
 }
 
 func (m *ShareFetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.NullString(b, codec.Compact, m.GroupId, "GroupId")
-	b = e.NullString(b, codec.Compact, m.MemberId, "MemberId")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.GroupId), "GroupId"), m.GroupId)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.MemberId), "MemberId"), m.MemberId)
 	b = codec.Extend(b, 24)
 	p := b[len(b)-24:]
 	binary.BigEndian.PutUint32(p, uint32(m.ShareSessionEpoch))
@@ -211,22 +328,34 @@ func (m *ShareFetchRequest) encode(e *codec.Encoder, b []byte, version int16) []
 func (m *ShareFetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchRequestSlabs) int {
 	i = d.CompactNullString(b, i, &m.GroupId, "GroupId")
 	i = d.CompactNullString(b, i, &m.MemberId, "MemberId")
-	m.ShareSessionEpoch, i = d.Int32(b, i, "ShareSessionEpoch")
-	m.MaxWaitMs, i = d.Int32(b, i, "MaxWaitMs")
-	m.MinBytes, i = d.Int32(b, i, "MinBytes")
-	m.MaxBytes, i = d.Int32(b, i, "MaxBytes")
-	m.MaxRecords, i = d.Int32(b, i, "MaxRecords")
-	m.BatchSize, i = d.Int32(b, i, "BatchSize")
+	if i < 0 || len(b)-i < 24 {
+		return d.ShortRun(b, i, "ShareSessionEpoch:4 MaxWaitMs:4 MinBytes:4 MaxBytes:4 MaxRecords:4 BatchSize:4")
+	}
+	p := b[i : i+24]
+	m.ShareSessionEpoch = int32(binary.BigEndian.Uint32(p))
+	m.MaxWaitMs = int32(binary.BigEndian.Uint32(p[4:]))
+	m.MinBytes = int32(binary.BigEndian.Uint32(p[8:]))
+	m.MaxBytes = int32(binary.BigEndian.Uint32(p[12:]))
+	m.MaxRecords = int32(binary.BigEndian.Uint32(p[16:]))
+	m.BatchSize = int32(binary.BigEndian.Uint32(p[20:]))
+	i += 24
 	if version >= 2 {
-		m.ShareAcquireMode, i = d.Int8(b, i, "ShareAcquireMode")
-		m.IsRenewAck, i = d.Bool(b, i, "IsRenewAck")
+		if len(b)-i < 2 {
+			return d.ShortRun(b, i, "ShareAcquireMode:1 IsRenewAck:1")
+		}
+		p = b[i : i+2]
+		m.ShareAcquireMode = int8(p[0])
+		m.IsRenewAck = p[1] != 0
+		i += 2
 	} else {
 		m.ShareAcquireMode = 0
 		m.IsRenewAck = false
 	}
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]ShareFetchRequestFetchTopic, n)
+		m.Topics = codec.MakeOuter[ShareFetchRequestFetchTopic](n, &slabs.shareFetchRequestFetchPartitionList)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -237,6 +366,8 @@ func (m *ShareFetchRequest) decode(d *codec.Decoder, b []byte, i int, version in
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "ForgottenTopicsData")
 	if n > cap(m.ForgottenTopicsData) || m.ForgottenTopicsData == nil {
 		m.ForgottenTopicsData = make([]ShareFetchRequestForgottenTopic, n)
+	} else if n > len(m.ForgottenTopicsData) {
+		clear(m.ForgottenTopicsData[len(m.ForgottenTopicsData):n])
 	}
 	m.ForgottenTopicsData = m.ForgottenTopicsData[:n]
 	for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
@@ -255,33 +386,6 @@ func (m *ShareFetchRequest) decode(d *codec.Decoder, b []byte, i int, version in
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// ShareFetchRequestFetchTopic is an element of ShareFetchRequest.Topics.
-//
-//	field       versions  wire type
-//	TopicId     1+        uuid
-//	Partitions  1+        []FetchPartition
-type ShareFetchRequestFetchTopic struct {
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	//
-	// Key of the element.
-	TopicId kwire.UUID
-
-	// Partitions of this topic to read or to acknowledge in.
-	Partitions []ShareFetchRequestFetchPartition
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareFetchRequestFetchTopic returns a ShareFetchRequestFetchTopic with
-// all fields set to their defaults.
-func NewShareFetchRequestFetchTopic() *ShareFetchRequestFetchTopic {
-	return new(ShareFetchRequestFetchTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareFetchRequestFetchTopic) SetDefaults() { *m = ShareFetchRequestFetchTopic{} }
 
 func (m *ShareFetchRequestFetchTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
@@ -303,6 +407,8 @@ func (m *ShareFetchRequestFetchTopic) decode(d *codec.Decoder, b []byte, i int, 
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions")
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.shareFetchRequestFetchPartitionList.Make(n, groups, (len(b)-i)/6)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
 	}
 	m.Partitions = m.Partitions[:n]
 	partitionsLeft := codec.Groups(groups, len(m.Partitions))
@@ -313,34 +419,6 @@ func (m *ShareFetchRequestFetchTopic) decode(d *codec.Decoder, b []byte, i int, 
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// ShareFetchRequestFetchPartition is an element of
-// ShareFetchRequestFetchTopic.Partitions.
-//
-//	field                   versions  wire type
-//	PartitionIndex          1+        int32
-//	AcknowledgementBatches  1+        []AcknowledgementBatch
-type ShareFetchRequestFetchPartition struct {
-	// Partition number within the topic, counted from 0.
-	//
-	// Key of the element.
-	PartitionIndex int32
-
-	// Ranges of consecutive offsets that are acknowledged together; empty when
-	// there is nothing to acknowledge.
-	AcknowledgementBatches []ShareFetchRequestAcknowledgementBatch
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareFetchRequestFetchPartition returns a ShareFetchRequestFetchPartition
-// with all fields set to their defaults.
-func NewShareFetchRequestFetchPartition() *ShareFetchRequestFetchPartition {
-	return new(ShareFetchRequestFetchPartition)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareFetchRequestFetchPartition) SetDefaults() { *m = ShareFetchRequestFetchPartition{} }
 
 func (m *ShareFetchRequestFetchPartition) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.PartitionIndex))
@@ -370,6 +448,8 @@ func (m *ShareFetchRequestFetchPartition) decode(d *codec.Decoder, b []byte, i i
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AcknowledgementBatches")
 	if n > cap(m.AcknowledgementBatches) || m.AcknowledgementBatches == nil {
 		m.AcknowledgementBatches = slabs.shareFetchRequestAcknowledgementBatchList.Make(n, groups, (len(b)-i)/18)
+	} else if n > len(m.AcknowledgementBatches) {
+		clear(m.AcknowledgementBatches[len(m.AcknowledgementBatches):n])
 	}
 	m.AcknowledgementBatches = m.AcknowledgementBatches[:n]
 	acknowledgementBatchesLeft := codec.Groups(groups, len(m.AcknowledgementBatches))
@@ -391,62 +471,3 @@ func (m *ShareFetchRequestFetchPartition) decode(d *codec.Decoder, b []byte, i i
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// ShareFetchRequestAcknowledgementBatch is an element of
-// ShareFetchRequestFetchPartition.AcknowledgementBatches.
-//
-//	field             versions  wire type
-//	FirstOffset       1+        int64
-//	LastOffset        1+        int64
-//	AcknowledgeTypes  1+        []int8
-type ShareFetchRequestAcknowledgementBatch struct {
-	// First offset of the range of records that this entry describes.
-	FirstOffset int64
-
-	// Last offset of that range (inclusive).
-	LastOffset int64
-
-	// Result for the records: 1 accept, 2 release, 3 reject, 4 renew (version
-	// 2+); 0 marks a gap, an offset without a record. Either one value for the
-	// whole range or one per offset.
-	AcknowledgeTypes []int8
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareFetchRequestAcknowledgementBatch returns a
-// ShareFetchRequestAcknowledgementBatch with all fields set to their defaults.
-func NewShareFetchRequestAcknowledgementBatch() *ShareFetchRequestAcknowledgementBatch {
-	return new(ShareFetchRequestAcknowledgementBatch)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareFetchRequestAcknowledgementBatch) SetDefaults() {
-	*m = ShareFetchRequestAcknowledgementBatch{}
-}
-
-// ShareFetchRequestForgottenTopic is an element of
-// ShareFetchRequest.ForgottenTopicsData.
-//
-//	field       versions  wire type
-//	TopicId     1+        uuid
-//	Partitions  1+        []int32
-type ShareFetchRequestForgottenTopic struct {
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	TopicId kwire.UUID
-
-	// Numbers of the partitions that the session no longer includes.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareFetchRequestForgottenTopic returns a ShareFetchRequestForgottenTopic
-// with all fields set to their defaults.
-func NewShareFetchRequestForgottenTopic() *ShareFetchRequestForgottenTopic {
-	return new(ShareFetchRequestForgottenTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareFetchRequestForgottenTopic) SetDefaults() { *m = ShareFetchRequestForgottenTopic{} }

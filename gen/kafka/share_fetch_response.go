@@ -60,151 +60,6 @@ type ShareFetchResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewShareFetchResponse returns a ShareFetchResponse with all fields set to
-// their defaults.
-func NewShareFetchResponse() *ShareFetchResponse { return new(ShareFetchResponse) }
-
-var shareFetchResponseInfo = kwire.Info{
-	Name:           "ShareFetchResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         78,
-	Lowest:         1,
-	Highest:        2,
-	FirstFlexible:  1,
-	HeaderVersions: "\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*ShareFetchResponse) Info() kwire.Info { return shareFetchResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareFetchResponse) SetDefaults() { *m = ShareFetchResponse{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *ShareFetchResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareFetchResponseInfo, version) {
-		return dst, codec.Unsupported(&shareFetchResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &shareFetchResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *ShareFetchResponse) EncodedSize(version int16) (int, error) {
-	return codec.VectoredSize(m, version)
-}
-
-// EncodeBuffers encodes m without copying its large bytes fields. The returned
-// buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
-func (m *ShareFetchResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&shareFetchResponseInfo, version) {
-		return nil, codec.Unsupported(&shareFetchResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.BeginBuffers(v), version)
-	return e.EndBuffers(b, &shareFetchResponseInfo, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *ShareFetchResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *ShareFetchResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareFetchResponseInfo, version) {
-		return codec.Unsupported(&shareFetchResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs shareFetchResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &shareFetchResponseInfo, version)
-}
-
-// shareFetchResponseSlabs allocates the slices inside array elements, many at once.
-type shareFetchResponseSlabs struct {
-	shareFetchResponseAcquiredRecordsList codec.Slab[ShareFetchResponseAcquiredRecords]
-	shareFetchResponsePartitionDataList   codec.Slab[ShareFetchResponsePartitionData]
-}
-
-func (m *ShareFetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
-	b = binary.BigEndian.AppendUint32(b, uint32(m.AcquisitionLockTimeoutMs))
-	b = codec.AppendCompactLen(b, len(m.Responses))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.Responses {
-		if b = m.Responses[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Responses", j)
-		}
-	}
-	b = codec.AppendCompactLen(b, len(m.NodeEndpoints))
-	for j, list := 0, m.NodeEndpoints; j < len(list); j++ {
-		elem := &list[j]
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
-		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.Rack), "Rack"), elem.Rack.Value...)
-		b = e.UnknownTags(b, elem.UnknownTags)
-		if e.Failed() {
-			return e.InElement(b, "NodeEndpoints", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *ShareFetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchResponseSlabs) int {
-	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	m.AcquisitionLockTimeoutMs, i = d.Int32(b, i, "AcquisitionLockTimeoutMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Responses")
-	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = make([]ShareFetchResponseShareFetchableTopicResponse, n)
-	}
-	m.Responses = m.Responses[:n]
-	for j := range m.Responses {
-		if i = m.Responses[j].decode(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
-			return d.InElement(i, "Responses", j)
-		}
-	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 11, "NodeEndpoints")
-	if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
-		m.NodeEndpoints = make([]ShareFetchResponseNodeEndpoint, n)
-	}
-	m.NodeEndpoints = m.NodeEndpoints[:n]
-	for j, list := 0, m.NodeEndpoints; j < len(list); j++ {
-		elem := &list[j]
-		if len(b)-i < 4 {
-			return d.InElement(d.ShortRun(b, i, "NodeId:4"), "NodeEndpoints", j)
-		}
-		elem.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
-		i += 4
-		i = d.CompactString(b, i, &elem.Host, "Host")
-		if i < 0 || len(b)-i < 4 {
-			return d.InElement(d.ShortRun(b, i, "Port:4"), "NodeEndpoints", j)
-		}
-		elem.Port = int32(binary.BigEndian.Uint32(b[i:]))
-		i += 4
-		i = d.CompactNullString(b, i, &elem.Rack, "Rack")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
-		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
-			return d.InElement(i, "NodeEndpoints", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // ShareFetchResponseShareFetchableTopicResponse is an element of
 // ShareFetchResponse.Responses.
 //
@@ -222,49 +77,6 @@ type ShareFetchResponseShareFetchableTopicResponse struct {
 	Partitions []ShareFetchResponsePartitionData
 
 	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareFetchResponseShareFetchableTopicResponse returns a
-// ShareFetchResponseShareFetchableTopicResponse with all fields set to their
-// defaults.
-func NewShareFetchResponseShareFetchableTopicResponse() *ShareFetchResponseShareFetchableTopicResponse {
-	return new(ShareFetchResponseShareFetchableTopicResponse)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareFetchResponseShareFetchableTopicResponse) SetDefaults() {
-	*m = ShareFetchResponseShareFetchableTopicResponse{}
-}
-
-func (m *ShareFetchResponseShareFetchableTopicResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
-	b = codec.AppendCompactLen(b, len(m.Partitions))
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Partitions", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *ShareFetchResponseShareFetchableTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchResponseSlabs, groups int) int {
-	if len(b)-i < 16 {
-		return d.ShortRun(b, i, "TopicId:16")
-	}
-	m.TopicId = kwire.UUID(b[i:])
-	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions")
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.shareFetchResponsePartitionDataList.Make(n, groups, (len(b)-i)/22)
-	}
-	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
-			return d.InElement(i, "Partitions", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 // ShareFetchResponsePartitionData is an element of
@@ -318,6 +130,149 @@ type ShareFetchResponsePartitionData struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ShareFetchResponseLeaderIdAndEpoch is the type of
+// ShareFetchResponsePartitionData.CurrentLeader.
+//
+//	field        versions  wire type
+//	LeaderId     1+        int32
+//	LeaderEpoch  1+        int32
+type ShareFetchResponseLeaderIdAndEpoch struct {
+	// Node ID of the broker that leads the partition now; -1 when it is
+	// unknown.
+	LeaderId int32
+
+	// Epoch of that leadership, raised at every change of leader.
+	LeaderEpoch int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ShareFetchResponseAcquiredRecords is an element of
+// ShareFetchResponsePartitionData.AcquiredRecords.
+//
+//	field          versions  wire type
+//	FirstOffset    1+        int64
+//	LastOffset     1+        int64
+//	DeliveryCount  1+        int16
+type ShareFetchResponseAcquiredRecords struct {
+	// First offset of the range of acquired records.
+	FirstOffset int64
+
+	// Where the range of acquired records ends (inclusive).
+	LastOffset int64
+
+	// How often these records have been handed to a consumer, including this
+	// time.
+	DeliveryCount int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ShareFetchResponseNodeEndpoint is an element of
+// ShareFetchResponse.NodeEndpoints.
+//
+//	field   versions  wire type
+//	NodeId  1+        int32
+//	Host    1+        string
+//	Port    1+        int32
+//	Rack    1+        string, nullable
+type ShareFetchResponseNodeEndpoint struct {
+	// Node ID of the broker, the node.id of its configuration.
+	//
+	// Key of the element.
+	NodeId int32
+
+	// Host name or IP address at which clients reach the node.
+	Host string
+
+	// TCP port that clients connect to on that host.
+	Port int32
+
+	// Rack or availability zone of the node (broker.rack); null when it has
+	// none.
+	//
+	// Can be null, default null.
+	Rack kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewShareFetchResponse returns a ShareFetchResponse with all fields set to
+// their defaults.
+func NewShareFetchResponse() *ShareFetchResponse { return new(ShareFetchResponse) }
+
+var shareFetchResponseInfo = kwire.Info{
+	Name:           "ShareFetchResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         78,
+	Lowest:         1,
+	Highest:        2,
+	FirstFlexible:  1,
+	HeaderVersions: "\x01", // header v1
+}
+
+// Info returns the name, API key and versions of the message.
+func (*ShareFetchResponse) Info() kwire.Info { return shareFetchResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareFetchResponse) SetDefaults() { *m = ShareFetchResponse{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *ShareFetchResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 1 || version > 2 {
+		return dst, codec.Unsupported(&shareFetchResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &shareFetchResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *ShareFetchResponse) EncodedSize(version int16) (int, error) {
+	return codec.VectoredSize(m, version)
+}
+
+// EncodeBuffers encodes m without copying its large bytes fields. The returned
+// buffers together are the encoded message, and can be written as net.Buffers.
+// They alias those fields and v, and are valid until the next use of v.
+func (m *ShareFetchResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
+	if m == nil || version < 1 || version > 2 {
+		return nil, codec.Unsupported(&shareFetchResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.BeginBuffers(v), version)
+	return e.EndBuffers(b, &shareFetchResponseInfo, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *ShareFetchResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *ShareFetchResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 1 || version > 2 {
+		return codec.Unsupported(&shareFetchResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs shareFetchResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &shareFetchResponseInfo, version)
+}
+
+// NewShareFetchResponseShareFetchableTopicResponse returns a
+// ShareFetchResponseShareFetchableTopicResponse with all fields set to their
+// defaults.
+func NewShareFetchResponseShareFetchableTopicResponse() *ShareFetchResponseShareFetchableTopicResponse {
+	return new(ShareFetchResponseShareFetchableTopicResponse)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareFetchResponseShareFetchableTopicResponse) SetDefaults() {
+	*m = ShareFetchResponseShareFetchableTopicResponse{}
+}
+
 // NewShareFetchResponsePartitionData returns a ShareFetchResponsePartitionData
 // with all fields set to their defaults.
 func NewShareFetchResponsePartitionData() *ShareFetchResponsePartitionData {
@@ -327,14 +282,165 @@ func NewShareFetchResponsePartitionData() *ShareFetchResponsePartitionData {
 // SetDefaults sets all fields to their defaults.
 func (m *ShareFetchResponsePartitionData) SetDefaults() { *m = ShareFetchResponsePartitionData{} }
 
+// NewShareFetchResponseLeaderIdAndEpoch returns a
+// ShareFetchResponseLeaderIdAndEpoch with all fields set to their defaults.
+func NewShareFetchResponseLeaderIdAndEpoch() *ShareFetchResponseLeaderIdAndEpoch {
+	return new(ShareFetchResponseLeaderIdAndEpoch)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareFetchResponseLeaderIdAndEpoch) SetDefaults() { *m = ShareFetchResponseLeaderIdAndEpoch{} }
+
+// NewShareFetchResponseAcquiredRecords returns a
+// ShareFetchResponseAcquiredRecords with all fields set to their defaults.
+func NewShareFetchResponseAcquiredRecords() *ShareFetchResponseAcquiredRecords {
+	return new(ShareFetchResponseAcquiredRecords)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareFetchResponseAcquiredRecords) SetDefaults() { *m = ShareFetchResponseAcquiredRecords{} }
+
+// NewShareFetchResponseNodeEndpoint returns a ShareFetchResponseNodeEndpoint
+// with all fields set to their defaults.
+func NewShareFetchResponseNodeEndpoint() *ShareFetchResponseNodeEndpoint {
+	return new(ShareFetchResponseNodeEndpoint)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareFetchResponseNodeEndpoint) SetDefaults() { *m = ShareFetchResponseNodeEndpoint{} }
+
+// shareFetchResponseSlabs batches the allocations of nested slices.
+type shareFetchResponseSlabs struct {
+	shareFetchResponseAcquiredRecordsList codec.Slab[ShareFetchResponseAcquiredRecords]
+	shareFetchResponsePartitionDataList   codec.Slab[ShareFetchResponsePartitionData]
+}
+
+func (m *ShareFetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = codec.Extend(b, 6)
+	p := b[len(b)-6:]
+	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
+	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = binary.BigEndian.AppendUint32(b, uint32(m.AcquisitionLockTimeoutMs))
+	b = codec.AppendCompactLen(b, len(m.Responses))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Responses {
+		if b = m.Responses[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Responses", j)
+		}
+	}
+	b = codec.AppendCompactLen(b, len(m.NodeEndpoints))
+	for j, list := 0, m.NodeEndpoints; j < len(list); j++ {
+		elem := &list[j]
+		b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
+		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
+		b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Rack), "Rack"), elem.Rack)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "NodeEndpoints", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *ShareFetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchResponseSlabs) int {
+	if len(b)-i < 6 {
+		return d.ShortRun(b, i, "ThrottleTimeMs:4 ErrorCode:2")
+	}
+	p := b[i : i+6]
+	m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(p))
+	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+	i += 6
+	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
+	if i < 0 || len(b)-i < 4 {
+		return d.ShortRun(b, i, "AcquisitionLockTimeoutMs:4")
+	}
+	m.AcquisitionLockTimeoutMs = int32(binary.BigEndian.Uint32(b[i:]))
+	i += 4
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Responses")
+	if n > cap(m.Responses) || m.Responses == nil {
+		m.Responses = codec.MakeOuter[ShareFetchResponseShareFetchableTopicResponse](n, &slabs.shareFetchResponsePartitionDataList)
+	} else if n > len(m.Responses) {
+		clear(m.Responses[len(m.Responses):n])
+	}
+	m.Responses = m.Responses[:n]
+	for j := range m.Responses {
+		if i = m.Responses[j].decode(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
+			return d.InElement(i, "Responses", j)
+		}
+	}
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 11, "NodeEndpoints")
+	if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
+		m.NodeEndpoints = make([]ShareFetchResponseNodeEndpoint, n)
+	}
+	m.NodeEndpoints = m.NodeEndpoints[:n]
+	for j, list := 0, m.NodeEndpoints; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 4 {
+			return d.InElement(d.ShortRun(b, i, "NodeId:4"), "NodeEndpoints", j)
+		}
+		elem.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
+		i += 4
+		i = d.CompactString(b, i, &elem.Host, "Host")
+		if i < 0 || len(b)-i < 4 {
+			return d.InElement(d.ShortRun(b, i, "Port:4"), "NodeEndpoints", j)
+		}
+		elem.Port = int32(binary.BigEndian.Uint32(b[i:]))
+		i += 4
+		i = d.CompactNullString(b, i, &elem.Rack, "Rack")
+		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			i++
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
+			return d.InElement(i, "NodeEndpoints", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+func (m *ShareFetchResponseShareFetchableTopicResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = append(b, m.TopicId[:]...)
+	b = codec.AppendCompactLen(b, len(m.Partitions))
+	for j := range m.Partitions {
+		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Partitions", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *ShareFetchResponseShareFetchableTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchResponseSlabs, groups int) int {
+	if len(b)-i < 16 {
+		return d.ShortRun(b, i, "TopicId:16")
+	}
+	m.TopicId = kwire.UUID(b[i:])
+	i += 16
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions")
+	if n > cap(m.Partitions) || m.Partitions == nil {
+		m.Partitions = slabs.shareFetchResponsePartitionDataList.Make(n, groups, (len(b)-i)/22)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
+	}
+	m.Partitions = m.Partitions[:n]
+	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	for j := range m.Partitions {
+		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
 func (m *ShareFetchResponsePartitionData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	b = binary.BigEndian.AppendUint16(b, uint16(m.AcknowledgeErrorCode))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.AcknowledgeErrorMessage), "AcknowledgeErrorMessage"), m.AcknowledgeErrorMessage.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.AcknowledgeErrorMessage), "AcknowledgeErrorMessage"), m.AcknowledgeErrorMessage)
 	if !e.Failed() {
 		b = e.InField(m.CurrentLeader.encode(e, b, version), "CurrentLeader")
 	}
@@ -403,32 +509,6 @@ func (m *ShareFetchResponsePartitionData) decode(d *codec.Decoder, b []byte, i i
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// ShareFetchResponseLeaderIdAndEpoch is the type of
-// ShareFetchResponsePartitionData.CurrentLeader.
-//
-//	field        versions  wire type
-//	LeaderId     1+        int32
-//	LeaderEpoch  1+        int32
-type ShareFetchResponseLeaderIdAndEpoch struct {
-	// Node ID of the broker that leads the partition now; -1 when it is
-	// unknown.
-	LeaderId int32
-
-	// Epoch of that leadership, raised at every change of leader.
-	LeaderEpoch int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareFetchResponseLeaderIdAndEpoch returns a
-// ShareFetchResponseLeaderIdAndEpoch with all fields set to their defaults.
-func NewShareFetchResponseLeaderIdAndEpoch() *ShareFetchResponseLeaderIdAndEpoch {
-	return new(ShareFetchResponseLeaderIdAndEpoch)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareFetchResponseLeaderIdAndEpoch) SetDefaults() { *m = ShareFetchResponseLeaderIdAndEpoch{} }
-
 func (m *ShareFetchResponseLeaderIdAndEpoch) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 8)
 	p := b[len(b)-8:]
@@ -447,71 +527,3 @@ func (m *ShareFetchResponseLeaderIdAndEpoch) decode(d *codec.Decoder, b []byte, 
 	i += 8
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// ShareFetchResponseAcquiredRecords is an element of
-// ShareFetchResponsePartitionData.AcquiredRecords.
-//
-//	field          versions  wire type
-//	FirstOffset    1+        int64
-//	LastOffset     1+        int64
-//	DeliveryCount  1+        int16
-type ShareFetchResponseAcquiredRecords struct {
-	// First offset of the range of acquired records.
-	FirstOffset int64
-
-	// Where the range of acquired records ends (inclusive).
-	LastOffset int64
-
-	// How often these records have been handed to a consumer, including this
-	// time.
-	DeliveryCount int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareFetchResponseAcquiredRecords returns a
-// ShareFetchResponseAcquiredRecords with all fields set to their defaults.
-func NewShareFetchResponseAcquiredRecords() *ShareFetchResponseAcquiredRecords {
-	return new(ShareFetchResponseAcquiredRecords)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareFetchResponseAcquiredRecords) SetDefaults() { *m = ShareFetchResponseAcquiredRecords{} }
-
-// ShareFetchResponseNodeEndpoint is an element of
-// ShareFetchResponse.NodeEndpoints.
-//
-//	field   versions  wire type
-//	NodeId  1+        int32
-//	Host    1+        string
-//	Port    1+        int32
-//	Rack    1+        string, nullable
-type ShareFetchResponseNodeEndpoint struct {
-	// Node ID of the broker, the node.id of its configuration.
-	//
-	// Key of the element.
-	NodeId int32
-
-	// Host name or IP address at which clients reach the node.
-	Host string
-
-	// TCP port that clients connect to on that host.
-	Port int32
-
-	// Rack or availability zone of the node (broker.rack); null when it has
-	// none.
-	//
-	// Can be null, default null.
-	Rack kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareFetchResponseNodeEndpoint returns a ShareFetchResponseNodeEndpoint
-// with all fields set to their defaults.
-func NewShareFetchResponseNodeEndpoint() *ShareFetchResponseNodeEndpoint {
-	return new(ShareFetchResponseNodeEndpoint)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareFetchResponseNodeEndpoint) SetDefaults() { *m = ShareFetchResponseNodeEndpoint{} }

@@ -43,7 +43,7 @@ var shareGroupDescribeRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  1,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -54,7 +54,7 @@ func (m *ShareGroupDescribeRequest) SetDefaults() { *m = ShareGroupDescribeReque
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareGroupDescribeRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareGroupDescribeRequestInfo, version) {
+	if m == nil || version != 1 {
 		return dst, codec.Unsupported(&shareGroupDescribeRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -74,7 +74,7 @@ func (m *ShareGroupDescribeRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareGroupDescribeRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareGroupDescribeRequestInfo, version) {
+	if m == nil || version != 1 {
 		return codec.Unsupported(&shareGroupDescribeRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -35,96 +35,11 @@ type ShareGroupDescribeResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewShareGroupDescribeResponse returns a ShareGroupDescribeResponse with all
-// fields set to their defaults.
-func NewShareGroupDescribeResponse() *ShareGroupDescribeResponse {
-	return new(ShareGroupDescribeResponse)
-}
-
-var shareGroupDescribeResponseInfo = kwire.Info{
-	Name:           "ShareGroupDescribeResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         77,
-	Lowest:         1,
-	Highest:        1,
-	FirstFlexible:  1,
-	HeaderVersions: "\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*ShareGroupDescribeResponse) Info() kwire.Info { return shareGroupDescribeResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareGroupDescribeResponse) SetDefaults() { *m = ShareGroupDescribeResponse{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *ShareGroupDescribeResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareGroupDescribeResponseInfo, version) {
-		return dst, codec.Unsupported(&shareGroupDescribeResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &shareGroupDescribeResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *ShareGroupDescribeResponse) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *ShareGroupDescribeResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *ShareGroupDescribeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareGroupDescribeResponseInfo, version) {
-		return codec.Unsupported(&shareGroupDescribeResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs shareGroupDescribeResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &shareGroupDescribeResponseInfo, version)
-}
-
-// shareGroupDescribeResponseSlabs allocates the slices inside array elements, many at once.
-type shareGroupDescribeResponseSlabs struct {
-	int32s                                        codec.Slab[int32]
-	shareGroupDescribeResponseMemberList          codec.Slab[ShareGroupDescribeResponseMember]
-	shareGroupDescribeResponseTopicPartitionsList codec.Slab[ShareGroupDescribeResponseTopicPartitions]
-	strings                                       codec.Slab[string]
-}
-
-func (m *ShareGroupDescribeResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendCompactLen(b, len(m.Groups))
-	for j := range m.Groups {
-		if b = m.Groups[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Groups", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *ShareGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupDescribeResponseSlabs) int {
-	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups")
-	if n > cap(m.Groups) || m.Groups == nil {
-		m.Groups = make([]ShareGroupDescribeResponseDescribedGroup, n)
-	}
-	m.Groups = m.Groups[:n]
-	for j := range m.Groups {
-		if i = m.Groups[j].decode(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
-			return d.InElement(i, "Groups", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // ShareGroupDescribeResponseDescribedGroup is an element of
 // ShareGroupDescribeResponse.Groups.
+//
+// The zero value differs from the defaults in AuthorizedOperations; see
+// [NewShareGroupDescribeResponseDescribedGroup].
 //
 //	field                 versions  wire type
 //	ErrorCode             1+        int16
@@ -178,81 +93,6 @@ type ShareGroupDescribeResponseDescribedGroup struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewShareGroupDescribeResponseDescribedGroup returns a
-// ShareGroupDescribeResponseDescribedGroup with all fields set to their
-// defaults.
-func NewShareGroupDescribeResponseDescribedGroup() *ShareGroupDescribeResponseDescribedGroup {
-	m := new(ShareGroupDescribeResponseDescribedGroup)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareGroupDescribeResponseDescribedGroup) SetDefaults() {
-	*m = ShareGroupDescribeResponseDescribedGroup{
-		AuthorizedOperations: -2147483648,
-	}
-}
-
-func (m *ShareGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
-	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
-	b = append(e.CompactStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)
-	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.GroupEpoch))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.AssignmentEpoch))
-	b = append(e.CompactStringLen(b, len(m.AssignorName), "AssignorName"), m.AssignorName...)
-	b = codec.AppendCompactLen(b, len(m.Members))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.Members {
-		if b = m.Members[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Members", j)
-		}
-	}
-	b = binary.BigEndian.AppendUint32(b, uint32(m.AuthorizedOperations))
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *ShareGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupDescribeResponseSlabs, groups int) int {
-	if len(b)-i < 2 {
-		return d.ShortRun(b, i, "ErrorCode:2")
-	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
-	i += 2
-	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	i = d.CompactString(b, i, &m.GroupState, "GroupState")
-	if i < 0 || len(b)-i < 8 {
-		return d.ShortRun(b, i, "GroupEpoch:4 AssignmentEpoch:4")
-	}
-	p := b[i : i+8]
-	m.GroupEpoch = int32(binary.BigEndian.Uint32(p))
-	m.AssignmentEpoch = int32(binary.BigEndian.Uint32(p[4:]))
-	i += 8
-	i = d.CompactString(b, i, &m.AssignorName, "AssignorName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 12, "Members")
-	if n > cap(m.Members) || m.Members == nil {
-		m.Members = slabs.shareGroupDescribeResponseMemberList.Make(n, groups, (len(b)-i)/12)
-	}
-	m.Members = m.Members[:n]
-	membersLeft := codec.Groups(groups, len(m.Members))
-	for j := range m.Members {
-		if i = m.Members[j].decode(d, b, i, version, slabs, membersLeft-j); i < 0 {
-			return d.InElement(i, "Members", j)
-		}
-	}
-	if i < 0 || len(b)-i < 4 {
-		return d.ShortRun(b, i, "AuthorizedOperations:4")
-	}
-	m.AuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
-	i += 4
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // ShareGroupDescribeResponseMember is an element of
 // ShareGroupDescribeResponseDescribedGroup.Members.
 //
@@ -293,6 +133,109 @@ type ShareGroupDescribeResponseMember struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ShareGroupDescribeResponseTopicPartitions is an element of
+// ShareGroupDescribeResponseAssignment.TopicPartitions.
+//
+//	field       versions  wire type
+//	TopicId     1+        uuid
+//	TopicName   1+        string
+//	Partitions  1+        []int32
+type ShareGroupDescribeResponseTopicPartitions struct {
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	TopicId kwire.UUID
+
+	// Current name of the topic with this UUID.
+	TopicName string
+
+	// Numbers of the partitions in this topic that are assigned.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ShareGroupDescribeResponseAssignment is the type of
+// ShareGroupDescribeResponseMember.Assignment.
+//
+//	field            versions  wire type
+//	TopicPartitions  1+        []TopicPartitions
+type ShareGroupDescribeResponseAssignment struct {
+	// Assigned share-partitions, grouped by topic.
+	TopicPartitions []ShareGroupDescribeResponseTopicPartitions
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewShareGroupDescribeResponse returns a ShareGroupDescribeResponse with all
+// fields set to their defaults.
+func NewShareGroupDescribeResponse() *ShareGroupDescribeResponse {
+	return new(ShareGroupDescribeResponse)
+}
+
+var shareGroupDescribeResponseInfo = kwire.Info{
+	Name:           "ShareGroupDescribeResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         77,
+	Lowest:         1,
+	Highest:        1,
+	FirstFlexible:  1,
+	HeaderVersions: "\x01", // header v1
+}
+
+// Info returns the name, API key and versions of the message.
+func (*ShareGroupDescribeResponse) Info() kwire.Info { return shareGroupDescribeResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareGroupDescribeResponse) SetDefaults() { *m = ShareGroupDescribeResponse{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *ShareGroupDescribeResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version != 1 {
+		return dst, codec.Unsupported(&shareGroupDescribeResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &shareGroupDescribeResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *ShareGroupDescribeResponse) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *ShareGroupDescribeResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *ShareGroupDescribeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version != 1 {
+		return codec.Unsupported(&shareGroupDescribeResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs shareGroupDescribeResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &shareGroupDescribeResponseInfo, version)
+}
+
+// NewShareGroupDescribeResponseDescribedGroup returns a
+// ShareGroupDescribeResponseDescribedGroup with all fields set to their
+// defaults.
+func NewShareGroupDescribeResponseDescribedGroup() *ShareGroupDescribeResponseDescribedGroup {
+	m := new(ShareGroupDescribeResponseDescribedGroup)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareGroupDescribeResponseDescribedGroup) SetDefaults() {
+	*m = ShareGroupDescribeResponseDescribedGroup{
+		AuthorizedOperations: -2147483648,
+	}
+}
+
 // NewShareGroupDescribeResponseMember returns a
 // ShareGroupDescribeResponseMember with all fields set to their defaults.
 func NewShareGroupDescribeResponseMember() *ShareGroupDescribeResponseMember {
@@ -302,9 +245,129 @@ func NewShareGroupDescribeResponseMember() *ShareGroupDescribeResponseMember {
 // SetDefaults sets all fields to their defaults.
 func (m *ShareGroupDescribeResponseMember) SetDefaults() { *m = ShareGroupDescribeResponseMember{} }
 
+// NewShareGroupDescribeResponseTopicPartitions returns a
+// ShareGroupDescribeResponseTopicPartitions with all fields set to their
+// defaults.
+func NewShareGroupDescribeResponseTopicPartitions() *ShareGroupDescribeResponseTopicPartitions {
+	return new(ShareGroupDescribeResponseTopicPartitions)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareGroupDescribeResponseTopicPartitions) SetDefaults() {
+	*m = ShareGroupDescribeResponseTopicPartitions{}
+}
+
+// NewShareGroupDescribeResponseAssignment returns a
+// ShareGroupDescribeResponseAssignment with all fields set to their defaults.
+func NewShareGroupDescribeResponseAssignment() *ShareGroupDescribeResponseAssignment {
+	return new(ShareGroupDescribeResponseAssignment)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareGroupDescribeResponseAssignment) SetDefaults() {
+	*m = ShareGroupDescribeResponseAssignment{}
+}
+
+// shareGroupDescribeResponseSlabs batches the allocations of nested slices.
+type shareGroupDescribeResponseSlabs struct {
+	int32s                                        codec.Slab[int32]
+	shareGroupDescribeResponseMemberList          codec.Slab[ShareGroupDescribeResponseMember]
+	shareGroupDescribeResponseTopicPartitionsList codec.Slab[ShareGroupDescribeResponseTopicPartitions]
+	strings                                       codec.Slab[string]
+}
+
+func (m *ShareGroupDescribeResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Groups))
+	for j := range m.Groups {
+		if b = m.Groups[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Groups", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *ShareGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupDescribeResponseSlabs) int {
+	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups")
+	if n > cap(m.Groups) || m.Groups == nil {
+		m.Groups = make([]ShareGroupDescribeResponseDescribedGroup, n)
+	} else if n > len(m.Groups) {
+		clear(m.Groups[len(m.Groups):n])
+	}
+	m.Groups = m.Groups[:n]
+	for j := range m.Groups {
+		if i = m.Groups[j].decode(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
+			return d.InElement(i, "Groups", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+func (m *ShareGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	b = append(e.CompactStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)
+	b = codec.Extend(b, 8)
+	p := b[len(b)-8:]
+	binary.BigEndian.PutUint32(p, uint32(m.GroupEpoch))
+	binary.BigEndian.PutUint32(p[4:], uint32(m.AssignmentEpoch))
+	b = append(e.CompactStringLen(b, len(m.AssignorName), "AssignorName"), m.AssignorName...)
+	b = codec.AppendCompactLen(b, len(m.Members))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Members {
+		if b = m.Members[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Members", j)
+		}
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.AuthorizedOperations))
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *ShareGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupDescribeResponseSlabs, groups int) int {
+	if len(b)-i < 2 {
+		return d.ShortRun(b, i, "ErrorCode:2")
+	}
+	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	i += 2
+	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
+	i = d.CompactString(b, i, &m.GroupId, "GroupId")
+	i = d.CompactString(b, i, &m.GroupState, "GroupState")
+	if i < 0 || len(b)-i < 8 {
+		return d.ShortRun(b, i, "GroupEpoch:4 AssignmentEpoch:4")
+	}
+	p := b[i : i+8]
+	m.GroupEpoch = int32(binary.BigEndian.Uint32(p))
+	m.AssignmentEpoch = int32(binary.BigEndian.Uint32(p[4:]))
+	i += 8
+	i = d.CompactString(b, i, &m.AssignorName, "AssignorName")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 12, "Members")
+	if n > cap(m.Members) || m.Members == nil {
+		m.Members = slabs.shareGroupDescribeResponseMemberList.Make(n, groups, (len(b)-i)/12)
+	} else if n > len(m.Members) {
+		clear(m.Members[len(m.Members):n])
+	}
+	m.Members = m.Members[:n]
+	membersLeft := codec.Groups(groups, len(m.Members))
+	for j := range m.Members {
+		if i = m.Members[j].decode(d, b, i, version, slabs, membersLeft-j); i < 0 {
+			return d.InElement(i, "Members", j)
+		}
+	}
+	if i < 0 || len(b)-i < 4 {
+		return d.ShortRun(b, i, "AuthorizedOperations:4")
+	}
+	m.AuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
+	i += 4
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
 func (m *ShareGroupDescribeResponseMember) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.RackId), "RackId"), m.RackId.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.RackId), "RackId"), m.RackId)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.MemberEpoch))
 	b = append(e.CompactStringLen(b, len(m.ClientId), "ClientId"), m.ClientId...)
 	b = append(e.CompactStringLen(b, len(m.ClientHost), "ClientHost"), m.ClientHost...)
@@ -332,62 +395,6 @@ func (m *ShareGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, i 
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// ShareGroupDescribeResponseTopicPartitions is an element of
-// ShareGroupDescribeResponseAssignment.TopicPartitions.
-//
-//	field       versions  wire type
-//	TopicId     1+        uuid
-//	TopicName   1+        string
-//	Partitions  1+        []int32
-type ShareGroupDescribeResponseTopicPartitions struct {
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	TopicId kwire.UUID
-
-	// Current name of the topic with this UUID.
-	TopicName string
-
-	// Numbers of the partitions in this topic that are assigned.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareGroupDescribeResponseTopicPartitions returns a
-// ShareGroupDescribeResponseTopicPartitions with all fields set to their
-// defaults.
-func NewShareGroupDescribeResponseTopicPartitions() *ShareGroupDescribeResponseTopicPartitions {
-	return new(ShareGroupDescribeResponseTopicPartitions)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareGroupDescribeResponseTopicPartitions) SetDefaults() {
-	*m = ShareGroupDescribeResponseTopicPartitions{}
-}
-
-// ShareGroupDescribeResponseAssignment is the type of
-// ShareGroupDescribeResponseMember.Assignment.
-//
-//	field            versions  wire type
-//	TopicPartitions  1+        []TopicPartitions
-type ShareGroupDescribeResponseAssignment struct {
-	// Assigned share-partitions, grouped by topic.
-	TopicPartitions []ShareGroupDescribeResponseTopicPartitions
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareGroupDescribeResponseAssignment returns a
-// ShareGroupDescribeResponseAssignment with all fields set to their defaults.
-func NewShareGroupDescribeResponseAssignment() *ShareGroupDescribeResponseAssignment {
-	return new(ShareGroupDescribeResponseAssignment)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareGroupDescribeResponseAssignment) SetDefaults() {
-	*m = ShareGroupDescribeResponseAssignment{}
-}
-
 func (m *ShareGroupDescribeResponseAssignment) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.TopicPartitions))
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
@@ -407,6 +414,8 @@ func (m *ShareGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []byte
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "TopicPartitions")
 	if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
 		m.TopicPartitions = slabs.shareGroupDescribeResponseTopicPartitionsList.Make(n, groups, (len(b)-i)/19)
+	} else if n > len(m.TopicPartitions) {
+		clear(m.TopicPartitions[len(m.TopicPartitions):n])
 	}
 	m.TopicPartitions = m.TopicPartitions[:n]
 	topicPartitionsLeft := codec.Groups(groups, len(m.TopicPartitions))

@@ -67,7 +67,7 @@ var shareGroupHeartbeatRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  1,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -78,7 +78,7 @@ func (m *ShareGroupHeartbeatRequest) SetDefaults() { *m = ShareGroupHeartbeatReq
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareGroupHeartbeatRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareGroupHeartbeatRequestInfo, version) {
+	if m == nil || version != 1 {
 		return dst, codec.Unsupported(&shareGroupHeartbeatRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -98,7 +98,7 @@ func (m *ShareGroupHeartbeatRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareGroupHeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareGroupHeartbeatRequestInfo, version) {
+	if m == nil || version != 1 {
 		return codec.Unsupported(&shareGroupHeartbeatRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -66,6 +66,35 @@ type ShareGroupHeartbeatResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ShareGroupHeartbeatResponseAssignment is the type of
+// ShareGroupHeartbeatResponse.Assignment.
+//
+//	field            versions  wire type
+//	TopicPartitions  1+        []TopicPartitions
+type ShareGroupHeartbeatResponseAssignment struct {
+	// Assigned share-partitions in full, grouped by topic.
+	TopicPartitions []ShareGroupHeartbeatResponseTopicPartitions
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ShareGroupHeartbeatResponseTopicPartitions is an element of
+// ShareGroupHeartbeatResponseAssignment.TopicPartitions.
+//
+//	field       versions  wire type
+//	TopicId     1+        uuid
+//	Partitions  1+        []int32
+type ShareGroupHeartbeatResponseTopicPartitions struct {
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	TopicId kwire.UUID
+
+	// Numbers of the partitions in this topic that are assigned.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewShareGroupHeartbeatResponse returns a ShareGroupHeartbeatResponse with
 // all fields set to their defaults.
 func NewShareGroupHeartbeatResponse() *ShareGroupHeartbeatResponse {
@@ -79,7 +108,7 @@ var shareGroupHeartbeatResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        1,
 	FirstFlexible:  1,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -99,7 +128,7 @@ func (m *ShareGroupHeartbeatResponse) GetAssignment() (s ShareGroupHeartbeatResp
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareGroupHeartbeatResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareGroupHeartbeatResponseInfo, version) {
+	if m == nil || version != 1 {
 		return dst, codec.Unsupported(&shareGroupHeartbeatResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -119,7 +148,7 @@ func (m *ShareGroupHeartbeatResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareGroupHeartbeatResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareGroupHeartbeatResponseInfo, version) {
+	if m == nil || version != 1 {
 		return codec.Unsupported(&shareGroupHeartbeatResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -129,7 +158,30 @@ func (m *ShareGroupHeartbeatResponse) DecodeWith(src []byte, version int16, flag
 	return d.End(src, i, &shareGroupHeartbeatResponseInfo, version)
 }
 
-// shareGroupHeartbeatResponseSlabs allocates the slices inside array elements, many at once.
+// NewShareGroupHeartbeatResponseAssignment returns a
+// ShareGroupHeartbeatResponseAssignment with all fields set to their defaults.
+func NewShareGroupHeartbeatResponseAssignment() *ShareGroupHeartbeatResponseAssignment {
+	return new(ShareGroupHeartbeatResponseAssignment)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareGroupHeartbeatResponseAssignment) SetDefaults() {
+	*m = ShareGroupHeartbeatResponseAssignment{}
+}
+
+// NewShareGroupHeartbeatResponseTopicPartitions returns a
+// ShareGroupHeartbeatResponseTopicPartitions with all fields set to their
+// defaults.
+func NewShareGroupHeartbeatResponseTopicPartitions() *ShareGroupHeartbeatResponseTopicPartitions {
+	return new(ShareGroupHeartbeatResponseTopicPartitions)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareGroupHeartbeatResponseTopicPartitions) SetDefaults() {
+	*m = ShareGroupHeartbeatResponseTopicPartitions{}
+}
+
+// shareGroupHeartbeatResponseSlabs batches the allocations of nested slices.
 type shareGroupHeartbeatResponseSlabs struct {
 	int32s                                         codec.Slab[int32]
 	shareGroupHeartbeatResponseTopicPartitionsList codec.Slab[ShareGroupHeartbeatResponseTopicPartitions]
@@ -173,29 +225,6 @@ func (m *ShareGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int, 
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// ShareGroupHeartbeatResponseAssignment is the type of
-// ShareGroupHeartbeatResponse.Assignment.
-//
-//	field            versions  wire type
-//	TopicPartitions  1+        []TopicPartitions
-type ShareGroupHeartbeatResponseAssignment struct {
-	// Assigned share-partitions in full, grouped by topic.
-	TopicPartitions []ShareGroupHeartbeatResponseTopicPartitions
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareGroupHeartbeatResponseAssignment returns a
-// ShareGroupHeartbeatResponseAssignment with all fields set to their defaults.
-func NewShareGroupHeartbeatResponseAssignment() *ShareGroupHeartbeatResponseAssignment {
-	return new(ShareGroupHeartbeatResponseAssignment)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareGroupHeartbeatResponseAssignment) SetDefaults() {
-	*m = ShareGroupHeartbeatResponseAssignment{}
-}
-
 func (m *ShareGroupHeartbeatResponseAssignment) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.TopicPartitions))
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
@@ -215,6 +244,8 @@ func (m *ShareGroupHeartbeatResponseAssignment) decode(d *codec.Decoder, b []byt
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "TopicPartitions")
 	if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
 		m.TopicPartitions = slabs.shareGroupHeartbeatResponseTopicPartitionsList.Make(n, groups, (len(b)-i)/18)
+	} else if n > len(m.TopicPartitions) {
+		clear(m.TopicPartitions[len(m.TopicPartitions):n])
 	}
 	m.TopicPartitions = m.TopicPartitions[:n]
 	topicPartitionsLeft := codec.Groups(groups, len(m.TopicPartitions))
@@ -233,33 +264,4 @@ func (m *ShareGroupHeartbeatResponseAssignment) decode(d *codec.Decoder, b []byt
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ShareGroupHeartbeatResponseTopicPartitions is an element of
-// ShareGroupHeartbeatResponseAssignment.TopicPartitions.
-//
-//	field       versions  wire type
-//	TopicId     1+        uuid
-//	Partitions  1+        []int32
-type ShareGroupHeartbeatResponseTopicPartitions struct {
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	TopicId kwire.UUID
-
-	// Numbers of the partitions in this topic that are assigned.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareGroupHeartbeatResponseTopicPartitions returns a
-// ShareGroupHeartbeatResponseTopicPartitions with all fields set to their
-// defaults.
-func NewShareGroupHeartbeatResponseTopicPartitions() *ShareGroupHeartbeatResponseTopicPartitions {
-	return new(ShareGroupHeartbeatResponseTopicPartitions)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareGroupHeartbeatResponseTopicPartitions) SetDefaults() {
-	*m = ShareGroupHeartbeatResponseTopicPartitions{}
 }

@@ -43,7 +43,7 @@ func (m *SnapshotFooterRecord) SetDefaults() { *m = SnapshotFooterRecord{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *SnapshotFooterRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&snapshotFooterRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&snapshotFooterRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -63,7 +63,7 @@ func (m *SnapshotFooterRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *SnapshotFooterRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&snapshotFooterRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&snapshotFooterRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -32,106 +32,11 @@ type StreamsGroupDescribeResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewStreamsGroupDescribeResponse returns a StreamsGroupDescribeResponse with
-// all fields set to their defaults.
-func NewStreamsGroupDescribeResponse() *StreamsGroupDescribeResponse {
-	return new(StreamsGroupDescribeResponse)
-}
-
-var streamsGroupDescribeResponseInfo = kwire.Info{
-	Name:           "StreamsGroupDescribeResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         89,
-	Lowest:         0,
-	Highest:        1,
-	FirstFlexible:  0,
-	HeaderVersions: "\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*StreamsGroupDescribeResponse) Info() kwire.Info { return streamsGroupDescribeResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupDescribeResponse) SetDefaults() { *m = StreamsGroupDescribeResponse{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *StreamsGroupDescribeResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&streamsGroupDescribeResponseInfo, version) {
-		return dst, codec.Unsupported(&streamsGroupDescribeResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &streamsGroupDescribeResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *StreamsGroupDescribeResponse) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *StreamsGroupDescribeResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *StreamsGroupDescribeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&streamsGroupDescribeResponseInfo, version) {
-		return codec.Unsupported(&streamsGroupDescribeResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs streamsGroupDescribeResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &streamsGroupDescribeResponseInfo, version)
-}
-
-// streamsGroupDescribeResponseSlabs allocates the slices inside array elements, many at once.
-type streamsGroupDescribeResponseSlabs struct {
-	int32s                                                         codec.Slab[int32]
-	streamsGroupDescribeResponseEndpointList                       codec.Slab[StreamsGroupDescribeResponseEndpoint]
-	streamsGroupDescribeResponseKeyValueList                       codec.Slab[StreamsGroupDescribeResponseKeyValue]
-	streamsGroupDescribeResponseMemberList                         codec.Slab[StreamsGroupDescribeResponseMember]
-	streamsGroupDescribeResponseSubtopologyList                    codec.Slab[StreamsGroupDescribeResponseSubtopology]
-	streamsGroupDescribeResponseTaskIdsList                        codec.Slab[StreamsGroupDescribeResponseTaskIds]
-	streamsGroupDescribeResponseTaskOffsetList                     codec.Slab[StreamsGroupDescribeResponseTaskOffset]
-	streamsGroupDescribeResponseTopicInfoList                      codec.Slab[StreamsGroupDescribeResponseTopicInfo]
-	streamsGroupDescribeResponseTopologyDescriptionGlobalStoreList codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionGlobalStore]
-	streamsGroupDescribeResponseTopologyDescriptionList            codec.Slab[StreamsGroupDescribeResponseTopologyDescription]
-	streamsGroupDescribeResponseTopologyDescriptionNodeList        codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionNode]
-	streamsGroupDescribeResponseTopologyDescriptionSubtopologyList codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionSubtopology]
-	streamsGroupDescribeResponseTopologyList                       codec.Slab[StreamsGroupDescribeResponseTopology]
-	strings                                                        codec.Slab[string]
-}
-
-func (m *StreamsGroupDescribeResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendCompactLen(b, len(m.Groups))
-	for j := range m.Groups {
-		if b = m.Groups[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Groups", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *StreamsGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs) int {
-	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups")
-	if n > cap(m.Groups) || m.Groups == nil {
-		m.Groups = make([]StreamsGroupDescribeResponseDescribedGroup, n)
-	}
-	m.Groups = m.Groups[:n]
-	for j := range m.Groups {
-		if i = m.Groups[j].decode(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
-			return d.InElement(i, "Groups", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // StreamsGroupDescribeResponseDescribedGroup is an element of
 // StreamsGroupDescribeResponse.Groups.
+//
+// The zero value differs from the defaults in AuthorizedOperations; see
+// [NewStreamsGroupDescribeResponseDescribedGroup].
 //
 //	field                      versions  wire type
 //	ErrorCode                  0+        int16
@@ -209,144 +114,6 @@ type StreamsGroupDescribeResponseDescribedGroup struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewStreamsGroupDescribeResponseDescribedGroup returns a
-// StreamsGroupDescribeResponseDescribedGroup with all fields set to their
-// defaults.
-func NewStreamsGroupDescribeResponseDescribedGroup() *StreamsGroupDescribeResponseDescribedGroup {
-	m := new(StreamsGroupDescribeResponseDescribedGroup)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupDescribeResponseDescribedGroup) SetDefaults() {
-	*m = StreamsGroupDescribeResponseDescribedGroup{
-		AuthorizedOperations: -2147483648,
-	}
-}
-
-// GetTopology returns Topology, or its defaults if it is nil.
-func (m *StreamsGroupDescribeResponseDescribedGroup) GetTopology() (s StreamsGroupDescribeResponseTopology) {
-	if m.Topology != nil {
-		return *m.Topology
-	}
-	s.SetDefaults()
-	return s
-}
-
-// GetTopologyDescription returns TopologyDescription, or its defaults if it is
-// nil.
-func (m *StreamsGroupDescribeResponseDescribedGroup) GetTopologyDescription() (s StreamsGroupDescribeResponseTopologyDescription) {
-	if m.TopologyDescription != nil {
-		return *m.TopologyDescription
-	}
-	s.SetDefaults()
-	return s
-}
-
-func (m *StreamsGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
-	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
-	b = append(e.CompactStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)
-	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.GroupEpoch))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.AssignmentEpoch))
-	if m.Topology == nil {
-		b = append(b, 0xff)
-	} else if b = append(b, 1); !e.Failed() {
-		b = e.InField(m.Topology.encode(e, b, version), "Topology")
-	}
-	b = codec.AppendCompactLen(b, len(m.Members))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.Members {
-		if b = m.Members[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Members", j)
-		}
-	}
-	b = binary.BigEndian.AppendUint32(b, uint32(m.AuthorizedOperations))
-	if version >= 1 {
-		if m.TopologyDescription == nil {
-			b = append(b, 0xff)
-		} else if b = append(b, 1); !e.Failed() {
-			b = e.InField(m.TopologyDescription.encode(e, b, version), "TopologyDescription")
-		}
-		b = append(b, byte(m.TopologyDescriptionStatus))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(m.AssignorName), "AssignorName"), m.AssignorName.Value...)
-	} else {
-		e.Absent(m.TopologyDescription != nil, "TopologyDescription")
-		e.Absent(m.TopologyDescriptionStatus != 0, "TopologyDescriptionStatus")
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *StreamsGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, groups int) int {
-	var present bool
-	if len(b)-i < 2 {
-		return d.ShortRun(b, i, "ErrorCode:2")
-	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
-	i += 2
-	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	i = d.CompactString(b, i, &m.GroupState, "GroupState")
-	if i < 0 || len(b)-i < 8 {
-		return d.ShortRun(b, i, "GroupEpoch:4 AssignmentEpoch:4")
-	}
-	p := b[i : i+8]
-	m.GroupEpoch = int32(binary.BigEndian.Uint32(p))
-	m.AssignmentEpoch = int32(binary.BigEndian.Uint32(p[4:]))
-	i += 8
-	if present, i = d.Present(b, i, "Topology"); !present {
-		m.Topology = nil
-	} else {
-		if m.Topology == nil {
-			m.Topology = codec.New(&slabs.streamsGroupDescribeResponseTopologyList, groups, (len(b)-i)/6)
-		}
-		i = d.InField(m.Topology.decode(d, b, i, version, slabs, groups), "Topology")
-	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 28, "Members")
-	if n > cap(m.Members) || m.Members == nil {
-		m.Members = slabs.streamsGroupDescribeResponseMemberList.Make(n, groups, (len(b)-i)/28)
-	}
-	m.Members = m.Members[:n]
-	membersLeft := codec.Groups(groups, len(m.Members))
-	for j := range m.Members {
-		if i = m.Members[j].decode(d, b, i, version, slabs, membersLeft-j); i < 0 {
-			return d.InElement(i, "Members", j)
-		}
-	}
-	if i < 0 || len(b)-i < 4 {
-		return d.ShortRun(b, i, "AuthorizedOperations:4")
-	}
-	m.AuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
-	i += 4
-	if version >= 1 {
-		if present, i = d.Present(b, i, "TopologyDescription"); !present {
-			m.TopologyDescription = nil
-		} else {
-			if m.TopologyDescription == nil {
-				m.TopologyDescription = codec.New(&slabs.streamsGroupDescribeResponseTopologyDescriptionList, groups, (len(b)-i)/3)
-			}
-			i = d.InField(m.TopologyDescription.decode(d, b, i, version, slabs, groups), "TopologyDescription")
-		}
-		if i < 0 || len(b)-i < 1 {
-			return d.ShortRun(b, i, "TopologyDescriptionStatus:1")
-		}
-		m.TopologyDescriptionStatus = int8(b[i])
-		i++
-		i = d.CompactNullString(b, i, &m.AssignorName, "AssignorName")
-	} else {
-		m.TopologyDescription = nil
-		m.TopologyDescriptionStatus = 0
-		m.AssignorName = kwire.NullString{}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // StreamsGroupDescribeResponseTopology is the type of
 // StreamsGroupDescribeResponseDescribedGroup.Topology.
 //
@@ -365,52 +132,6 @@ type StreamsGroupDescribeResponseTopology struct {
 	Subtopologies []StreamsGroupDescribeResponseSubtopology
 
 	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupDescribeResponseTopology returns a
-// StreamsGroupDescribeResponseTopology with all fields set to their defaults.
-func NewStreamsGroupDescribeResponseTopology() *StreamsGroupDescribeResponseTopology {
-	return new(StreamsGroupDescribeResponseTopology)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupDescribeResponseTopology) SetDefaults() {
-	*m = StreamsGroupDescribeResponseTopology{}
-}
-
-func (m *StreamsGroupDescribeResponseTopology) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.Epoch))
-	b = codec.AppendCompactLen(b, codec.NullableLen(m.Subtopologies))
-	for j := range m.Subtopologies {
-		if b = m.Subtopologies[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Subtopologies", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *StreamsGroupDescribeResponseTopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, groups int) int {
-	if len(b)-i < 4 {
-		return d.ShortRun(b, i, "Epoch:4")
-	}
-	m.Epoch = int32(binary.BigEndian.Uint32(b[i:]))
-	i += 4
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 6, "Subtopologies")
-	if n < 0 {
-		m.Subtopologies = nil
-	} else {
-		if n > cap(m.Subtopologies) || m.Subtopologies == nil {
-			m.Subtopologies = slabs.streamsGroupDescribeResponseSubtopologyList.Make(n, groups, (len(b)-i)/6)
-		}
-		m.Subtopologies = m.Subtopologies[:n]
-	}
-	subtopologiesLeft := codec.Groups(groups, len(m.Subtopologies))
-	for j := range m.Subtopologies {
-		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
-			return d.InElement(i, "Subtopologies", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 // StreamsGroupDescribeResponseSubtopology is an element of
@@ -440,69 +161,6 @@ type StreamsGroupDescribeResponseSubtopology struct {
 	RepartitionSourceTopics []StreamsGroupDescribeResponseTopicInfo
 
 	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupDescribeResponseSubtopology returns a
-// StreamsGroupDescribeResponseSubtopology with all fields set to their
-// defaults.
-func NewStreamsGroupDescribeResponseSubtopology() *StreamsGroupDescribeResponseSubtopology {
-	return new(StreamsGroupDescribeResponseSubtopology)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupDescribeResponseSubtopology) SetDefaults() {
-	*m = StreamsGroupDescribeResponseSubtopology{}
-}
-
-func (m *StreamsGroupDescribeResponseSubtopology) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(e.CompactStringLen(b, len(m.SubtopologyId), "SubtopologyId"), m.SubtopologyId...)
-	b = e.Strings(b, codec.Compact, m.SourceTopics, "SourceTopics")
-	b = e.Strings(b, codec.Compact, m.RepartitionSinkTopics, "RepartitionSinkTopics")
-	b = codec.AppendCompactLen(b, len(m.StateChangelogTopics))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.StateChangelogTopics {
-		if b = m.StateChangelogTopics[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "StateChangelogTopics", j)
-		}
-	}
-	b = codec.AppendCompactLen(b, len(m.RepartitionSourceTopics))
-	for j := range m.RepartitionSourceTopics {
-		if b = m.RepartitionSourceTopics[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "RepartitionSourceTopics", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *StreamsGroupDescribeResponseSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, groups int) int {
-	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
-	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 2*groups, "SourceTopics")
-	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 2*groups, "RepartitionSinkTopics")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics")
-	if n > cap(m.StateChangelogTopics) || m.StateChangelogTopics == nil {
-		m.StateChangelogTopics = slabs.streamsGroupDescribeResponseTopicInfoList.Make(n, 2*groups, (len(b)-i)/9)
-	}
-	m.StateChangelogTopics = m.StateChangelogTopics[:n]
-	stateChangelogTopicsLeft := codec.Groups(groups, len(m.StateChangelogTopics))
-	for j := range m.StateChangelogTopics {
-		if i = m.StateChangelogTopics[j].decode(d, b, i, version, slabs, stateChangelogTopicsLeft-j); i < 0 {
-			return d.InElement(i, "StateChangelogTopics", j)
-		}
-	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics")
-	if n > cap(m.RepartitionSourceTopics) || m.RepartitionSourceTopics == nil {
-		m.RepartitionSourceTopics = slabs.streamsGroupDescribeResponseTopicInfoList.Make(n, 2*groups, (len(b)-i)/9)
-	}
-	m.RepartitionSourceTopics = m.RepartitionSourceTopics[:n]
-	repartitionSourceTopicsLeft := codec.Groups(groups, len(m.RepartitionSourceTopics))
-	for j := range m.RepartitionSourceTopics {
-		if i = m.RepartitionSourceTopics[j].decode(d, b, i, version, slabs, repartitionSourceTopicsLeft-j); i < 0 {
-			return d.InElement(i, "RepartitionSourceTopics", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 // StreamsGroupDescribeResponseMember is an element of
@@ -586,6 +244,359 @@ type StreamsGroupDescribeResponseMember struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// StreamsGroupDescribeResponseEndpoint is the type of
+// StreamsGroupDescribeResponseMember.UserEndpoint.
+//
+//	field  versions  wire type
+//	Host   0+        string
+//	Port   0+        uint16
+type StreamsGroupDescribeResponseEndpoint struct {
+	// Host name or IP address under which the instance is reached by other
+	// instances of the application.
+	Host string
+
+	// TCP port of that endpoint, 0 to 65535.
+	Port uint16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupDescribeResponseTaskOffset is an element of
+// StreamsGroupDescribeResponseMember.TaskOffsets, and an element of
+// StreamsGroupDescribeResponseMember.TaskEndOffsets.
+//
+//	field          versions  wire type
+//	SubtopologyId  0+        string
+//	Partition      0+        int32
+//	Offset         0+        int64
+type StreamsGroupDescribeResponseTaskOffset struct {
+	// ID of the subtopology, unique within the topology of the Streams
+	// application.
+	SubtopologyId string
+
+	// Number of the task within its subtopology, counted from 0.
+	Partition int32
+
+	// Sum of the offsets over all changelog partitions of the task.
+	Offset int64
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupDescribeResponseAssignment is the type of
+// StreamsGroupDescribeResponseMember.Assignment, and the type of
+// StreamsGroupDescribeResponseMember.TargetAssignment.
+//
+//	field         versions  wire type
+//	ActiveTasks   0+        []TaskIds
+//	StandbyTasks  0+        []TaskIds
+//	WarmupTasks   0+        []TaskIds
+type StreamsGroupDescribeResponseAssignment struct {
+	// Tasks that process records, grouped by subtopology.
+	ActiveTasks []StreamsGroupDescribeResponseTaskIds
+
+	// Tasks that only keep a copy of the state, ready to take over, grouped by
+	// subtopology.
+	StandbyTasks []StreamsGroupDescribeResponseTaskIds
+
+	// Tasks that restore their state to become active here, grouped by
+	// subtopology.
+	WarmupTasks []StreamsGroupDescribeResponseTaskIds
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupDescribeResponseTaskIds is an element of
+// StreamsGroupDescribeResponseAssignment.ActiveTasks, and an element of
+// StreamsGroupDescribeResponseAssignment.StandbyTasks, and an element of
+// StreamsGroupDescribeResponseAssignment.WarmupTasks.
+//
+//	field          versions  wire type
+//	SubtopologyId  0+        string
+//	Partitions     0+        []int32
+type StreamsGroupDescribeResponseTaskIds struct {
+	// ID of the subtopology, unique within the topology of the Streams
+	// application.
+	SubtopologyId string
+
+	// Numbers of the tasks within the subtopology; task n reads partition n of
+	// each input topic that has one.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupDescribeResponseKeyValue is an element of
+// StreamsGroupDescribeResponseMember.ClientTags, and an element of
+// StreamsGroupDescribeResponseTopicInfo.TopicConfigs.
+//
+//	field  versions  wire type
+//	Key    0+        string
+//	Value  0+        string
+type StreamsGroupDescribeResponseKeyValue struct {
+	// Name of the topic configuration or key of the client tag that the pair
+	// sets.
+	Key string
+
+	// Value of the configuration or tag, always as text.
+	Value string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupDescribeResponseTopicInfo is an element of
+// StreamsGroupDescribeResponseSubtopology.StateChangelogTopics, and an element
+// of StreamsGroupDescribeResponseSubtopology.RepartitionSourceTopics.
+//
+//	field              versions  wire type
+//	Name               0+        string
+//	Partitions         0+        int32
+//	ReplicationFactor  0+        int16
+//	TopicConfigs       0+        []KeyValue
+type StreamsGroupDescribeResponseTopicInfo struct {
+	// Name of the internal topic to create or use.
+	Name string
+
+	// Number of partitions of the topic; 0 while it is not determined.
+	Partitions int32
+
+	// Number of replicas per partition; 0 means the default of the cluster.
+	ReplicationFactor int16
+
+	// Topic configurations to set on creation, one pair for each.
+	TopicConfigs []StreamsGroupDescribeResponseKeyValue
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupDescribeResponseTopologyDescription is the type of
+// StreamsGroupDescribeResponseDescribedGroup.TopologyDescription.
+//
+//	field          versions  wire type
+//	Subtopologies  1+        []TopologyDescriptionSubtopology
+//	GlobalStores   1+        []TopologyDescriptionGlobalStore
+type StreamsGroupDescribeResponseTopologyDescription struct {
+	// Parts of the topology that share no node or store with each other, one
+	// entry for each.
+	//
+	// Versions 1+.
+	Subtopologies []StreamsGroupDescribeResponseTopologyDescriptionSubtopology
+
+	// State stores that every instance holds in full, each with the nodes that
+	// fill it.
+	//
+	// Versions 1+.
+	GlobalStores []StreamsGroupDescribeResponseTopologyDescriptionGlobalStore
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupDescribeResponseTopologyDescriptionSubtopology is an element of
+// StreamsGroupDescribeResponseTopologyDescription.Subtopologies.
+//
+//	field          versions  wire type
+//	SubtopologyId  1+        string
+//	Nodes          1+        []TopologyDescriptionNode
+type StreamsGroupDescribeResponseTopologyDescriptionSubtopology struct {
+	// ID of the subtopology, unique within the topology of the Streams
+	// application.
+	//
+	// Versions 1+.
+	SubtopologyId string
+
+	// Sources, processors and sinks that make up this subtopology.
+	//
+	// Versions 1+.
+	Nodes []StreamsGroupDescribeResponseTopologyDescriptionNode
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupDescribeResponseTopologyDescriptionNode is an element of
+// StreamsGroupDescribeResponseTopologyDescriptionSubtopology.Nodes, and the
+// type of StreamsGroupDescribeResponseTopologyDescriptionGlobalStore.Source,
+// and the type of
+// StreamsGroupDescribeResponseTopologyDescriptionGlobalStore.Processor.
+//
+//	field         versions  wire type
+//	Name          1+        string
+//	NodeType      1+        int8
+//	SourceTopics  1+        []string
+//	SinkTopic     1+        string, nullable
+//	Stores        1+        []string
+//	Successors    1+        []string
+type StreamsGroupDescribeResponseTopologyDescriptionNode struct {
+	// Name of the node in the topology, given by the application or generated,
+	// as KSTREAM-SOURCE-0000000000.
+	//
+	// Versions 1+.
+	Name string
+
+	// Kind of node: 1 reads topics (source), 2 transforms records (processor),
+	// 3 writes a topic (sink).
+	//
+	// Versions 1+.
+	NodeType int8
+
+	// Topics that a source node reads; empty for other nodes and when the
+	// topics are only known at run time.
+	//
+	// Versions 1+.
+	SourceTopics []string
+
+	// Topic that a sink node writes; null for other nodes and when each record
+	// determines its topic.
+	//
+	// Versions 1+, can be null, default null.
+	SinkTopic kwire.NullString
+
+	// Names of the state stores that a processor node uses; empty for sources
+	// and sinks.
+	//
+	// Versions 1+.
+	Stores []string
+
+	// Names of the nodes that receive this node's output. Edges are listed in
+	// this direction only.
+	//
+	// Versions 1+.
+	Successors []string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupDescribeResponseTopologyDescriptionGlobalStore is an element of
+// StreamsGroupDescribeResponseTopologyDescription.GlobalStores.
+//
+//	field      versions  wire type
+//	Source     1+        TopologyDescriptionNode
+//	Processor  1+        TopologyDescriptionNode
+type StreamsGroupDescribeResponseTopologyDescriptionGlobalStore struct {
+	// Node that reads the topic from which the global store is filled.
+	//
+	// Versions 1+.
+	Source StreamsGroupDescribeResponseTopologyDescriptionNode
+
+	// Node that puts the records into the global store.
+	//
+	// Versions 1+.
+	Processor StreamsGroupDescribeResponseTopologyDescriptionNode
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewStreamsGroupDescribeResponse returns a StreamsGroupDescribeResponse with
+// all fields set to their defaults.
+func NewStreamsGroupDescribeResponse() *StreamsGroupDescribeResponse {
+	return new(StreamsGroupDescribeResponse)
+}
+
+var streamsGroupDescribeResponseInfo = kwire.Info{
+	Name:           "StreamsGroupDescribeResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         89,
+	Lowest:         0,
+	Highest:        1,
+	FirstFlexible:  0,
+	HeaderVersions: "\x01", // header v1
+}
+
+// Info returns the name, API key and versions of the message.
+func (*StreamsGroupDescribeResponse) Info() kwire.Info { return streamsGroupDescribeResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupDescribeResponse) SetDefaults() { *m = StreamsGroupDescribeResponse{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *StreamsGroupDescribeResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 0 || version > 1 {
+		return dst, codec.Unsupported(&streamsGroupDescribeResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &streamsGroupDescribeResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *StreamsGroupDescribeResponse) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *StreamsGroupDescribeResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *StreamsGroupDescribeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 0 || version > 1 {
+		return codec.Unsupported(&streamsGroupDescribeResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs streamsGroupDescribeResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &streamsGroupDescribeResponseInfo, version)
+}
+
+// NewStreamsGroupDescribeResponseDescribedGroup returns a
+// StreamsGroupDescribeResponseDescribedGroup with all fields set to their
+// defaults.
+func NewStreamsGroupDescribeResponseDescribedGroup() *StreamsGroupDescribeResponseDescribedGroup {
+	m := new(StreamsGroupDescribeResponseDescribedGroup)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupDescribeResponseDescribedGroup) SetDefaults() {
+	*m = StreamsGroupDescribeResponseDescribedGroup{
+		AuthorizedOperations: -2147483648,
+	}
+}
+
+// GetTopology returns Topology, or its defaults if it is nil.
+func (m *StreamsGroupDescribeResponseDescribedGroup) GetTopology() (s StreamsGroupDescribeResponseTopology) {
+	if m.Topology != nil {
+		return *m.Topology
+	}
+	s.SetDefaults()
+	return s
+}
+
+// GetTopologyDescription returns TopologyDescription, or its defaults if it is
+// nil.
+func (m *StreamsGroupDescribeResponseDescribedGroup) GetTopologyDescription() (s StreamsGroupDescribeResponseTopologyDescription) {
+	if m.TopologyDescription != nil {
+		return *m.TopologyDescription
+	}
+	s.SetDefaults()
+	return s
+}
+
+// NewStreamsGroupDescribeResponseTopology returns a
+// StreamsGroupDescribeResponseTopology with all fields set to their defaults.
+func NewStreamsGroupDescribeResponseTopology() *StreamsGroupDescribeResponseTopology {
+	return new(StreamsGroupDescribeResponseTopology)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupDescribeResponseTopology) SetDefaults() {
+	*m = StreamsGroupDescribeResponseTopology{}
+}
+
+// NewStreamsGroupDescribeResponseSubtopology returns a
+// StreamsGroupDescribeResponseSubtopology with all fields set to their
+// defaults.
+func NewStreamsGroupDescribeResponseSubtopology() *StreamsGroupDescribeResponseSubtopology {
+	return new(StreamsGroupDescribeResponseSubtopology)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupDescribeResponseSubtopology) SetDefaults() {
+	*m = StreamsGroupDescribeResponseSubtopology{}
+}
+
 // NewStreamsGroupDescribeResponseMember returns a
 // StreamsGroupDescribeResponseMember with all fields set to their defaults.
 func NewStreamsGroupDescribeResponseMember() *StreamsGroupDescribeResponseMember {
@@ -604,11 +615,370 @@ func (m *StreamsGroupDescribeResponseMember) GetUserEndpoint() (s StreamsGroupDe
 	return s
 }
 
+// NewStreamsGroupDescribeResponseEndpoint returns a
+// StreamsGroupDescribeResponseEndpoint with all fields set to their defaults.
+func NewStreamsGroupDescribeResponseEndpoint() *StreamsGroupDescribeResponseEndpoint {
+	return new(StreamsGroupDescribeResponseEndpoint)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupDescribeResponseEndpoint) SetDefaults() {
+	*m = StreamsGroupDescribeResponseEndpoint{}
+}
+
+// NewStreamsGroupDescribeResponseTaskOffset returns a
+// StreamsGroupDescribeResponseTaskOffset with all fields set to their
+// defaults.
+func NewStreamsGroupDescribeResponseTaskOffset() *StreamsGroupDescribeResponseTaskOffset {
+	return new(StreamsGroupDescribeResponseTaskOffset)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupDescribeResponseTaskOffset) SetDefaults() {
+	*m = StreamsGroupDescribeResponseTaskOffset{}
+}
+
+// NewStreamsGroupDescribeResponseAssignment returns a
+// StreamsGroupDescribeResponseAssignment with all fields set to their
+// defaults.
+func NewStreamsGroupDescribeResponseAssignment() *StreamsGroupDescribeResponseAssignment {
+	return new(StreamsGroupDescribeResponseAssignment)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupDescribeResponseAssignment) SetDefaults() {
+	*m = StreamsGroupDescribeResponseAssignment{}
+}
+
+// NewStreamsGroupDescribeResponseTaskIds returns a
+// StreamsGroupDescribeResponseTaskIds with all fields set to their defaults.
+func NewStreamsGroupDescribeResponseTaskIds() *StreamsGroupDescribeResponseTaskIds {
+	return new(StreamsGroupDescribeResponseTaskIds)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupDescribeResponseTaskIds) SetDefaults() {
+	*m = StreamsGroupDescribeResponseTaskIds{}
+}
+
+// NewStreamsGroupDescribeResponseKeyValue returns a
+// StreamsGroupDescribeResponseKeyValue with all fields set to their defaults.
+func NewStreamsGroupDescribeResponseKeyValue() *StreamsGroupDescribeResponseKeyValue {
+	return new(StreamsGroupDescribeResponseKeyValue)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupDescribeResponseKeyValue) SetDefaults() {
+	*m = StreamsGroupDescribeResponseKeyValue{}
+}
+
+// NewStreamsGroupDescribeResponseTopicInfo returns a
+// StreamsGroupDescribeResponseTopicInfo with all fields set to their defaults.
+func NewStreamsGroupDescribeResponseTopicInfo() *StreamsGroupDescribeResponseTopicInfo {
+	return new(StreamsGroupDescribeResponseTopicInfo)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupDescribeResponseTopicInfo) SetDefaults() {
+	*m = StreamsGroupDescribeResponseTopicInfo{}
+}
+
+// NewStreamsGroupDescribeResponseTopologyDescription returns a
+// StreamsGroupDescribeResponseTopologyDescription with all fields set to their
+// defaults.
+func NewStreamsGroupDescribeResponseTopologyDescription() *StreamsGroupDescribeResponseTopologyDescription {
+	return new(StreamsGroupDescribeResponseTopologyDescription)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupDescribeResponseTopologyDescription) SetDefaults() {
+	*m = StreamsGroupDescribeResponseTopologyDescription{}
+}
+
+// NewStreamsGroupDescribeResponseTopologyDescriptionSubtopology returns a
+// StreamsGroupDescribeResponseTopologyDescriptionSubtopology with all fields
+// set to their defaults.
+func NewStreamsGroupDescribeResponseTopologyDescriptionSubtopology() *StreamsGroupDescribeResponseTopologyDescriptionSubtopology {
+	return new(StreamsGroupDescribeResponseTopologyDescriptionSubtopology)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) SetDefaults() {
+	*m = StreamsGroupDescribeResponseTopologyDescriptionSubtopology{}
+}
+
+// NewStreamsGroupDescribeResponseTopologyDescriptionNode returns a
+// StreamsGroupDescribeResponseTopologyDescriptionNode with all fields set to
+// their defaults.
+func NewStreamsGroupDescribeResponseTopologyDescriptionNode() *StreamsGroupDescribeResponseTopologyDescriptionNode {
+	return new(StreamsGroupDescribeResponseTopologyDescriptionNode)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupDescribeResponseTopologyDescriptionNode) SetDefaults() {
+	*m = StreamsGroupDescribeResponseTopologyDescriptionNode{}
+}
+
+// NewStreamsGroupDescribeResponseTopologyDescriptionGlobalStore returns a
+// StreamsGroupDescribeResponseTopologyDescriptionGlobalStore with all fields
+// set to their defaults.
+func NewStreamsGroupDescribeResponseTopologyDescriptionGlobalStore() *StreamsGroupDescribeResponseTopologyDescriptionGlobalStore {
+	return new(StreamsGroupDescribeResponseTopologyDescriptionGlobalStore)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupDescribeResponseTopologyDescriptionGlobalStore) SetDefaults() {
+	*m = StreamsGroupDescribeResponseTopologyDescriptionGlobalStore{}
+}
+
+// streamsGroupDescribeResponseSlabs batches the allocations of nested slices.
+type streamsGroupDescribeResponseSlabs struct {
+	int32s                                                         codec.Slab[int32]
+	streamsGroupDescribeResponseEndpointList                       codec.Slab[StreamsGroupDescribeResponseEndpoint]
+	streamsGroupDescribeResponseKeyValueList                       codec.Slab[StreamsGroupDescribeResponseKeyValue]
+	streamsGroupDescribeResponseMemberList                         codec.Slab[StreamsGroupDescribeResponseMember]
+	streamsGroupDescribeResponseSubtopologyList                    codec.Slab[StreamsGroupDescribeResponseSubtopology]
+	streamsGroupDescribeResponseTaskIdsList                        codec.Slab[StreamsGroupDescribeResponseTaskIds]
+	streamsGroupDescribeResponseTaskOffsetList                     codec.Slab[StreamsGroupDescribeResponseTaskOffset]
+	streamsGroupDescribeResponseTopicInfoList                      codec.Slab[StreamsGroupDescribeResponseTopicInfo]
+	streamsGroupDescribeResponseTopologyDescriptionGlobalStoreList codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionGlobalStore]
+	streamsGroupDescribeResponseTopologyDescriptionList            codec.Slab[StreamsGroupDescribeResponseTopologyDescription]
+	streamsGroupDescribeResponseTopologyDescriptionNodeList        codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionNode]
+	streamsGroupDescribeResponseTopologyDescriptionSubtopologyList codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionSubtopology]
+	streamsGroupDescribeResponseTopologyList                       codec.Slab[StreamsGroupDescribeResponseTopology]
+	strings                                                        codec.Slab[string]
+}
+
+func (m *StreamsGroupDescribeResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Groups))
+	for j := range m.Groups {
+		if b = m.Groups[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Groups", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *StreamsGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs) int {
+	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups")
+	if n > cap(m.Groups) || m.Groups == nil {
+		m.Groups = make([]StreamsGroupDescribeResponseDescribedGroup, n)
+	} else if n > len(m.Groups) {
+		clear(m.Groups[len(m.Groups):n])
+	}
+	m.Groups = m.Groups[:n]
+	for j := range m.Groups {
+		if i = m.Groups[j].decode(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
+			return d.InElement(i, "Groups", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+func (m *StreamsGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	b = append(e.CompactStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)
+	b = codec.Extend(b, 8)
+	p := b[len(b)-8:]
+	binary.BigEndian.PutUint32(p, uint32(m.GroupEpoch))
+	binary.BigEndian.PutUint32(p[4:], uint32(m.AssignmentEpoch))
+	if m.Topology == nil {
+		b = append(b, 0xff)
+	} else if b = append(b, 1); !e.Failed() {
+		b = e.InField(m.Topology.encode(e, b, version), "Topology")
+	}
+	b = codec.AppendCompactLen(b, len(m.Members))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Members {
+		if b = m.Members[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Members", j)
+		}
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.AuthorizedOperations))
+	if version >= 1 {
+		if m.TopologyDescription == nil {
+			b = append(b, 0xff)
+		} else if b = append(b, 1); !e.Failed() {
+			b = e.InField(m.TopologyDescription.encode(e, b, version), "TopologyDescription")
+		}
+		b = append(b, byte(m.TopologyDescriptionStatus))
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.AssignorName), "AssignorName"), m.AssignorName)
+	} else {
+		e.Absent(m.TopologyDescription != nil, "TopologyDescription")
+		e.Absent(m.TopologyDescriptionStatus != 0, "TopologyDescriptionStatus")
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *StreamsGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, groups int) int {
+	var present bool
+	if len(b)-i < 2 {
+		return d.ShortRun(b, i, "ErrorCode:2")
+	}
+	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	i += 2
+	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
+	i = d.CompactString(b, i, &m.GroupId, "GroupId")
+	i = d.CompactString(b, i, &m.GroupState, "GroupState")
+	if i < 0 || len(b)-i < 8 {
+		return d.ShortRun(b, i, "GroupEpoch:4 AssignmentEpoch:4")
+	}
+	p := b[i : i+8]
+	m.GroupEpoch = int32(binary.BigEndian.Uint32(p))
+	m.AssignmentEpoch = int32(binary.BigEndian.Uint32(p[4:]))
+	i += 8
+	if present, i = d.Present(b, i, "Topology"); !present {
+		m.Topology = nil
+	} else {
+		if m.Topology == nil {
+			m.Topology = codec.New(&slabs.streamsGroupDescribeResponseTopologyList, groups, (len(b)-i)/6)
+		}
+		i = d.InField(m.Topology.decode(d, b, i, version, slabs, groups), "Topology")
+	}
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 28, "Members")
+	if n > cap(m.Members) || m.Members == nil {
+		m.Members = slabs.streamsGroupDescribeResponseMemberList.Make(n, groups, (len(b)-i)/28)
+	} else if n > len(m.Members) {
+		clear(m.Members[len(m.Members):n])
+	}
+	m.Members = m.Members[:n]
+	membersLeft := codec.Groups(groups, len(m.Members))
+	for j := range m.Members {
+		if i = m.Members[j].decode(d, b, i, version, slabs, membersLeft-j); i < 0 {
+			return d.InElement(i, "Members", j)
+		}
+	}
+	if i < 0 || len(b)-i < 4 {
+		return d.ShortRun(b, i, "AuthorizedOperations:4")
+	}
+	m.AuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
+	i += 4
+	if version >= 1 {
+		if present, i = d.Present(b, i, "TopologyDescription"); !present {
+			m.TopologyDescription = nil
+		} else {
+			if m.TopologyDescription == nil {
+				m.TopologyDescription = codec.New(&slabs.streamsGroupDescribeResponseTopologyDescriptionList, groups, (len(b)-i)/3)
+			}
+			i = d.InField(m.TopologyDescription.decode(d, b, i, version, slabs, groups), "TopologyDescription")
+		}
+		if i < 0 || len(b)-i < 1 {
+			return d.ShortRun(b, i, "TopologyDescriptionStatus:1")
+		}
+		m.TopologyDescriptionStatus = int8(b[i])
+		i++
+		i = d.CompactNullString(b, i, &m.AssignorName, "AssignorName")
+	} else {
+		m.TopologyDescription = nil
+		m.TopologyDescriptionStatus = 0
+		m.AssignorName = kwire.NullString{}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+func (m *StreamsGroupDescribeResponseTopology) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint32(b, uint32(m.Epoch))
+	b = codec.AppendCompactLen(b, codec.NullableLen(m.Subtopologies))
+	for j := range m.Subtopologies {
+		if b = m.Subtopologies[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Subtopologies", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *StreamsGroupDescribeResponseTopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, groups int) int {
+	if len(b)-i < 4 {
+		return d.ShortRun(b, i, "Epoch:4")
+	}
+	m.Epoch = int32(binary.BigEndian.Uint32(b[i:]))
+	i += 4
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 6, "Subtopologies")
+	if n < 0 {
+		m.Subtopologies = nil
+	} else {
+		if n > cap(m.Subtopologies) || m.Subtopologies == nil {
+			m.Subtopologies = slabs.streamsGroupDescribeResponseSubtopologyList.Make(n, groups, (len(b)-i)/6)
+		} else if n > len(m.Subtopologies) {
+			clear(m.Subtopologies[len(m.Subtopologies):n])
+		}
+		m.Subtopologies = m.Subtopologies[:n]
+	}
+	subtopologiesLeft := codec.Groups(groups, len(m.Subtopologies))
+	for j := range m.Subtopologies {
+		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
+			return d.InElement(i, "Subtopologies", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+func (m *StreamsGroupDescribeResponseSubtopology) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = append(e.CompactStringLen(b, len(m.SubtopologyId), "SubtopologyId"), m.SubtopologyId...)
+	b = e.Strings(b, codec.Compact, m.SourceTopics, "SourceTopics")
+	b = e.Strings(b, codec.Compact, m.RepartitionSinkTopics, "RepartitionSinkTopics")
+	b = codec.AppendCompactLen(b, len(m.StateChangelogTopics))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.StateChangelogTopics {
+		if b = m.StateChangelogTopics[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "StateChangelogTopics", j)
+		}
+	}
+	b = codec.AppendCompactLen(b, len(m.RepartitionSourceTopics))
+	for j := range m.RepartitionSourceTopics {
+		if b = m.RepartitionSourceTopics[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "RepartitionSourceTopics", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *StreamsGroupDescribeResponseSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, groups int) int {
+	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
+	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 2*groups, "SourceTopics")
+	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 2*groups, "RepartitionSinkTopics")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics")
+	if n > cap(m.StateChangelogTopics) || m.StateChangelogTopics == nil {
+		m.StateChangelogTopics = slabs.streamsGroupDescribeResponseTopicInfoList.Make(n, 2*groups, (len(b)-i)/9)
+	} else if n > len(m.StateChangelogTopics) {
+		clear(m.StateChangelogTopics[len(m.StateChangelogTopics):n])
+	}
+	m.StateChangelogTopics = m.StateChangelogTopics[:n]
+	stateChangelogTopicsLeft := codec.Groups(groups, len(m.StateChangelogTopics))
+	for j := range m.StateChangelogTopics {
+		if i = m.StateChangelogTopics[j].decode(d, b, i, version, slabs, stateChangelogTopicsLeft-j); i < 0 {
+			return d.InElement(i, "StateChangelogTopics", j)
+		}
+	}
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics")
+	if n > cap(m.RepartitionSourceTopics) || m.RepartitionSourceTopics == nil {
+		m.RepartitionSourceTopics = slabs.streamsGroupDescribeResponseTopicInfoList.Make(n, 2*groups, (len(b)-i)/9)
+	} else if n > len(m.RepartitionSourceTopics) {
+		clear(m.RepartitionSourceTopics[len(m.RepartitionSourceTopics):n])
+	}
+	m.RepartitionSourceTopics = m.RepartitionSourceTopics[:n]
+	repartitionSourceTopicsLeft := codec.Groups(groups, len(m.RepartitionSourceTopics))
+	for j := range m.RepartitionSourceTopics {
+		if i = m.RepartitionSourceTopics[j].decode(d, b, i, version, slabs, repartitionSourceTopicsLeft-j); i < 0 {
+			return d.InElement(i, "RepartitionSourceTopics", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
 func (m *StreamsGroupDescribeResponseMember) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.MemberEpoch))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.InstanceId), "InstanceId"), m.InstanceId.Value...)
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.RackId), "RackId"), m.RackId.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.InstanceId), "InstanceId"), m.InstanceId)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.RackId), "RackId"), m.RackId)
 	b = append(e.CompactStringLen(b, len(m.ClientId), "ClientId"), m.ClientId...)
 	b = append(e.CompactStringLen(b, len(m.ClientHost), "ClientHost"), m.ClientHost...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TopologyEpoch))
@@ -717,34 +1087,6 @@ func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, 
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// StreamsGroupDescribeResponseEndpoint is the type of
-// StreamsGroupDescribeResponseMember.UserEndpoint.
-//
-//	field  versions  wire type
-//	Host   0+        string
-//	Port   0+        uint16
-type StreamsGroupDescribeResponseEndpoint struct {
-	// Host name or IP address under which the instance is reached by other
-	// instances of the application.
-	Host string
-
-	// TCP port of that endpoint, 0 to 65535.
-	Port uint16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupDescribeResponseEndpoint returns a
-// StreamsGroupDescribeResponseEndpoint with all fields set to their defaults.
-func NewStreamsGroupDescribeResponseEndpoint() *StreamsGroupDescribeResponseEndpoint {
-	return new(StreamsGroupDescribeResponseEndpoint)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupDescribeResponseEndpoint) SetDefaults() {
-	*m = StreamsGroupDescribeResponseEndpoint{}
-}
-
 func (m *StreamsGroupDescribeResponseEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
 	b = binary.BigEndian.AppendUint16(b, m.Port)
@@ -759,40 +1101,6 @@ func (m *StreamsGroupDescribeResponseEndpoint) decode(d *codec.Decoder, b []byte
 	m.Port = binary.BigEndian.Uint16(b[i:])
 	i += 2
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// StreamsGroupDescribeResponseTaskOffset is an element of
-// StreamsGroupDescribeResponseMember.TaskOffsets, and an element of
-// StreamsGroupDescribeResponseMember.TaskEndOffsets.
-//
-//	field          versions  wire type
-//	SubtopologyId  0+        string
-//	Partition      0+        int32
-//	Offset         0+        int64
-type StreamsGroupDescribeResponseTaskOffset struct {
-	// ID of the subtopology, unique within the topology of the Streams
-	// application.
-	SubtopologyId string
-
-	// Number of the task within its subtopology, counted from 0.
-	Partition int32
-
-	// Sum of the offsets over all changelog partitions of the task.
-	Offset int64
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupDescribeResponseTaskOffset returns a
-// StreamsGroupDescribeResponseTaskOffset with all fields set to their
-// defaults.
-func NewStreamsGroupDescribeResponseTaskOffset() *StreamsGroupDescribeResponseTaskOffset {
-	return new(StreamsGroupDescribeResponseTaskOffset)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupDescribeResponseTaskOffset) SetDefaults() {
-	*m = StreamsGroupDescribeResponseTaskOffset{}
 }
 
 func (m *StreamsGroupDescribeResponseTaskOffset) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -814,41 +1122,6 @@ func (m *StreamsGroupDescribeResponseTaskOffset) decode(d *codec.Decoder, b []by
 	m.Offset = int64(binary.BigEndian.Uint64(p[4:]))
 	i += 12
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// StreamsGroupDescribeResponseAssignment is the type of
-// StreamsGroupDescribeResponseMember.Assignment, and the type of
-// StreamsGroupDescribeResponseMember.TargetAssignment.
-//
-//	field         versions  wire type
-//	ActiveTasks   0+        []TaskIds
-//	StandbyTasks  0+        []TaskIds
-//	WarmupTasks   0+        []TaskIds
-type StreamsGroupDescribeResponseAssignment struct {
-	// Tasks that process records, grouped by subtopology.
-	ActiveTasks []StreamsGroupDescribeResponseTaskIds
-
-	// Tasks that only keep a copy of the state, ready to take over, grouped by
-	// subtopology.
-	StandbyTasks []StreamsGroupDescribeResponseTaskIds
-
-	// Tasks that restore their state to become active here, grouped by
-	// subtopology.
-	WarmupTasks []StreamsGroupDescribeResponseTaskIds
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupDescribeResponseAssignment returns a
-// StreamsGroupDescribeResponseAssignment with all fields set to their
-// defaults.
-func NewStreamsGroupDescribeResponseAssignment() *StreamsGroupDescribeResponseAssignment {
-	return new(StreamsGroupDescribeResponseAssignment)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupDescribeResponseAssignment) SetDefaults() {
-	*m = StreamsGroupDescribeResponseAssignment{}
 }
 
 func (m *StreamsGroupDescribeResponseAssignment) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -877,6 +1150,8 @@ func (m *StreamsGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []by
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks")
 	if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
 		m.ActiveTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*groups, (len(b)-i)/3)
+	} else if n > len(m.ActiveTasks) {
+		clear(m.ActiveTasks[len(m.ActiveTasks):n])
 	}
 	m.ActiveTasks = m.ActiveTasks[:n]
 	activeTasksLeft := codec.Groups(groups, len(m.ActiveTasks))
@@ -888,6 +1163,8 @@ func (m *StreamsGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []by
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks")
 	if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
 		m.StandbyTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*groups, (len(b)-i)/3)
+	} else if n > len(m.StandbyTasks) {
+		clear(m.StandbyTasks[len(m.StandbyTasks):n])
 	}
 	m.StandbyTasks = m.StandbyTasks[:n]
 	standbyTasksLeft := codec.Groups(groups, len(m.StandbyTasks))
@@ -899,6 +1176,8 @@ func (m *StreamsGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []by
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks")
 	if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
 		m.WarmupTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*groups, (len(b)-i)/3)
+	} else if n > len(m.WarmupTasks) {
+		clear(m.WarmupTasks[len(m.WarmupTasks):n])
 	}
 	m.WarmupTasks = m.WarmupTasks[:n]
 	warmupTasksLeft := codec.Groups(groups, len(m.WarmupTasks))
@@ -908,37 +1187,6 @@ func (m *StreamsGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []by
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// StreamsGroupDescribeResponseTaskIds is an element of
-// StreamsGroupDescribeResponseAssignment.ActiveTasks, and an element of
-// StreamsGroupDescribeResponseAssignment.StandbyTasks, and an element of
-// StreamsGroupDescribeResponseAssignment.WarmupTasks.
-//
-//	field          versions  wire type
-//	SubtopologyId  0+        string
-//	Partitions     0+        []int32
-type StreamsGroupDescribeResponseTaskIds struct {
-	// ID of the subtopology, unique within the topology of the Streams
-	// application.
-	SubtopologyId string
-
-	// Numbers of the tasks within the subtopology; task n reads partition n of
-	// each input topic that has one.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupDescribeResponseTaskIds returns a
-// StreamsGroupDescribeResponseTaskIds with all fields set to their defaults.
-func NewStreamsGroupDescribeResponseTaskIds() *StreamsGroupDescribeResponseTaskIds {
-	return new(StreamsGroupDescribeResponseTaskIds)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupDescribeResponseTaskIds) SetDefaults() {
-	*m = StreamsGroupDescribeResponseTaskIds{}
 }
 
 func (m *StreamsGroupDescribeResponseTaskIds) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -953,35 +1201,6 @@ func (m *StreamsGroupDescribeResponseTaskIds) decode(d *codec.Decoder, b []byte,
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// StreamsGroupDescribeResponseKeyValue is an element of
-// StreamsGroupDescribeResponseMember.ClientTags, and an element of
-// StreamsGroupDescribeResponseTopicInfo.TopicConfigs.
-//
-//	field  versions  wire type
-//	Key    0+        string
-//	Value  0+        string
-type StreamsGroupDescribeResponseKeyValue struct {
-	// Name of the topic configuration or key of the client tag that the pair
-	// sets.
-	Key string
-
-	// Value of the configuration or tag, always as text.
-	Value string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupDescribeResponseKeyValue returns a
-// StreamsGroupDescribeResponseKeyValue with all fields set to their defaults.
-func NewStreamsGroupDescribeResponseKeyValue() *StreamsGroupDescribeResponseKeyValue {
-	return new(StreamsGroupDescribeResponseKeyValue)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupDescribeResponseKeyValue) SetDefaults() {
-	*m = StreamsGroupDescribeResponseKeyValue{}
-}
-
 func (m *StreamsGroupDescribeResponseKeyValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Key), "Key"), m.Key...)
 	b = append(e.CompactStringLen(b, len(m.Value), "Value"), m.Value...)
@@ -992,42 +1211,6 @@ func (m *StreamsGroupDescribeResponseKeyValue) decode(d *codec.Decoder, b []byte
 	i = d.CompactString(b, i, &m.Key, "Key")
 	i = d.CompactString(b, i, &m.Value, "Value")
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// StreamsGroupDescribeResponseTopicInfo is an element of
-// StreamsGroupDescribeResponseSubtopology.StateChangelogTopics, and an element
-// of StreamsGroupDescribeResponseSubtopology.RepartitionSourceTopics.
-//
-//	field              versions  wire type
-//	Name               0+        string
-//	Partitions         0+        int32
-//	ReplicationFactor  0+        int16
-//	TopicConfigs       0+        []KeyValue
-type StreamsGroupDescribeResponseTopicInfo struct {
-	// Name of the internal topic to create or use.
-	Name string
-
-	// Number of partitions of the topic; 0 while it is not determined.
-	Partitions int32
-
-	// Number of replicas per partition; 0 means the default of the cluster.
-	ReplicationFactor int16
-
-	// Topic configurations to set on creation, one pair for each.
-	TopicConfigs []StreamsGroupDescribeResponseKeyValue
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupDescribeResponseTopicInfo returns a
-// StreamsGroupDescribeResponseTopicInfo with all fields set to their defaults.
-func NewStreamsGroupDescribeResponseTopicInfo() *StreamsGroupDescribeResponseTopicInfo {
-	return new(StreamsGroupDescribeResponseTopicInfo)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupDescribeResponseTopicInfo) SetDefaults() {
-	*m = StreamsGroupDescribeResponseTopicInfo{}
 }
 
 func (m *StreamsGroupDescribeResponseTopicInfo) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -1070,40 +1253,6 @@ func (m *StreamsGroupDescribeResponseTopicInfo) decode(d *codec.Decoder, b []byt
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// StreamsGroupDescribeResponseTopologyDescription is the type of
-// StreamsGroupDescribeResponseDescribedGroup.TopologyDescription.
-//
-//	field          versions  wire type
-//	Subtopologies  1+        []TopologyDescriptionSubtopology
-//	GlobalStores   1+        []TopologyDescriptionGlobalStore
-type StreamsGroupDescribeResponseTopologyDescription struct {
-	// Parts of the topology that share no node or store with each other, one
-	// entry for each.
-	//
-	// Versions 1+.
-	Subtopologies []StreamsGroupDescribeResponseTopologyDescriptionSubtopology
-
-	// State stores that every instance holds in full, each with the nodes that
-	// fill it.
-	//
-	// Versions 1+.
-	GlobalStores []StreamsGroupDescribeResponseTopologyDescriptionGlobalStore
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupDescribeResponseTopologyDescription returns a
-// StreamsGroupDescribeResponseTopologyDescription with all fields set to their
-// defaults.
-func NewStreamsGroupDescribeResponseTopologyDescription() *StreamsGroupDescribeResponseTopologyDescription {
-	return new(StreamsGroupDescribeResponseTopologyDescription)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupDescribeResponseTopologyDescription) SetDefaults() {
-	*m = StreamsGroupDescribeResponseTopologyDescription{}
-}
-
 func (m *StreamsGroupDescribeResponseTopologyDescription) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Subtopologies))
 	for j := range m.Subtopologies {
@@ -1124,6 +1273,8 @@ func (m *StreamsGroupDescribeResponseTopologyDescription) decode(d *codec.Decode
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Subtopologies")
 	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
 		m.Subtopologies = slabs.streamsGroupDescribeResponseTopologyDescriptionSubtopologyList.Make(n, groups, (len(b)-i)/3)
+	} else if n > len(m.Subtopologies) {
+		clear(m.Subtopologies[len(m.Subtopologies):n])
 	}
 	m.Subtopologies = m.Subtopologies[:n]
 	subtopologiesLeft := codec.Groups(groups, len(m.Subtopologies))
@@ -1135,6 +1286,8 @@ func (m *StreamsGroupDescribeResponseTopologyDescription) decode(d *codec.Decode
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 15, "GlobalStores")
 	if n > cap(m.GlobalStores) || m.GlobalStores == nil {
 		m.GlobalStores = slabs.streamsGroupDescribeResponseTopologyDescriptionGlobalStoreList.Make(n, groups, (len(b)-i)/15)
+	} else if n > len(m.GlobalStores) {
+		clear(m.GlobalStores[len(m.GlobalStores):n])
 	}
 	m.GlobalStores = m.GlobalStores[:n]
 	globalStoresLeft := codec.Groups(groups, len(m.GlobalStores))
@@ -1144,39 +1297,6 @@ func (m *StreamsGroupDescribeResponseTopologyDescription) decode(d *codec.Decode
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// StreamsGroupDescribeResponseTopologyDescriptionSubtopology is an element of
-// StreamsGroupDescribeResponseTopologyDescription.Subtopologies.
-//
-//	field          versions  wire type
-//	SubtopologyId  1+        string
-//	Nodes          1+        []TopologyDescriptionNode
-type StreamsGroupDescribeResponseTopologyDescriptionSubtopology struct {
-	// ID of the subtopology, unique within the topology of the Streams
-	// application.
-	//
-	// Versions 1+.
-	SubtopologyId string
-
-	// Sources, processors and sinks that make up this subtopology.
-	//
-	// Versions 1+.
-	Nodes []StreamsGroupDescribeResponseTopologyDescriptionNode
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupDescribeResponseTopologyDescriptionSubtopology returns a
-// StreamsGroupDescribeResponseTopologyDescriptionSubtopology with all fields
-// set to their defaults.
-func NewStreamsGroupDescribeResponseTopologyDescriptionSubtopology() *StreamsGroupDescribeResponseTopologyDescriptionSubtopology {
-	return new(StreamsGroupDescribeResponseTopologyDescriptionSubtopology)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) SetDefaults() {
-	*m = StreamsGroupDescribeResponseTopologyDescriptionSubtopology{}
 }
 
 func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -1198,6 +1318,8 @@ func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) decode(d *c
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Nodes")
 	if n > cap(m.Nodes) || m.Nodes == nil {
 		m.Nodes = slabs.streamsGroupDescribeResponseTopologyDescriptionNodeList.Make(n, groups, (len(b)-i)/7)
+	} else if n > len(m.Nodes) {
+		clear(m.Nodes[len(m.Nodes):n])
 	}
 	m.Nodes = m.Nodes[:n]
 	nodesLeft := codec.Groups(groups, len(m.Nodes))
@@ -1209,76 +1331,11 @@ func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) decode(d *c
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// StreamsGroupDescribeResponseTopologyDescriptionNode is an element of
-// StreamsGroupDescribeResponseTopologyDescriptionSubtopology.Nodes, and the
-// type of StreamsGroupDescribeResponseTopologyDescriptionGlobalStore.Source,
-// and the type of
-// StreamsGroupDescribeResponseTopologyDescriptionGlobalStore.Processor.
-//
-//	field         versions  wire type
-//	Name          1+        string
-//	NodeType      1+        int8
-//	SourceTopics  1+        []string
-//	SinkTopic     1+        string, nullable
-//	Stores        1+        []string
-//	Successors    1+        []string
-type StreamsGroupDescribeResponseTopologyDescriptionNode struct {
-	// Name of the node in the topology, given by the application or generated,
-	// as KSTREAM-SOURCE-0000000000.
-	//
-	// Versions 1+.
-	Name string
-
-	// Kind of node: 1 reads topics (source), 2 transforms records (processor),
-	// 3 writes a topic (sink).
-	//
-	// Versions 1+.
-	NodeType int8
-
-	// Topics that a source node reads; empty for other nodes and when the
-	// topics are only known at run time.
-	//
-	// Versions 1+.
-	SourceTopics []string
-
-	// Topic that a sink node writes; null for other nodes and when each record
-	// determines its topic.
-	//
-	// Versions 1+, can be null, default null.
-	SinkTopic kwire.NullString
-
-	// Names of the state stores that a processor node uses; empty for sources
-	// and sinks.
-	//
-	// Versions 1+.
-	Stores []string
-
-	// Names of the nodes that receive this node's output. Edges are listed in
-	// this direction only.
-	//
-	// Versions 1+.
-	Successors []string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupDescribeResponseTopologyDescriptionNode returns a
-// StreamsGroupDescribeResponseTopologyDescriptionNode with all fields set to
-// their defaults.
-func NewStreamsGroupDescribeResponseTopologyDescriptionNode() *StreamsGroupDescribeResponseTopologyDescriptionNode {
-	return new(StreamsGroupDescribeResponseTopologyDescriptionNode)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupDescribeResponseTopologyDescriptionNode) SetDefaults() {
-	*m = StreamsGroupDescribeResponseTopologyDescriptionNode{}
-}
-
 func (m *StreamsGroupDescribeResponseTopologyDescriptionNode) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = append(b, byte(m.NodeType))
 	b = e.Strings(b, codec.Compact, m.SourceTopics, "SourceTopics")
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.SinkTopic), "SinkTopic"), m.SinkTopic.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.SinkTopic), "SinkTopic"), m.SinkTopic)
 	b = e.Strings(b, codec.Compact, m.Stores, "Stores")
 	b = e.Strings(b, codec.Compact, m.Successors, "Successors")
 	return e.UnknownTags(b, m.UnknownTags)
@@ -1296,38 +1353,6 @@ func (m *StreamsGroupDescribeResponseTopologyDescriptionNode) decode(d *codec.De
 	i = d.Strings(b, i, codec.Compact, &m.Stores, &slabs.strings, 3*groups, "Stores")
 	i = d.Strings(b, i, codec.Compact, &m.Successors, &slabs.strings, 3*groups, "Successors")
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// StreamsGroupDescribeResponseTopologyDescriptionGlobalStore is an element of
-// StreamsGroupDescribeResponseTopologyDescription.GlobalStores.
-//
-//	field      versions  wire type
-//	Source     1+        TopologyDescriptionNode
-//	Processor  1+        TopologyDescriptionNode
-type StreamsGroupDescribeResponseTopologyDescriptionGlobalStore struct {
-	// Node that reads the topic from which the global store is filled.
-	//
-	// Versions 1+.
-	Source StreamsGroupDescribeResponseTopologyDescriptionNode
-
-	// Node that puts the records into the global store.
-	//
-	// Versions 1+.
-	Processor StreamsGroupDescribeResponseTopologyDescriptionNode
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupDescribeResponseTopologyDescriptionGlobalStore returns a
-// StreamsGroupDescribeResponseTopologyDescriptionGlobalStore with all fields
-// set to their defaults.
-func NewStreamsGroupDescribeResponseTopologyDescriptionGlobalStore() *StreamsGroupDescribeResponseTopologyDescriptionGlobalStore {
-	return new(StreamsGroupDescribeResponseTopologyDescriptionGlobalStore)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupDescribeResponseTopologyDescriptionGlobalStore) SetDefaults() {
-	*m = StreamsGroupDescribeResponseTopologyDescriptionGlobalStore{}
 }
 
 func (m *StreamsGroupDescribeResponseTopologyDescriptionGlobalStore) encode(e *codec.Encoder, b []byte, version int16) []byte {

@@ -19,6 +19,9 @@ import (
 // TopologyDescriptionRequired (KIP-1331) and the status code 6 (KAFKA-20744)
 // in the response.
 //
+// The zero value differs from the defaults in RebalanceTimeoutMs; see
+// [NewStreamsGroupHeartbeatRequest].
+//
 //	field                     versions  wire type
 //	GroupId                   0+        string
 //	MemberId                  0+        string
@@ -139,6 +142,190 @@ type StreamsGroupHeartbeatRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// StreamsGroupHeartbeatRequestTopology is the type of
+// StreamsGroupHeartbeatRequest.Topology.
+//
+//	field          versions  wire type
+//	Epoch          0+        int32
+//	Subtopologies  0+        []Subtopology
+type StreamsGroupHeartbeatRequestTopology struct {
+	// Number of this topology, which shows whether a member runs an older or
+	// newer version of the application.
+	Epoch int32
+
+	// Subtopologies of the application, one entry for each.
+	Subtopologies []StreamsGroupHeartbeatRequestSubtopology
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupHeartbeatRequestSubtopology is an element of
+// StreamsGroupHeartbeatRequestTopology.Subtopologies.
+//
+//	field                    versions  wire type
+//	SubtopologyId            0+        string
+//	SourceTopics             0+        []string
+//	SourceTopicRegex         0+        []string
+//	StateChangelogTopics     0+        []TopicInfo
+//	RepartitionSinkTopics    0+        []string
+//	RepartitionSourceTopics  0+        []TopicInfo
+//	CopartitionGroups        0+        []CopartitionGroup
+type StreamsGroupHeartbeatRequestSubtopology struct {
+	// ID of the subtopology, derived from the topology, so that all clients use
+	// the same one.
+	SubtopologyId string
+
+	// Names of the topics that the subtopology reads, without internal ones.
+	SourceTopics []string
+
+	// Regular expressions for further topics that the subtopology reads. Kafka
+	// 4.4 does not support them and rejects a list that is not empty.
+	SourceTopicRegex []string
+
+	// Changelog topics for the subtopology's state stores, which the
+	// coordinator creates when they are missing.
+	StateChangelogTopics []StreamsGroupHeartbeatRequestTopicInfo
+
+	// Names of the repartition topics into which the subtopology writes.
+	RepartitionSinkTopics []string
+
+	// Repartition topics from which the subtopology reads, which the
+	// coordinator creates when they are missing.
+	RepartitionSourceTopics []StreamsGroupHeartbeatRequestTopicInfo
+
+	// Sets of source topics that must have equal numbers of partitions, for
+	// instance because they are joined.
+	CopartitionGroups []StreamsGroupHeartbeatRequestCopartitionGroup
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupHeartbeatRequestCopartitionGroup is an element of
+// StreamsGroupHeartbeatRequestSubtopology.CopartitionGroups.
+//
+//	field                    versions  wire type
+//	SourceTopics             0+        []int16
+//	SourceTopicRegex         0+        []int16
+//	RepartitionSourceTopics  0+        []int16
+type StreamsGroupHeartbeatRequestCopartitionGroup struct {
+	// Members of the set, as positions in SourceTopics of the subtopology,
+	// counted from 0.
+	SourceTopics []int16
+
+	// Members of the set, as positions in SourceTopicRegex of the subtopology,
+	// counted from 0.
+	SourceTopicRegex []int16
+
+	// Members of the set, as positions in RepartitionSourceTopics of the
+	// subtopology, counted from 0.
+	RepartitionSourceTopics []int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupHeartbeatRequestKeyValue is an element of
+// StreamsGroupHeartbeatRequest.ClientTags, and an element of
+// StreamsGroupHeartbeatRequestTopicInfo.TopicConfigs.
+//
+//	field  versions  wire type
+//	Key    0+        string
+//	Value  0+        string
+type StreamsGroupHeartbeatRequestKeyValue struct {
+	// Name of the topic configuration or key of the client tag that the pair
+	// sets.
+	Key string
+
+	// Value of the configuration or tag, always as text.
+	Value string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupHeartbeatRequestTopicInfo is an element of
+// StreamsGroupHeartbeatRequestSubtopology.StateChangelogTopics, and an element
+// of StreamsGroupHeartbeatRequestSubtopology.RepartitionSourceTopics.
+//
+//	field              versions  wire type
+//	Name               0+        string
+//	Partitions         0+        int32
+//	ReplicationFactor  0+        int16
+//	TopicConfigs       0+        []KeyValue
+type StreamsGroupHeartbeatRequestTopicInfo struct {
+	// Name of the internal topic to create or use.
+	Name string
+
+	// Number of partitions the topic must have; 0 leaves the choice to the
+	// coordinator, as always for changelog topics.
+	Partitions int32
+
+	// Number of replicas per partition; 0 means the default of the cluster.
+	ReplicationFactor int16
+
+	// Topic configurations to set on creation, one pair for each.
+	TopicConfigs []StreamsGroupHeartbeatRequestKeyValue
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupHeartbeatRequestEndpoint is the type of
+// StreamsGroupHeartbeatRequest.UserEndpoint.
+//
+//	field  versions  wire type
+//	Host   0+        string
+//	Port   0+        uint16
+type StreamsGroupHeartbeatRequestEndpoint struct {
+	// Host name or IP address under which the instance is reached by other
+	// instances of the application.
+	Host string
+
+	// TCP port of that endpoint, 0 to 65535.
+	Port uint16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupHeartbeatRequestTaskOffset is an element of
+// StreamsGroupHeartbeatRequest.TaskOffsets, and an element of
+// StreamsGroupHeartbeatRequest.TaskEndOffsets.
+//
+//	field          versions  wire type
+//	SubtopologyId  0+        string
+//	Partition      0+        int32
+//	Offset         0+        int64
+type StreamsGroupHeartbeatRequestTaskOffset struct {
+	// ID of the subtopology, unique within the topology of the Streams
+	// application.
+	SubtopologyId string
+
+	// Number of the task within its subtopology, counted from 0.
+	Partition int32
+
+	// Sum of the offsets over all changelog partitions of the task.
+	Offset int64
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupHeartbeatRequestTaskIds is an element of
+// StreamsGroupHeartbeatRequest.ActiveTasks, and an element of
+// StreamsGroupHeartbeatRequest.StandbyTasks, and an element of
+// StreamsGroupHeartbeatRequest.WarmupTasks.
+//
+//	field          versions  wire type
+//	SubtopologyId  0+        string
+//	Partitions     0+        []int32
+type StreamsGroupHeartbeatRequestTaskIds struct {
+	// ID of the subtopology, unique within the topology of the Streams
+	// application.
+	SubtopologyId string
+
+	// Numbers of the tasks within the subtopology; task n reads partition n of
+	// each input topic that has one.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewStreamsGroupHeartbeatRequest returns a StreamsGroupHeartbeatRequest with
 // all fields set to their defaults.
 func NewStreamsGroupHeartbeatRequest() *StreamsGroupHeartbeatRequest {
@@ -155,7 +342,7 @@ var streamsGroupHeartbeatRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -188,7 +375,7 @@ func (m *StreamsGroupHeartbeatRequest) GetUserEndpoint() (s StreamsGroupHeartbea
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupHeartbeatRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&streamsGroupHeartbeatRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&streamsGroupHeartbeatRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -208,7 +395,7 @@ func (m *StreamsGroupHeartbeatRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *StreamsGroupHeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&streamsGroupHeartbeatRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&streamsGroupHeartbeatRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -218,7 +405,98 @@ func (m *StreamsGroupHeartbeatRequest) DecodeWith(src []byte, version int16, fla
 	return d.End(src, i, &streamsGroupHeartbeatRequestInfo, version)
 }
 
-// streamsGroupHeartbeatRequestSlabs allocates the slices inside array elements, many at once.
+// NewStreamsGroupHeartbeatRequestTopology returns a
+// StreamsGroupHeartbeatRequestTopology with all fields set to their defaults.
+func NewStreamsGroupHeartbeatRequestTopology() *StreamsGroupHeartbeatRequestTopology {
+	return new(StreamsGroupHeartbeatRequestTopology)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupHeartbeatRequestTopology) SetDefaults() {
+	*m = StreamsGroupHeartbeatRequestTopology{}
+}
+
+// NewStreamsGroupHeartbeatRequestSubtopology returns a
+// StreamsGroupHeartbeatRequestSubtopology with all fields set to their
+// defaults.
+func NewStreamsGroupHeartbeatRequestSubtopology() *StreamsGroupHeartbeatRequestSubtopology {
+	return new(StreamsGroupHeartbeatRequestSubtopology)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupHeartbeatRequestSubtopology) SetDefaults() {
+	*m = StreamsGroupHeartbeatRequestSubtopology{}
+}
+
+// NewStreamsGroupHeartbeatRequestCopartitionGroup returns a
+// StreamsGroupHeartbeatRequestCopartitionGroup with all fields set to their
+// defaults.
+func NewStreamsGroupHeartbeatRequestCopartitionGroup() *StreamsGroupHeartbeatRequestCopartitionGroup {
+	return new(StreamsGroupHeartbeatRequestCopartitionGroup)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupHeartbeatRequestCopartitionGroup) SetDefaults() {
+	*m = StreamsGroupHeartbeatRequestCopartitionGroup{}
+}
+
+// NewStreamsGroupHeartbeatRequestKeyValue returns a
+// StreamsGroupHeartbeatRequestKeyValue with all fields set to their defaults.
+func NewStreamsGroupHeartbeatRequestKeyValue() *StreamsGroupHeartbeatRequestKeyValue {
+	return new(StreamsGroupHeartbeatRequestKeyValue)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupHeartbeatRequestKeyValue) SetDefaults() {
+	*m = StreamsGroupHeartbeatRequestKeyValue{}
+}
+
+// NewStreamsGroupHeartbeatRequestTopicInfo returns a
+// StreamsGroupHeartbeatRequestTopicInfo with all fields set to their defaults.
+func NewStreamsGroupHeartbeatRequestTopicInfo() *StreamsGroupHeartbeatRequestTopicInfo {
+	return new(StreamsGroupHeartbeatRequestTopicInfo)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupHeartbeatRequestTopicInfo) SetDefaults() {
+	*m = StreamsGroupHeartbeatRequestTopicInfo{}
+}
+
+// NewStreamsGroupHeartbeatRequestEndpoint returns a
+// StreamsGroupHeartbeatRequestEndpoint with all fields set to their defaults.
+func NewStreamsGroupHeartbeatRequestEndpoint() *StreamsGroupHeartbeatRequestEndpoint {
+	return new(StreamsGroupHeartbeatRequestEndpoint)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupHeartbeatRequestEndpoint) SetDefaults() {
+	*m = StreamsGroupHeartbeatRequestEndpoint{}
+}
+
+// NewStreamsGroupHeartbeatRequestTaskOffset returns a
+// StreamsGroupHeartbeatRequestTaskOffset with all fields set to their
+// defaults.
+func NewStreamsGroupHeartbeatRequestTaskOffset() *StreamsGroupHeartbeatRequestTaskOffset {
+	return new(StreamsGroupHeartbeatRequestTaskOffset)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupHeartbeatRequestTaskOffset) SetDefaults() {
+	*m = StreamsGroupHeartbeatRequestTaskOffset{}
+}
+
+// NewStreamsGroupHeartbeatRequestTaskIds returns a
+// StreamsGroupHeartbeatRequestTaskIds with all fields set to their defaults.
+func NewStreamsGroupHeartbeatRequestTaskIds() *StreamsGroupHeartbeatRequestTaskIds {
+	return new(StreamsGroupHeartbeatRequestTaskIds)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupHeartbeatRequestTaskIds) SetDefaults() {
+	*m = StreamsGroupHeartbeatRequestTaskIds{}
+}
+
+// streamsGroupHeartbeatRequestSlabs batches the allocations of nested slices.
 type streamsGroupHeartbeatRequestSlabs struct {
 	int16s                                           codec.Slab[int16]
 	int32s                                           codec.Slab[int32]
@@ -319,6 +597,8 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 	} else {
 		if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
 			m.ActiveTasks = make([]StreamsGroupHeartbeatRequestTaskIds, n)
+		} else if n > len(m.ActiveTasks) {
+			clear(m.ActiveTasks[len(m.ActiveTasks):n])
 		}
 		m.ActiveTasks = m.ActiveTasks[:n]
 	}
@@ -333,6 +613,8 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 	} else {
 		if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
 			m.StandbyTasks = make([]StreamsGroupHeartbeatRequestTaskIds, n)
+		} else if n > len(m.StandbyTasks) {
+			clear(m.StandbyTasks[len(m.StandbyTasks):n])
 		}
 		m.StandbyTasks = m.StandbyTasks[:n]
 	}
@@ -347,6 +629,8 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 	} else {
 		if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
 			m.WarmupTasks = make([]StreamsGroupHeartbeatRequestTaskIds, n)
+		} else if n > len(m.WarmupTasks) {
+			clear(m.WarmupTasks[len(m.WarmupTasks):n])
 		}
 		m.WarmupTasks = m.WarmupTasks[:n]
 	}
@@ -410,34 +694,6 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// StreamsGroupHeartbeatRequestTopology is the type of
-// StreamsGroupHeartbeatRequest.Topology.
-//
-//	field          versions  wire type
-//	Epoch          0+        int32
-//	Subtopologies  0+        []Subtopology
-type StreamsGroupHeartbeatRequestTopology struct {
-	// Number of this topology, which shows whether a member runs an older or
-	// newer version of the application.
-	Epoch int32
-
-	// Subtopologies of the application, one entry for each.
-	Subtopologies []StreamsGroupHeartbeatRequestSubtopology
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupHeartbeatRequestTopology returns a
-// StreamsGroupHeartbeatRequestTopology with all fields set to their defaults.
-func NewStreamsGroupHeartbeatRequestTopology() *StreamsGroupHeartbeatRequestTopology {
-	return new(StreamsGroupHeartbeatRequestTopology)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupHeartbeatRequestTopology) SetDefaults() {
-	*m = StreamsGroupHeartbeatRequestTopology{}
-}
-
 func (m *StreamsGroupHeartbeatRequestTopology) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.Epoch))
 	b = codec.AppendCompactLen(b, len(m.Subtopologies))
@@ -454,6 +710,8 @@ func (m *StreamsGroupHeartbeatRequestTopology) decode(d *codec.Decoder, b []byte
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Subtopologies")
 	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
 		m.Subtopologies = slabs.streamsGroupHeartbeatRequestSubtopologyList.Make(n, groups, (len(b)-i)/8)
+	} else if n > len(m.Subtopologies) {
+		clear(m.Subtopologies[len(m.Subtopologies):n])
 	}
 	m.Subtopologies = m.Subtopologies[:n]
 	subtopologiesLeft := codec.Groups(groups, len(m.Subtopologies))
@@ -463,59 +721,6 @@ func (m *StreamsGroupHeartbeatRequestTopology) decode(d *codec.Decoder, b []byte
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// StreamsGroupHeartbeatRequestSubtopology is an element of
-// StreamsGroupHeartbeatRequestTopology.Subtopologies.
-//
-//	field                    versions  wire type
-//	SubtopologyId            0+        string
-//	SourceTopics             0+        []string
-//	SourceTopicRegex         0+        []string
-//	StateChangelogTopics     0+        []TopicInfo
-//	RepartitionSinkTopics    0+        []string
-//	RepartitionSourceTopics  0+        []TopicInfo
-//	CopartitionGroups        0+        []CopartitionGroup
-type StreamsGroupHeartbeatRequestSubtopology struct {
-	// ID of the subtopology, derived from the topology, so that all clients use
-	// the same one.
-	SubtopologyId string
-
-	// Names of the topics that the subtopology reads, without internal ones.
-	SourceTopics []string
-
-	// Regular expressions for further topics that the subtopology reads. Kafka
-	// 4.4 does not support them and rejects a list that is not empty.
-	SourceTopicRegex []string
-
-	// Changelog topics for the subtopology's state stores, which the
-	// coordinator creates when they are missing.
-	StateChangelogTopics []StreamsGroupHeartbeatRequestTopicInfo
-
-	// Names of the repartition topics into which the subtopology writes.
-	RepartitionSinkTopics []string
-
-	// Repartition topics from which the subtopology reads, which the
-	// coordinator creates when they are missing.
-	RepartitionSourceTopics []StreamsGroupHeartbeatRequestTopicInfo
-
-	// Sets of source topics that must have equal numbers of partitions, for
-	// instance because they are joined.
-	CopartitionGroups []StreamsGroupHeartbeatRequestCopartitionGroup
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupHeartbeatRequestSubtopology returns a
-// StreamsGroupHeartbeatRequestSubtopology with all fields set to their
-// defaults.
-func NewStreamsGroupHeartbeatRequestSubtopology() *StreamsGroupHeartbeatRequestSubtopology {
-	return new(StreamsGroupHeartbeatRequestSubtopology)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupHeartbeatRequestSubtopology) SetDefaults() {
-	*m = StreamsGroupHeartbeatRequestSubtopology{}
 }
 
 func (m *StreamsGroupHeartbeatRequestSubtopology) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -563,6 +768,8 @@ func (m *StreamsGroupHeartbeatRequestSubtopology) decode(d *codec.Decoder, b []b
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics")
 	if n > cap(m.StateChangelogTopics) || m.StateChangelogTopics == nil {
 		m.StateChangelogTopics = slabs.streamsGroupHeartbeatRequestTopicInfoList.Make(n, 2*groups, (len(b)-i)/9)
+	} else if n > len(m.StateChangelogTopics) {
+		clear(m.StateChangelogTopics[len(m.StateChangelogTopics):n])
 	}
 	m.StateChangelogTopics = m.StateChangelogTopics[:n]
 	stateChangelogTopicsLeft := codec.Groups(groups, len(m.StateChangelogTopics))
@@ -575,6 +782,8 @@ func (m *StreamsGroupHeartbeatRequestSubtopology) decode(d *codec.Decoder, b []b
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics")
 	if n > cap(m.RepartitionSourceTopics) || m.RepartitionSourceTopics == nil {
 		m.RepartitionSourceTopics = slabs.streamsGroupHeartbeatRequestTopicInfoList.Make(n, 2*groups, (len(b)-i)/9)
+	} else if n > len(m.RepartitionSourceTopics) {
+		clear(m.RepartitionSourceTopics[len(m.RepartitionSourceTopics):n])
 	}
 	m.RepartitionSourceTopics = m.RepartitionSourceTopics[:n]
 	repartitionSourceTopicsLeft := codec.Groups(groups, len(m.RepartitionSourceTopics))
@@ -586,6 +795,8 @@ func (m *StreamsGroupHeartbeatRequestSubtopology) decode(d *codec.Decoder, b []b
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 4, "CopartitionGroups")
 	if n > cap(m.CopartitionGroups) || m.CopartitionGroups == nil {
 		m.CopartitionGroups = slabs.streamsGroupHeartbeatRequestCopartitionGroupList.Make(n, groups, (len(b)-i)/4)
+	} else if n > len(m.CopartitionGroups) {
+		clear(m.CopartitionGroups[len(m.CopartitionGroups):n])
 	}
 	m.CopartitionGroups = m.CopartitionGroups[:n]
 	copartitionGroupsLeft := codec.Groups(groups, len(m.CopartitionGroups))
@@ -603,70 +814,6 @@ func (m *StreamsGroupHeartbeatRequestSubtopology) decode(d *codec.Decoder, b []b
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// StreamsGroupHeartbeatRequestCopartitionGroup is an element of
-// StreamsGroupHeartbeatRequestSubtopology.CopartitionGroups.
-//
-//	field                    versions  wire type
-//	SourceTopics             0+        []int16
-//	SourceTopicRegex         0+        []int16
-//	RepartitionSourceTopics  0+        []int16
-type StreamsGroupHeartbeatRequestCopartitionGroup struct {
-	// Members of the set, as positions in SourceTopics of the subtopology,
-	// counted from 0.
-	SourceTopics []int16
-
-	// Members of the set, as positions in SourceTopicRegex of the subtopology,
-	// counted from 0.
-	SourceTopicRegex []int16
-
-	// Members of the set, as positions in RepartitionSourceTopics of the
-	// subtopology, counted from 0.
-	RepartitionSourceTopics []int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupHeartbeatRequestCopartitionGroup returns a
-// StreamsGroupHeartbeatRequestCopartitionGroup with all fields set to their
-// defaults.
-func NewStreamsGroupHeartbeatRequestCopartitionGroup() *StreamsGroupHeartbeatRequestCopartitionGroup {
-	return new(StreamsGroupHeartbeatRequestCopartitionGroup)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupHeartbeatRequestCopartitionGroup) SetDefaults() {
-	*m = StreamsGroupHeartbeatRequestCopartitionGroup{}
-}
-
-// StreamsGroupHeartbeatRequestKeyValue is an element of
-// StreamsGroupHeartbeatRequest.ClientTags, and an element of
-// StreamsGroupHeartbeatRequestTopicInfo.TopicConfigs.
-//
-//	field  versions  wire type
-//	Key    0+        string
-//	Value  0+        string
-type StreamsGroupHeartbeatRequestKeyValue struct {
-	// Name of the topic configuration or key of the client tag that the pair
-	// sets.
-	Key string
-
-	// Value of the configuration or tag, always as text.
-	Value string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupHeartbeatRequestKeyValue returns a
-// StreamsGroupHeartbeatRequestKeyValue with all fields set to their defaults.
-func NewStreamsGroupHeartbeatRequestKeyValue() *StreamsGroupHeartbeatRequestKeyValue {
-	return new(StreamsGroupHeartbeatRequestKeyValue)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupHeartbeatRequestKeyValue) SetDefaults() {
-	*m = StreamsGroupHeartbeatRequestKeyValue{}
-}
-
 func (m *StreamsGroupHeartbeatRequestKeyValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Key), "Key"), m.Key...)
 	b = append(e.CompactStringLen(b, len(m.Value), "Value"), m.Value...)
@@ -677,43 +824,6 @@ func (m *StreamsGroupHeartbeatRequestKeyValue) decode(d *codec.Decoder, b []byte
 	i = d.CompactString(b, i, &m.Key, "Key")
 	i = d.CompactString(b, i, &m.Value, "Value")
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// StreamsGroupHeartbeatRequestTopicInfo is an element of
-// StreamsGroupHeartbeatRequestSubtopology.StateChangelogTopics, and an element
-// of StreamsGroupHeartbeatRequestSubtopology.RepartitionSourceTopics.
-//
-//	field              versions  wire type
-//	Name               0+        string
-//	Partitions         0+        int32
-//	ReplicationFactor  0+        int16
-//	TopicConfigs       0+        []KeyValue
-type StreamsGroupHeartbeatRequestTopicInfo struct {
-	// Name of the internal topic to create or use.
-	Name string
-
-	// Number of partitions the topic must have; 0 leaves the choice to the
-	// coordinator, as always for changelog topics.
-	Partitions int32
-
-	// Number of replicas per partition; 0 means the default of the cluster.
-	ReplicationFactor int16
-
-	// Topic configurations to set on creation, one pair for each.
-	TopicConfigs []StreamsGroupHeartbeatRequestKeyValue
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupHeartbeatRequestTopicInfo returns a
-// StreamsGroupHeartbeatRequestTopicInfo with all fields set to their defaults.
-func NewStreamsGroupHeartbeatRequestTopicInfo() *StreamsGroupHeartbeatRequestTopicInfo {
-	return new(StreamsGroupHeartbeatRequestTopicInfo)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupHeartbeatRequestTopicInfo) SetDefaults() {
-	*m = StreamsGroupHeartbeatRequestTopicInfo{}
 }
 
 func (m *StreamsGroupHeartbeatRequestTopicInfo) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -756,34 +866,6 @@ func (m *StreamsGroupHeartbeatRequestTopicInfo) decode(d *codec.Decoder, b []byt
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// StreamsGroupHeartbeatRequestEndpoint is the type of
-// StreamsGroupHeartbeatRequest.UserEndpoint.
-//
-//	field  versions  wire type
-//	Host   0+        string
-//	Port   0+        uint16
-type StreamsGroupHeartbeatRequestEndpoint struct {
-	// Host name or IP address under which the instance is reached by other
-	// instances of the application.
-	Host string
-
-	// TCP port of that endpoint, 0 to 65535.
-	Port uint16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupHeartbeatRequestEndpoint returns a
-// StreamsGroupHeartbeatRequestEndpoint with all fields set to their defaults.
-func NewStreamsGroupHeartbeatRequestEndpoint() *StreamsGroupHeartbeatRequestEndpoint {
-	return new(StreamsGroupHeartbeatRequestEndpoint)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupHeartbeatRequestEndpoint) SetDefaults() {
-	*m = StreamsGroupHeartbeatRequestEndpoint{}
-}
-
 func (m *StreamsGroupHeartbeatRequestEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.String(b, codec.Compact, m.Host, "Host")
 	b = binary.BigEndian.AppendUint16(b, m.Port)
@@ -794,40 +876,6 @@ func (m *StreamsGroupHeartbeatRequestEndpoint) decode(d *codec.Decoder, b []byte
 	i = d.CompactString(b, i, &m.Host, "Host")
 	m.Port, i = d.Uint16(b, i, "Port")
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// StreamsGroupHeartbeatRequestTaskOffset is an element of
-// StreamsGroupHeartbeatRequest.TaskOffsets, and an element of
-// StreamsGroupHeartbeatRequest.TaskEndOffsets.
-//
-//	field          versions  wire type
-//	SubtopologyId  0+        string
-//	Partition      0+        int32
-//	Offset         0+        int64
-type StreamsGroupHeartbeatRequestTaskOffset struct {
-	// ID of the subtopology, unique within the topology of the Streams
-	// application.
-	SubtopologyId string
-
-	// Number of the task within its subtopology, counted from 0.
-	Partition int32
-
-	// Sum of the offsets over all changelog partitions of the task.
-	Offset int64
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupHeartbeatRequestTaskOffset returns a
-// StreamsGroupHeartbeatRequestTaskOffset with all fields set to their
-// defaults.
-func NewStreamsGroupHeartbeatRequestTaskOffset() *StreamsGroupHeartbeatRequestTaskOffset {
-	return new(StreamsGroupHeartbeatRequestTaskOffset)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupHeartbeatRequestTaskOffset) SetDefaults() {
-	*m = StreamsGroupHeartbeatRequestTaskOffset{}
 }
 
 func (m *StreamsGroupHeartbeatRequestTaskOffset) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -849,37 +897,6 @@ func (m *StreamsGroupHeartbeatRequestTaskOffset) decode(d *codec.Decoder, b []by
 	m.Offset = int64(binary.BigEndian.Uint64(p[4:]))
 	i += 12
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// StreamsGroupHeartbeatRequestTaskIds is an element of
-// StreamsGroupHeartbeatRequest.ActiveTasks, and an element of
-// StreamsGroupHeartbeatRequest.StandbyTasks, and an element of
-// StreamsGroupHeartbeatRequest.WarmupTasks.
-//
-//	field          versions  wire type
-//	SubtopologyId  0+        string
-//	Partitions     0+        []int32
-type StreamsGroupHeartbeatRequestTaskIds struct {
-	// ID of the subtopology, unique within the topology of the Streams
-	// application.
-	SubtopologyId string
-
-	// Numbers of the tasks within the subtopology; task n reads partition n of
-	// each input topic that has one.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupHeartbeatRequestTaskIds returns a
-// StreamsGroupHeartbeatRequestTaskIds with all fields set to their defaults.
-func NewStreamsGroupHeartbeatRequestTaskIds() *StreamsGroupHeartbeatRequestTaskIds {
-	return new(StreamsGroupHeartbeatRequestTaskIds)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupHeartbeatRequestTaskIds) SetDefaults() {
-	*m = StreamsGroupHeartbeatRequestTaskIds{}
 }
 
 func (m *StreamsGroupHeartbeatRequestTaskIds) encode(e *codec.Encoder, b []byte, version int16) []byte {

@@ -20,6 +20,9 @@ import (
 // code 6 (KAFKA-20744), and moves the lag limit from a 32-bit to a 64-bit
 // field, AcceptableRecoveryLag.
 //
+// The zero value differs from the defaults in AcceptableRecoveryLag and
+// Status; see [NewStreamsGroupHeartbeatResponse].
+//
 //	field                        versions  wire type
 //	ThrottleTimeMs               0+        int32
 //	ErrorCode                    0+        int16
@@ -124,6 +127,102 @@ type StreamsGroupHeartbeatResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// StreamsGroupHeartbeatResponseEndpointToPartitions is an element of
+// StreamsGroupHeartbeatResponse.PartitionsByUserEndpoint.
+//
+//	field              versions  wire type
+//	UserEndpoint       0+        Endpoint
+//	ActivePartitions   0+        []TopicPartition
+//	StandbyPartitions  0+        []TopicPartition
+type StreamsGroupHeartbeatResponseEndpointToPartitions struct {
+	// Address at which the instance of this member answers interactive queries.
+	UserEndpoint StreamsGroupHeartbeatResponseEndpoint
+
+	// Partitions that the member's active tasks read, including those of
+	// repartition topics, grouped by topic.
+	ActivePartitions []StreamsGroupHeartbeatResponseTopicPartition
+
+	// Partitions for the member's standby and warm-up tasks, including those of
+	// repartition topics, grouped by topic.
+	StandbyPartitions []StreamsGroupHeartbeatResponseTopicPartition
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupHeartbeatResponseStatus is an element of
+// StreamsGroupHeartbeatResponse.Status.
+//
+//	field         versions  wire type
+//	StatusCode    0+        int8
+//	StatusDetail  0+        string
+type StreamsGroupHeartbeatResponseStatus struct {
+	// 0 stale topology, 1 source topics missing, 2 topics wrongly partitioned,
+	// 3 internal topics missing, 4 shutdown requested, 5 assignment delayed, 6
+	// client tags missing (version 1+).
+	StatusCode int8
+
+	// Details of the condition in plain words, such as the names of the missing
+	// topics.
+	StatusDetail string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupHeartbeatResponseTopicPartition is an element of
+// StreamsGroupHeartbeatResponseEndpointToPartitions.ActivePartitions, and an
+// element of
+// StreamsGroupHeartbeatResponseEndpointToPartitions.StandbyPartitions.
+//
+//	field       versions  wire type
+//	Topic       0+        string
+//	Partitions  0+        []int32
+type StreamsGroupHeartbeatResponseTopicPartition struct {
+	// Name of the topic that this entry describes.
+	Topic string
+
+	// Numbers of the partitions in this topic.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupHeartbeatResponseTaskIds is an element of
+// StreamsGroupHeartbeatResponse.ActiveTasks, and an element of
+// StreamsGroupHeartbeatResponse.StandbyTasks, and an element of
+// StreamsGroupHeartbeatResponse.WarmupTasks.
+//
+//	field          versions  wire type
+//	SubtopologyId  0+        string
+//	Partitions     0+        []int32
+type StreamsGroupHeartbeatResponseTaskIds struct {
+	// ID of the subtopology, unique within the topology of the Streams
+	// application.
+	SubtopologyId string
+
+	// Numbers of the tasks within the subtopology; task n reads partition n of
+	// each input topic that has one.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// StreamsGroupHeartbeatResponseEndpoint is the type of
+// StreamsGroupHeartbeatResponseEndpointToPartitions.UserEndpoint.
+//
+//	field  versions  wire type
+//	Host   0+        string
+//	Port   0+        uint16
+type StreamsGroupHeartbeatResponseEndpoint struct {
+	// Host name or IP address under which the instance is reached by other
+	// instances of the application.
+	Host string
+
+	// TCP port of that endpoint, 0 to 65535.
+	Port uint16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewStreamsGroupHeartbeatResponse returns a StreamsGroupHeartbeatResponse
 // with all fields set to their defaults.
 //
@@ -142,7 +241,7 @@ var streamsGroupHeartbeatResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -158,7 +257,7 @@ func (m *StreamsGroupHeartbeatResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupHeartbeatResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&streamsGroupHeartbeatResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&streamsGroupHeartbeatResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -178,7 +277,7 @@ func (m *StreamsGroupHeartbeatResponse) Decode(src []byte, version int16) error 
 
 // DecodeWith is like Decode but takes flags.
 func (m *StreamsGroupHeartbeatResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&streamsGroupHeartbeatResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&streamsGroupHeartbeatResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -188,7 +287,64 @@ func (m *StreamsGroupHeartbeatResponse) DecodeWith(src []byte, version int16, fl
 	return d.End(src, i, &streamsGroupHeartbeatResponseInfo, version)
 }
 
-// streamsGroupHeartbeatResponseSlabs allocates the slices inside array elements, many at once.
+// NewStreamsGroupHeartbeatResponseEndpointToPartitions returns a
+// StreamsGroupHeartbeatResponseEndpointToPartitions with all fields set to
+// their defaults.
+func NewStreamsGroupHeartbeatResponseEndpointToPartitions() *StreamsGroupHeartbeatResponseEndpointToPartitions {
+	return new(StreamsGroupHeartbeatResponseEndpointToPartitions)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupHeartbeatResponseEndpointToPartitions) SetDefaults() {
+	*m = StreamsGroupHeartbeatResponseEndpointToPartitions{}
+}
+
+// NewStreamsGroupHeartbeatResponseStatus returns a
+// StreamsGroupHeartbeatResponseStatus with all fields set to their defaults.
+func NewStreamsGroupHeartbeatResponseStatus() *StreamsGroupHeartbeatResponseStatus {
+	return new(StreamsGroupHeartbeatResponseStatus)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupHeartbeatResponseStatus) SetDefaults() {
+	*m = StreamsGroupHeartbeatResponseStatus{}
+}
+
+// NewStreamsGroupHeartbeatResponseTopicPartition returns a
+// StreamsGroupHeartbeatResponseTopicPartition with all fields set to their
+// defaults.
+func NewStreamsGroupHeartbeatResponseTopicPartition() *StreamsGroupHeartbeatResponseTopicPartition {
+	return new(StreamsGroupHeartbeatResponseTopicPartition)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupHeartbeatResponseTopicPartition) SetDefaults() {
+	*m = StreamsGroupHeartbeatResponseTopicPartition{}
+}
+
+// NewStreamsGroupHeartbeatResponseTaskIds returns a
+// StreamsGroupHeartbeatResponseTaskIds with all fields set to their defaults.
+func NewStreamsGroupHeartbeatResponseTaskIds() *StreamsGroupHeartbeatResponseTaskIds {
+	return new(StreamsGroupHeartbeatResponseTaskIds)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupHeartbeatResponseTaskIds) SetDefaults() {
+	*m = StreamsGroupHeartbeatResponseTaskIds{}
+}
+
+// NewStreamsGroupHeartbeatResponseEndpoint returns a
+// StreamsGroupHeartbeatResponseEndpoint with all fields set to their defaults.
+func NewStreamsGroupHeartbeatResponseEndpoint() *StreamsGroupHeartbeatResponseEndpoint {
+	return new(StreamsGroupHeartbeatResponseEndpoint)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupHeartbeatResponseEndpoint) SetDefaults() {
+	*m = StreamsGroupHeartbeatResponseEndpoint{}
+}
+
+// streamsGroupHeartbeatResponseSlabs batches the allocations of nested slices.
 type streamsGroupHeartbeatResponseSlabs struct {
 	int32s                                          codec.Slab[int32]
 	streamsGroupHeartbeatResponseTopicPartitionList codec.Slab[StreamsGroupHeartbeatResponseTopicPartition]
@@ -310,6 +466,8 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 	} else {
 		if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
 			m.ActiveTasks = make([]StreamsGroupHeartbeatResponseTaskIds, n)
+		} else if n > len(m.ActiveTasks) {
+			clear(m.ActiveTasks[len(m.ActiveTasks):n])
 		}
 		m.ActiveTasks = m.ActiveTasks[:n]
 	}
@@ -324,6 +482,8 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 	} else {
 		if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
 			m.StandbyTasks = make([]StreamsGroupHeartbeatResponseTaskIds, n)
+		} else if n > len(m.StandbyTasks) {
+			clear(m.StandbyTasks[len(m.StandbyTasks):n])
 		}
 		m.StandbyTasks = m.StandbyTasks[:n]
 	}
@@ -338,6 +498,8 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 	} else {
 		if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
 			m.WarmupTasks = make([]StreamsGroupHeartbeatResponseTaskIds, n)
+		} else if n > len(m.WarmupTasks) {
+			clear(m.WarmupTasks[len(m.WarmupTasks):n])
 		}
 		m.WarmupTasks = m.WarmupTasks[:n]
 	}
@@ -358,6 +520,8 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 	} else {
 		if n > cap(m.PartitionsByUserEndpoint) || m.PartitionsByUserEndpoint == nil {
 			m.PartitionsByUserEndpoint = make([]StreamsGroupHeartbeatResponseEndpointToPartitions, n)
+		} else if n > len(m.PartitionsByUserEndpoint) {
+			clear(m.PartitionsByUserEndpoint[len(m.PartitionsByUserEndpoint):n])
 		}
 		m.PartitionsByUserEndpoint = m.PartitionsByUserEndpoint[:n]
 	}
@@ -367,40 +531,6 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// StreamsGroupHeartbeatResponseEndpointToPartitions is an element of
-// StreamsGroupHeartbeatResponse.PartitionsByUserEndpoint.
-//
-//	field              versions  wire type
-//	UserEndpoint       0+        Endpoint
-//	ActivePartitions   0+        []TopicPartition
-//	StandbyPartitions  0+        []TopicPartition
-type StreamsGroupHeartbeatResponseEndpointToPartitions struct {
-	// Address at which the instance of this member answers interactive queries.
-	UserEndpoint StreamsGroupHeartbeatResponseEndpoint
-
-	// Partitions that the member's active tasks read, including those of
-	// repartition topics, grouped by topic.
-	ActivePartitions []StreamsGroupHeartbeatResponseTopicPartition
-
-	// Partitions for the member's standby and warm-up tasks, including those of
-	// repartition topics, grouped by topic.
-	StandbyPartitions []StreamsGroupHeartbeatResponseTopicPartition
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupHeartbeatResponseEndpointToPartitions returns a
-// StreamsGroupHeartbeatResponseEndpointToPartitions with all fields set to
-// their defaults.
-func NewStreamsGroupHeartbeatResponseEndpointToPartitions() *StreamsGroupHeartbeatResponseEndpointToPartitions {
-	return new(StreamsGroupHeartbeatResponseEndpointToPartitions)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupHeartbeatResponseEndpointToPartitions) SetDefaults() {
-	*m = StreamsGroupHeartbeatResponseEndpointToPartitions{}
 }
 
 func (m *StreamsGroupHeartbeatResponseEndpointToPartitions) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -428,6 +558,8 @@ func (m *StreamsGroupHeartbeatResponseEndpointToPartitions) decode(d *codec.Deco
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActivePartitions")
 	if n > cap(m.ActivePartitions) || m.ActivePartitions == nil {
 		m.ActivePartitions = slabs.streamsGroupHeartbeatResponseTopicPartitionList.Make(n, 2*groups, (len(b)-i)/3)
+	} else if n > len(m.ActivePartitions) {
+		clear(m.ActivePartitions[len(m.ActivePartitions):n])
 	}
 	m.ActivePartitions = m.ActivePartitions[:n]
 	activePartitionsLeft := codec.Groups(groups, len(m.ActivePartitions))
@@ -439,6 +571,8 @@ func (m *StreamsGroupHeartbeatResponseEndpointToPartitions) decode(d *codec.Deco
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyPartitions")
 	if n > cap(m.StandbyPartitions) || m.StandbyPartitions == nil {
 		m.StandbyPartitions = slabs.streamsGroupHeartbeatResponseTopicPartitionList.Make(n, 2*groups, (len(b)-i)/3)
+	} else if n > len(m.StandbyPartitions) {
+		clear(m.StandbyPartitions[len(m.StandbyPartitions):n])
 	}
 	m.StandbyPartitions = m.StandbyPartitions[:n]
 	standbyPartitionsLeft := codec.Groups(groups, len(m.StandbyPartitions))
@@ -448,66 +582,6 @@ func (m *StreamsGroupHeartbeatResponseEndpointToPartitions) decode(d *codec.Deco
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// StreamsGroupHeartbeatResponseStatus is an element of
-// StreamsGroupHeartbeatResponse.Status.
-//
-//	field         versions  wire type
-//	StatusCode    0+        int8
-//	StatusDetail  0+        string
-type StreamsGroupHeartbeatResponseStatus struct {
-	// 0 stale topology, 1 source topics missing, 2 topics wrongly partitioned,
-	// 3 internal topics missing, 4 shutdown requested, 5 assignment delayed, 6
-	// client tags missing (version 1+).
-	StatusCode int8
-
-	// Details of the condition in plain words, such as the names of the missing
-	// topics.
-	StatusDetail string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupHeartbeatResponseStatus returns a
-// StreamsGroupHeartbeatResponseStatus with all fields set to their defaults.
-func NewStreamsGroupHeartbeatResponseStatus() *StreamsGroupHeartbeatResponseStatus {
-	return new(StreamsGroupHeartbeatResponseStatus)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupHeartbeatResponseStatus) SetDefaults() {
-	*m = StreamsGroupHeartbeatResponseStatus{}
-}
-
-// StreamsGroupHeartbeatResponseTopicPartition is an element of
-// StreamsGroupHeartbeatResponseEndpointToPartitions.ActivePartitions, and an
-// element of
-// StreamsGroupHeartbeatResponseEndpointToPartitions.StandbyPartitions.
-//
-//	field       versions  wire type
-//	Topic       0+        string
-//	Partitions  0+        []int32
-type StreamsGroupHeartbeatResponseTopicPartition struct {
-	// Name of the topic that this entry describes.
-	Topic string
-
-	// Numbers of the partitions in this topic.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupHeartbeatResponseTopicPartition returns a
-// StreamsGroupHeartbeatResponseTopicPartition with all fields set to their
-// defaults.
-func NewStreamsGroupHeartbeatResponseTopicPartition() *StreamsGroupHeartbeatResponseTopicPartition {
-	return new(StreamsGroupHeartbeatResponseTopicPartition)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupHeartbeatResponseTopicPartition) SetDefaults() {
-	*m = StreamsGroupHeartbeatResponseTopicPartition{}
 }
 
 func (m *StreamsGroupHeartbeatResponseTopicPartition) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -522,37 +596,6 @@ func (m *StreamsGroupHeartbeatResponseTopicPartition) decode(d *codec.Decoder, b
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// StreamsGroupHeartbeatResponseTaskIds is an element of
-// StreamsGroupHeartbeatResponse.ActiveTasks, and an element of
-// StreamsGroupHeartbeatResponse.StandbyTasks, and an element of
-// StreamsGroupHeartbeatResponse.WarmupTasks.
-//
-//	field          versions  wire type
-//	SubtopologyId  0+        string
-//	Partitions     0+        []int32
-type StreamsGroupHeartbeatResponseTaskIds struct {
-	// ID of the subtopology, unique within the topology of the Streams
-	// application.
-	SubtopologyId string
-
-	// Numbers of the tasks within the subtopology; task n reads partition n of
-	// each input topic that has one.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupHeartbeatResponseTaskIds returns a
-// StreamsGroupHeartbeatResponseTaskIds with all fields set to their defaults.
-func NewStreamsGroupHeartbeatResponseTaskIds() *StreamsGroupHeartbeatResponseTaskIds {
-	return new(StreamsGroupHeartbeatResponseTaskIds)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupHeartbeatResponseTaskIds) SetDefaults() {
-	*m = StreamsGroupHeartbeatResponseTaskIds{}
-}
-
 func (m *StreamsGroupHeartbeatResponseTaskIds) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.SubtopologyId), "SubtopologyId"), m.SubtopologyId...)
 	b = codec.AppendCompactInt32s(b, m.Partitions)
@@ -563,34 +606,6 @@ func (m *StreamsGroupHeartbeatResponseTaskIds) decode(d *codec.Decoder, b []byte
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
 	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, groups, "Partitions")
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// StreamsGroupHeartbeatResponseEndpoint is the type of
-// StreamsGroupHeartbeatResponseEndpointToPartitions.UserEndpoint.
-//
-//	field  versions  wire type
-//	Host   0+        string
-//	Port   0+        uint16
-type StreamsGroupHeartbeatResponseEndpoint struct {
-	// Host name or IP address under which the instance is reached by other
-	// instances of the application.
-	Host string
-
-	// TCP port of that endpoint, 0 to 65535.
-	Port uint16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupHeartbeatResponseEndpoint returns a
-// StreamsGroupHeartbeatResponseEndpoint with all fields set to their defaults.
-func NewStreamsGroupHeartbeatResponseEndpoint() *StreamsGroupHeartbeatResponseEndpoint {
-	return new(StreamsGroupHeartbeatResponseEndpoint)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupHeartbeatResponseEndpoint) SetDefaults() {
-	*m = StreamsGroupHeartbeatResponseEndpoint{}
 }
 
 func (m *StreamsGroupHeartbeatResponseEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {

@@ -38,94 +38,6 @@ type StreamsGroupTopologyDescriptionUpdateRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewStreamsGroupTopologyDescriptionUpdateRequest returns a
-// StreamsGroupTopologyDescriptionUpdateRequest with all fields set to their
-// defaults.
-func NewStreamsGroupTopologyDescriptionUpdateRequest() *StreamsGroupTopologyDescriptionUpdateRequest {
-	return new(StreamsGroupTopologyDescriptionUpdateRequest)
-}
-
-var streamsGroupTopologyDescriptionUpdateRequestInfo = kwire.Info{
-	Name:           "StreamsGroupTopologyDescriptionUpdateRequest",
-	Kind:           kwire.KindRequest,
-	APIKey:         93,
-	Lowest:         0,
-	Highest:        0,
-	FirstFlexible:  0,
-	Listeners:      "broker",
-	HeaderVersions: "\x02",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*StreamsGroupTopologyDescriptionUpdateRequest) Info() kwire.Info {
-	return streamsGroupTopologyDescriptionUpdateRequestInfo
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupTopologyDescriptionUpdateRequest) SetDefaults() {
-	*m = StreamsGroupTopologyDescriptionUpdateRequest{}
-}
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *StreamsGroupTopologyDescriptionUpdateRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&streamsGroupTopologyDescriptionUpdateRequestInfo, version) {
-		return dst, codec.Unsupported(&streamsGroupTopologyDescriptionUpdateRequestInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &streamsGroupTopologyDescriptionUpdateRequestInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *StreamsGroupTopologyDescriptionUpdateRequest) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *StreamsGroupTopologyDescriptionUpdateRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *StreamsGroupTopologyDescriptionUpdateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&streamsGroupTopologyDescriptionUpdateRequestInfo, version) {
-		return codec.Unsupported(&streamsGroupTopologyDescriptionUpdateRequestInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs streamsGroupTopologyDescriptionUpdateRequestSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &streamsGroupTopologyDescriptionUpdateRequestInfo, version)
-}
-
-// streamsGroupTopologyDescriptionUpdateRequestSlabs allocates the slices inside array elements, many at once.
-type streamsGroupTopologyDescriptionUpdateRequestSlabs struct {
-	streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreList codec.Slab[StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore]
-	streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeList        codec.Slab[StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode]
-	streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyList codec.Slab[StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology]
-	strings                                                                        codec.Slab[string]
-}
-
-func (m *StreamsGroupTopologyDescriptionUpdateRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.GroupId, "GroupId")
-	b = e.String(b, codec.Compact, m.MemberId, "MemberId")
-	b = binary.BigEndian.AppendUint32(b, uint32(m.TopologyEpoch))
-	if !e.Failed() {
-		b = e.InField(m.TopologyDescription.encode(e, b, version), "TopologyDescription")
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *StreamsGroupTopologyDescriptionUpdateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs) int {
-	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	i = d.CompactString(b, i, &m.MemberId, "MemberId")
-	m.TopologyEpoch, i = d.Int32(b, i, "TopologyEpoch")
-	if i >= 0 {
-		i = d.InField(m.TopologyDescription.decode(d, b, i, version, slabs, 1), "TopologyDescription")
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription is the type
 // of StreamsGroupTopologyDescriptionUpdateRequest.TopologyDescription.
 //
@@ -144,60 +56,6 @@ type StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewStreamsGroupTopologyDescriptionUpdateRequestTopologyDescription returns a
-// StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription with all
-// fields set to their defaults.
-func NewStreamsGroupTopologyDescriptionUpdateRequestTopologyDescription() *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription {
-	return new(StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription) SetDefaults() {
-	*m = StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription{}
-}
-
-func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendCompactLen(b, len(m.Subtopologies))
-	for j := range m.Subtopologies {
-		if b = m.Subtopologies[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Subtopologies", j)
-		}
-	}
-	b = codec.AppendCompactLen(b, len(m.GlobalStores))
-	for j := range m.GlobalStores {
-		if b = m.GlobalStores[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "GlobalStores", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, groups int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Subtopologies")
-	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
-		m.Subtopologies = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyList.Make(n, groups, (len(b)-i)/3)
-	}
-	m.Subtopologies = m.Subtopologies[:n]
-	subtopologiesLeft := codec.Groups(groups, len(m.Subtopologies))
-	for j := range m.Subtopologies {
-		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
-			return d.InElement(i, "Subtopologies", j)
-		}
-	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 15, "GlobalStores")
-	if n > cap(m.GlobalStores) || m.GlobalStores == nil {
-		m.GlobalStores = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreList.Make(n, groups, (len(b)-i)/15)
-	}
-	m.GlobalStores = m.GlobalStores[:n]
-	globalStoresLeft := codec.Groups(groups, len(m.GlobalStores))
-	for j := range m.GlobalStores {
-		if i = m.GlobalStores[j].decode(d, b, i, version, slabs, globalStoresLeft-j); i < 0 {
-			return d.InElement(i, "GlobalStores", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology
 // is an element of
 // StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription.Subtopologies.
@@ -214,49 +72,6 @@ type StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology 
 	Nodes []StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode
 
 	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology
-// returns a
-// StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology
-// with all fields set to their defaults.
-func NewStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology() *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology {
-	return new(StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology) SetDefaults() {
-	*m = StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology{}
-}
-
-func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(e.CompactStringLen(b, len(m.SubtopologyId), "SubtopologyId"), m.SubtopologyId...)
-	b = codec.AppendCompactLen(b, len(m.Nodes))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.Nodes {
-		if b = m.Nodes[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Nodes", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, groups int) int {
-	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Nodes")
-	if n > cap(m.Nodes) || m.Nodes == nil {
-		m.Nodes = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeList.Make(n, groups, (len(b)-i)/7)
-	}
-	m.Nodes = m.Nodes[:n]
-	nodesLeft := codec.Groups(groups, len(m.Nodes))
-	for j := range m.Nodes {
-		if i = m.Nodes[j].decode(d, b, i, version, slabs, nodesLeft-j); i < 0 {
-			return d.InElement(i, "Nodes", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 // StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode is an
@@ -304,43 +119,6 @@ type StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode struct 
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode
-// returns a
-// StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode with all
-// fields set to their defaults.
-func NewStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode() *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode {
-	return new(StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode) SetDefaults() {
-	*m = StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode{}
-}
-
-func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = append(b, byte(m.NodeType))
-	b = e.Strings(b, codec.Compact, m.SourceTopics, "SourceTopics")
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.SinkTopic), "SinkTopic"), m.SinkTopic.Value...)
-	b = e.Strings(b, codec.Compact, m.Stores, "Stores")
-	b = e.Strings(b, codec.Compact, m.Successors, "Successors")
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, groups int) int {
-	i = d.CompactString(b, i, &m.Name, "Name")
-	if i < 0 || len(b)-i < 1 {
-		return d.ShortRun(b, i, "NodeType:1")
-	}
-	m.NodeType = int8(b[i])
-	i++
-	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 3*groups, "SourceTopics")
-	i = d.CompactNullString(b, i, &m.SinkTopic, "SinkTopic")
-	i = d.Strings(b, i, codec.Compact, &m.Stores, &slabs.strings, 3*groups, "Stores")
-	i = d.Strings(b, i, codec.Compact, &m.Successors, &slabs.strings, 3*groups, "Successors")
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore
 // is an element of
 // StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription.GlobalStores.
@@ -358,6 +136,104 @@ type StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore 
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// NewStreamsGroupTopologyDescriptionUpdateRequest returns a
+// StreamsGroupTopologyDescriptionUpdateRequest with all fields set to their
+// defaults.
+func NewStreamsGroupTopologyDescriptionUpdateRequest() *StreamsGroupTopologyDescriptionUpdateRequest {
+	return new(StreamsGroupTopologyDescriptionUpdateRequest)
+}
+
+var streamsGroupTopologyDescriptionUpdateRequestInfo = kwire.Info{
+	Name:           "StreamsGroupTopologyDescriptionUpdateRequest",
+	Kind:           kwire.KindRequest,
+	APIKey:         93,
+	Lowest:         0,
+	Highest:        0,
+	FirstFlexible:  0,
+	Listeners:      "broker",
+	HeaderVersions: "\x02", // header v2
+}
+
+// Info returns the name, API key and versions of the message.
+func (*StreamsGroupTopologyDescriptionUpdateRequest) Info() kwire.Info {
+	return streamsGroupTopologyDescriptionUpdateRequestInfo
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupTopologyDescriptionUpdateRequest) SetDefaults() {
+	*m = StreamsGroupTopologyDescriptionUpdateRequest{}
+}
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *StreamsGroupTopologyDescriptionUpdateRequest) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version != 0 {
+		return dst, codec.Unsupported(&streamsGroupTopologyDescriptionUpdateRequestInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &streamsGroupTopologyDescriptionUpdateRequestInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *StreamsGroupTopologyDescriptionUpdateRequest) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *StreamsGroupTopologyDescriptionUpdateRequest) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *StreamsGroupTopologyDescriptionUpdateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version != 0 {
+		return codec.Unsupported(&streamsGroupTopologyDescriptionUpdateRequestInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs streamsGroupTopologyDescriptionUpdateRequestSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &streamsGroupTopologyDescriptionUpdateRequestInfo, version)
+}
+
+// NewStreamsGroupTopologyDescriptionUpdateRequestTopologyDescription returns a
+// StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription with all
+// fields set to their defaults.
+func NewStreamsGroupTopologyDescriptionUpdateRequestTopologyDescription() *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription {
+	return new(StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription) SetDefaults() {
+	*m = StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription{}
+}
+
+// NewStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology
+// returns a
+// StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology
+// with all fields set to their defaults.
+func NewStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology() *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology {
+	return new(StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology) SetDefaults() {
+	*m = StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology{}
+}
+
+// NewStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode
+// returns a
+// StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode with all
+// fields set to their defaults.
+func NewStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode() *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode {
+	return new(StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode) SetDefaults() {
+	*m = StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode{}
+}
+
 // NewStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore
 // returns a
 // StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore
@@ -369,6 +245,136 @@ func NewStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalSto
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore) SetDefaults() {
 	*m = StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore{}
+}
+
+// streamsGroupTopologyDescriptionUpdateRequestSlabs batches the allocations of nested slices.
+type streamsGroupTopologyDescriptionUpdateRequestSlabs struct {
+	streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreList codec.Slab[StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore]
+	streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeList        codec.Slab[StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode]
+	streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyList codec.Slab[StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology]
+	strings                                                                        codec.Slab[string]
+}
+
+func (m *StreamsGroupTopologyDescriptionUpdateRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = e.String(b, codec.Compact, m.GroupId, "GroupId")
+	b = e.String(b, codec.Compact, m.MemberId, "MemberId")
+	b = binary.BigEndian.AppendUint32(b, uint32(m.TopologyEpoch))
+	if !e.Failed() {
+		b = e.InField(m.TopologyDescription.encode(e, b, version), "TopologyDescription")
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *StreamsGroupTopologyDescriptionUpdateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs) int {
+	i = d.CompactString(b, i, &m.GroupId, "GroupId")
+	i = d.CompactString(b, i, &m.MemberId, "MemberId")
+	m.TopologyEpoch, i = d.Int32(b, i, "TopologyEpoch")
+	if i >= 0 {
+		i = d.InField(m.TopologyDescription.decode(d, b, i, version, slabs, 1), "TopologyDescription")
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = codec.AppendCompactLen(b, len(m.Subtopologies))
+	for j := range m.Subtopologies {
+		if b = m.Subtopologies[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Subtopologies", j)
+		}
+	}
+	b = codec.AppendCompactLen(b, len(m.GlobalStores))
+	for j := range m.GlobalStores {
+		if b = m.GlobalStores[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "GlobalStores", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, groups int) int {
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Subtopologies")
+	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
+		m.Subtopologies = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyList.Make(n, groups, (len(b)-i)/3)
+	} else if n > len(m.Subtopologies) {
+		clear(m.Subtopologies[len(m.Subtopologies):n])
+	}
+	m.Subtopologies = m.Subtopologies[:n]
+	subtopologiesLeft := codec.Groups(groups, len(m.Subtopologies))
+	for j := range m.Subtopologies {
+		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
+			return d.InElement(i, "Subtopologies", j)
+		}
+	}
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 15, "GlobalStores")
+	if n > cap(m.GlobalStores) || m.GlobalStores == nil {
+		m.GlobalStores = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreList.Make(n, groups, (len(b)-i)/15)
+	} else if n > len(m.GlobalStores) {
+		clear(m.GlobalStores[len(m.GlobalStores):n])
+	}
+	m.GlobalStores = m.GlobalStores[:n]
+	globalStoresLeft := codec.Groups(groups, len(m.GlobalStores))
+	for j := range m.GlobalStores {
+		if i = m.GlobalStores[j].decode(d, b, i, version, slabs, globalStoresLeft-j); i < 0 {
+			return d.InElement(i, "GlobalStores", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = append(e.CompactStringLen(b, len(m.SubtopologyId), "SubtopologyId"), m.SubtopologyId...)
+	b = codec.AppendCompactLen(b, len(m.Nodes))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Nodes {
+		if b = m.Nodes[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Nodes", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, groups int) int {
+	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Nodes")
+	if n > cap(m.Nodes) || m.Nodes == nil {
+		m.Nodes = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeList.Make(n, groups, (len(b)-i)/7)
+	} else if n > len(m.Nodes) {
+		clear(m.Nodes[len(m.Nodes):n])
+	}
+	m.Nodes = m.Nodes[:n]
+	nodesLeft := codec.Groups(groups, len(m.Nodes))
+	for j := range m.Nodes {
+		if i = m.Nodes[j].decode(d, b, i, version, slabs, nodesLeft-j); i < 0 {
+			return d.InElement(i, "Nodes", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+	b = append(b, byte(m.NodeType))
+	b = e.Strings(b, codec.Compact, m.SourceTopics, "SourceTopics")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.SinkTopic), "SinkTopic"), m.SinkTopic)
+	b = e.Strings(b, codec.Compact, m.Stores, "Stores")
+	b = e.Strings(b, codec.Compact, m.Successors, "Successors")
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, groups int) int {
+	i = d.CompactString(b, i, &m.Name, "Name")
+	if i < 0 || len(b)-i < 1 {
+		return d.ShortRun(b, i, "NodeType:1")
+	}
+	m.NodeType = int8(b[i])
+	i++
+	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 3*groups, "SourceTopics")
+	i = d.CompactNullString(b, i, &m.SinkTopic, "SinkTopic")
+	i = d.Strings(b, i, codec.Compact, &m.Stores, &slabs.strings, 3*groups, "Stores")
+	i = d.Strings(b, i, codec.Compact, &m.Successors, &slabs.strings, 3*groups, "Successors")
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore) encode(e *codec.Encoder, b []byte, version int16) []byte {

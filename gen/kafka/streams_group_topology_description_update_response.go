@@ -52,7 +52,7 @@ var streamsGroupTopologyDescriptionUpdateResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -67,7 +67,7 @@ func (m *StreamsGroupTopologyDescriptionUpdateResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupTopologyDescriptionUpdateResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&streamsGroupTopologyDescriptionUpdateResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&streamsGroupTopologyDescriptionUpdateResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -87,7 +87,7 @@ func (m *StreamsGroupTopologyDescriptionUpdateResponse) Decode(src []byte, versi
 
 // DecodeWith is like Decode but takes flags.
 func (m *StreamsGroupTopologyDescriptionUpdateResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&streamsGroupTopologyDescriptionUpdateResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupTopologyDescriptionUpdateResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -67,6 +67,22 @@ type SyncGroupRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// SyncGroupRequestAssignment is an element of SyncGroupRequest.Assignments.
+//
+//	field       versions  wire type
+//	MemberId    0+        string
+//	Assignment  0+        bytes
+type SyncGroupRequestAssignment struct {
+	// ID of the member that gets this assignment.
+	MemberId string
+
+	// Assignment of the member, opaque to the broker; for consumers an encoded
+	// ConsumerProtocolAssignment.
+	Assignment []byte
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewSyncGroupRequest returns a SyncGroupRequest with all fields set to their
 // defaults.
 func NewSyncGroupRequest() *SyncGroupRequest { return new(SyncGroupRequest) }
@@ -79,7 +95,7 @@ var syncGroupRequestInfo = kwire.Info{
 	Highest:        5,
 	FirstFlexible:  4,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x01\x02", // header v1, then v2 from version 4
 }
 
 // Info returns the name, API key and versions of the message.
@@ -90,7 +106,7 @@ func (m *SyncGroupRequest) SetDefaults() { *m = SyncGroupRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *SyncGroupRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&syncGroupRequestInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return dst, codec.Unsupported(&syncGroupRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -105,10 +121,9 @@ func (m *SyncGroupRequest) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *SyncGroupRequest) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&syncGroupRequestInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return nil, codec.Unsupported(&syncGroupRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -123,7 +138,7 @@ func (m *SyncGroupRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *SyncGroupRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&syncGroupRequestInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&syncGroupRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -131,6 +146,15 @@ func (m *SyncGroupRequest) DecodeWith(src []byte, version int16, flags kwire.Dec
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &syncGroupRequestInfo, version)
 }
+
+// NewSyncGroupRequestAssignment returns a SyncGroupRequestAssignment with all
+// fields set to their defaults.
+func NewSyncGroupRequestAssignment() *SyncGroupRequestAssignment {
+	return new(SyncGroupRequestAssignment)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *SyncGroupRequestAssignment) SetDefaults() { *m = SyncGroupRequestAssignment{} }
 
 func (m *SyncGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	form := codec.FormOf(version >= 4)
@@ -224,28 +248,3 @@ func (m *SyncGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
-
-// SyncGroupRequestAssignment is an element of SyncGroupRequest.Assignments.
-//
-//	field       versions  wire type
-//	MemberId    0+        string
-//	Assignment  0+        bytes
-type SyncGroupRequestAssignment struct {
-	// ID of the member that gets this assignment.
-	MemberId string
-
-	// Assignment of the member, opaque to the broker; for consumers an encoded
-	// ConsumerProtocolAssignment.
-	Assignment []byte
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewSyncGroupRequestAssignment returns a SyncGroupRequestAssignment with all
-// fields set to their defaults.
-func NewSyncGroupRequestAssignment() *SyncGroupRequestAssignment {
-	return new(SyncGroupRequestAssignment)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *SyncGroupRequestAssignment) SetDefaults() { *m = SyncGroupRequestAssignment{} }

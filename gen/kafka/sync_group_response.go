@@ -74,7 +74,7 @@ var syncGroupResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        5,
 	FirstFlexible:  4,
-	HeaderVersions: "\x00\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x00\x01", // header v0, then v1 from version 4
 }
 
 // Info returns the name, API key and versions of the message.
@@ -85,7 +85,7 @@ func (m *SyncGroupResponse) SetDefaults() { *m = SyncGroupResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *SyncGroupResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&syncGroupResponseInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return dst, codec.Unsupported(&syncGroupResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -100,10 +100,9 @@ func (m *SyncGroupResponse) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *SyncGroupResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&syncGroupResponseInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return nil, codec.Unsupported(&syncGroupResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -118,7 +117,7 @@ func (m *SyncGroupResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *SyncGroupResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&syncGroupResponseInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&syncGroupResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -31,6 +31,9 @@ import (
 //
 // Version 6 identifies topics by TopicId instead of Name (KIP-1319).
 //
+// The zero value differs from the defaults in GenerationIdOrMemberEpoch; see
+// [NewTxnOffsetCommitRequest].
+//
 //	field                      versions  wire type
 //	TransactionalId            0+        string
 //	GroupId                    0+        string
@@ -79,6 +82,65 @@ type TxnOffsetCommitRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// TxnOffsetCommitRequestTopic is an element of TxnOffsetCommitRequest.Topics.
+//
+//	field       versions  wire type
+//	Name        0-5       string
+//	TopicId     6+        uuid
+//	Partitions  0+        []TxnOffsetCommitRequestPartition
+type TxnOffsetCommitRequestTopic struct {
+	// Name of the topic that this entry describes; later versions send TopicId
+	// instead.
+	//
+	// Versions 0-5 (omitted in others).
+	Name string
+
+	// UUID of the topic, sent in place of its name; a topic that is deleted and
+	// created again gets a new one (KIP-516).
+	//
+	// Versions 6+ (omitted in others).
+	TopicId kwire.UUID
+
+	// Offsets to store for each partition of this topic.
+	Partitions []TxnOffsetCommitRequestPartition
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// TxnOffsetCommitRequestPartition is an element of
+// TxnOffsetCommitRequestTopic.Partitions.
+//
+// The zero value differs from the defaults in CommittedLeaderEpoch and
+// CommittedMetadata; see [NewTxnOffsetCommitRequestPartition].
+//
+//	field                 versions  wire type
+//	PartitionIndex        0+        int32
+//	CommittedOffset       0+        int64
+//	CommittedLeaderEpoch  2+        int32
+//	CommittedMetadata     0+        string, nullable
+type TxnOffsetCommitRequestPartition struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Offset at which the group continues, one after the last record it has
+	// processed.
+	CommittedOffset int64
+
+	// Leader epoch of that last record, with which a later reader detects a
+	// truncated log (KIP-320); -1 when it is unknown.
+	//
+	// Versions 2+ (omitted in others), default -1.
+	CommittedLeaderEpoch int32
+
+	// Text that the client stores with the offset for its own use; it can be
+	// null.
+	//
+	// Can be null, default "".
+	CommittedMetadata kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewTxnOffsetCommitRequest returns a TxnOffsetCommitRequest with all fields
 // set to their defaults.
 func NewTxnOffsetCommitRequest() *TxnOffsetCommitRequest {
@@ -95,7 +157,7 @@ var txnOffsetCommitRequestInfo = kwire.Info{
 	Highest:        6,
 	FirstFlexible:  3,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x02", // header v1, then v2 from version 3
 }
 
 // Info returns the name, API key and versions of the message.
@@ -110,7 +172,7 @@ func (m *TxnOffsetCommitRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *TxnOffsetCommitRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&txnOffsetCommitRequestInfo, version) {
+	if m == nil || version < 0 || version > 6 {
 		return dst, codec.Unsupported(&txnOffsetCommitRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -130,7 +192,7 @@ func (m *TxnOffsetCommitRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *TxnOffsetCommitRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&txnOffsetCommitRequestInfo, version) {
+	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&txnOffsetCommitRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -140,7 +202,32 @@ func (m *TxnOffsetCommitRequest) DecodeWith(src []byte, version int16, flags kwi
 	return d.End(src, i, &txnOffsetCommitRequestInfo, version)
 }
 
-// txnOffsetCommitRequestSlabs allocates the slices inside array elements, many at once.
+// NewTxnOffsetCommitRequestTopic returns a TxnOffsetCommitRequestTopic with
+// all fields set to their defaults.
+func NewTxnOffsetCommitRequestTopic() *TxnOffsetCommitRequestTopic {
+	return new(TxnOffsetCommitRequestTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *TxnOffsetCommitRequestTopic) SetDefaults() { *m = TxnOffsetCommitRequestTopic{} }
+
+// NewTxnOffsetCommitRequestPartition returns a TxnOffsetCommitRequestPartition
+// with all fields set to their defaults.
+func NewTxnOffsetCommitRequestPartition() *TxnOffsetCommitRequestPartition {
+	m := new(TxnOffsetCommitRequestPartition)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *TxnOffsetCommitRequestPartition) SetDefaults() {
+	*m = TxnOffsetCommitRequestPartition{
+		CommittedLeaderEpoch: -1,
+		CommittedMetadata:    kwire.StringOf(""),
+	}
+}
+
+// txnOffsetCommitRequestSlabs batches the allocations of nested slices.
 type txnOffsetCommitRequestSlabs struct {
 	txnOffsetCommitRequestPartitionList codec.Slab[TxnOffsetCommitRequestPartition]
 }
@@ -200,6 +287,8 @@ func (m *TxnOffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, versi
 	n, i := d.ArrayLen(b, i, form, 2, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]TxnOffsetCommitRequestTopic, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	if version <= 2 {
@@ -218,40 +307,6 @@ func (m *TxnOffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, versi
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
-// TxnOffsetCommitRequestTopic is an element of TxnOffsetCommitRequest.Topics.
-//
-//	field       versions  wire type
-//	Name        0-5       string
-//	TopicId     6+        uuid
-//	Partitions  0+        []TxnOffsetCommitRequestPartition
-type TxnOffsetCommitRequestTopic struct {
-	// Name of the topic that this entry describes; later versions send TopicId
-	// instead.
-	//
-	// Versions 0-5 (omitted in others).
-	Name string
-
-	// UUID of the topic, sent in place of its name; a topic that is deleted and
-	// created again gets a new one (KIP-516).
-	//
-	// Versions 6+ (omitted in others).
-	TopicId kwire.UUID
-
-	// Offsets to store for each partition of this topic.
-	Partitions []TxnOffsetCommitRequestPartition
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewTxnOffsetCommitRequestTopic returns a TxnOffsetCommitRequestTopic with
-// all fields set to their defaults.
-func NewTxnOffsetCommitRequestTopic() *TxnOffsetCommitRequestTopic {
-	return new(TxnOffsetCommitRequestTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *TxnOffsetCommitRequestTopic) SetDefaults() { *m = TxnOffsetCommitRequestTopic{} }
-
 func (m *TxnOffsetCommitRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = codec.AppendClassicLen(b, len(m.Partitions))
@@ -267,7 +322,7 @@ func (m *TxnOffsetCommitRequestTopic) encodeClassic(e *codec.Encoder, b []byte, 
 		if version >= 2 {
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.CommittedLeaderEpoch))
 		}
-		b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.CommittedMetadata), "CommittedMetadata"), elem.CommittedMetadata.Value...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.CommittedMetadata), "CommittedMetadata"), elem.CommittedMetadata)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
@@ -332,7 +387,7 @@ func (m *TxnOffsetCommitRequestTopic) encodeFlexible(e *codec.Encoder, b []byte,
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
 		binary.BigEndian.PutUint32(p[12:], uint32(elem.CommittedLeaderEpoch))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.CommittedMetadata), "CommittedMetadata"), elem.CommittedMetadata.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.CommittedMetadata), "CommittedMetadata"), elem.CommittedMetadata)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
@@ -376,51 +431,4 @@ func (m *TxnOffsetCommitRequestTopic) decodeFlexible(d *codec.Decoder, b []byte,
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// TxnOffsetCommitRequestPartition is an element of
-// TxnOffsetCommitRequestTopic.Partitions.
-//
-//	field                 versions  wire type
-//	PartitionIndex        0+        int32
-//	CommittedOffset       0+        int64
-//	CommittedLeaderEpoch  2+        int32
-//	CommittedMetadata     0+        string, nullable
-type TxnOffsetCommitRequestPartition struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Offset at which the group continues, one after the last record it has
-	// processed.
-	CommittedOffset int64
-
-	// Leader epoch of that last record, with which a later reader detects a
-	// truncated log (KIP-320); -1 when it is unknown.
-	//
-	// Versions 2+ (omitted in others), default -1.
-	CommittedLeaderEpoch int32
-
-	// Text that the client stores with the offset for its own use; it can be
-	// null.
-	//
-	// Can be null, default "".
-	CommittedMetadata kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewTxnOffsetCommitRequestPartition returns a TxnOffsetCommitRequestPartition
-// with all fields set to their defaults.
-func NewTxnOffsetCommitRequestPartition() *TxnOffsetCommitRequestPartition {
-	m := new(TxnOffsetCommitRequestPartition)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *TxnOffsetCommitRequestPartition) SetDefaults() {
-	*m = TxnOffsetCommitRequestPartition{
-		CommittedLeaderEpoch: -1,
-		CommittedMetadata:    kwire.StringOf(""),
-	}
 }

@@ -45,6 +45,48 @@ type TxnOffsetCommitResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// TxnOffsetCommitResponseTopic is an element of
+// TxnOffsetCommitResponse.Topics.
+//
+//	field       versions  wire type
+//	Name        0-5       string
+//	TopicId     6+        uuid
+//	Partitions  0+        []TxnOffsetCommitResponsePartition
+type TxnOffsetCommitResponseTopic struct {
+	// Name of the topic that this entry describes; later versions send TopicId
+	// instead.
+	//
+	// Versions 0-5 (omitted in others).
+	Name string
+
+	// UUID of the topic, sent in place of its name; a topic that is deleted and
+	// created again gets a new one (KIP-516).
+	//
+	// Versions 6+ (omitted in others).
+	TopicId kwire.UUID
+
+	// Outcome for each partition of this topic.
+	Partitions []TxnOffsetCommitResponsePartition
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// TxnOffsetCommitResponsePartition is an element of
+// TxnOffsetCommitResponseTopic.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  0+        int32
+//	ErrorCode       0+        int16
+type TxnOffsetCommitResponsePartition struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewTxnOffsetCommitResponse returns a TxnOffsetCommitResponse with all fields
 // set to their defaults.
 func NewTxnOffsetCommitResponse() *TxnOffsetCommitResponse { return new(TxnOffsetCommitResponse) }
@@ -56,7 +98,7 @@ var txnOffsetCommitResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        6,
 	FirstFlexible:  3,
-	HeaderVersions: "\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x01", // header v0, then v1 from version 3
 }
 
 // Info returns the name, API key and versions of the message.
@@ -67,7 +109,7 @@ func (m *TxnOffsetCommitResponse) SetDefaults() { *m = TxnOffsetCommitResponse{}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *TxnOffsetCommitResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&txnOffsetCommitResponseInfo, version) {
+	if m == nil || version < 0 || version > 6 {
 		return dst, codec.Unsupported(&txnOffsetCommitResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -87,7 +129,7 @@ func (m *TxnOffsetCommitResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *TxnOffsetCommitResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&txnOffsetCommitResponseInfo, version) {
+	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&txnOffsetCommitResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -97,7 +139,25 @@ func (m *TxnOffsetCommitResponse) DecodeWith(src []byte, version int16, flags kw
 	return d.End(src, i, &txnOffsetCommitResponseInfo, version)
 }
 
-// txnOffsetCommitResponseSlabs allocates the slices inside array elements, many at once.
+// NewTxnOffsetCommitResponseTopic returns a TxnOffsetCommitResponseTopic with
+// all fields set to their defaults.
+func NewTxnOffsetCommitResponseTopic() *TxnOffsetCommitResponseTopic {
+	return new(TxnOffsetCommitResponseTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *TxnOffsetCommitResponseTopic) SetDefaults() { *m = TxnOffsetCommitResponseTopic{} }
+
+// NewTxnOffsetCommitResponsePartition returns a
+// TxnOffsetCommitResponsePartition with all fields set to their defaults.
+func NewTxnOffsetCommitResponsePartition() *TxnOffsetCommitResponsePartition {
+	return new(TxnOffsetCommitResponsePartition)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *TxnOffsetCommitResponsePartition) SetDefaults() { *m = TxnOffsetCommitResponsePartition{} }
+
+// txnOffsetCommitResponseSlabs batches the allocations of nested slices.
 type txnOffsetCommitResponseSlabs struct {
 	txnOffsetCommitResponsePartitionList codec.Slab[TxnOffsetCommitResponsePartition]
 }
@@ -128,6 +188,8 @@ func (m *TxnOffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, vers
 	n, i := d.ArrayLen(b, i, form, 2, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]TxnOffsetCommitResponseTopic, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	if version <= 2 {
@@ -145,41 +207,6 @@ func (m *TxnOffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, vers
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
-
-// TxnOffsetCommitResponseTopic is an element of
-// TxnOffsetCommitResponse.Topics.
-//
-//	field       versions  wire type
-//	Name        0-5       string
-//	TopicId     6+        uuid
-//	Partitions  0+        []TxnOffsetCommitResponsePartition
-type TxnOffsetCommitResponseTopic struct {
-	// Name of the topic that this entry describes; later versions send TopicId
-	// instead.
-	//
-	// Versions 0-5 (omitted in others).
-	Name string
-
-	// UUID of the topic, sent in place of its name; a topic that is deleted and
-	// created again gets a new one (KIP-516).
-	//
-	// Versions 6+ (omitted in others).
-	TopicId kwire.UUID
-
-	// Outcome for each partition of this topic.
-	Partitions []TxnOffsetCommitResponsePartition
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewTxnOffsetCommitResponseTopic returns a TxnOffsetCommitResponseTopic with
-// all fields set to their defaults.
-func NewTxnOffsetCommitResponseTopic() *TxnOffsetCommitResponseTopic {
-	return new(TxnOffsetCommitResponseTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *TxnOffsetCommitResponseTopic) SetDefaults() { *m = TxnOffsetCommitResponseTopic{} }
 
 func (m *TxnOffsetCommitResponseTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -283,28 +310,3 @@ func (m *TxnOffsetCommitResponseTopic) decodeFlexible(d *codec.Decoder, b []byte
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// TxnOffsetCommitResponsePartition is an element of
-// TxnOffsetCommitResponseTopic.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  0+        int32
-//	ErrorCode       0+        int16
-type TxnOffsetCommitResponsePartition struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewTxnOffsetCommitResponsePartition returns a
-// TxnOffsetCommitResponsePartition with all fields set to their defaults.
-func NewTxnOffsetCommitResponsePartition() *TxnOffsetCommitResponsePartition {
-	return new(TxnOffsetCommitResponsePartition)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *TxnOffsetCommitResponsePartition) SetDefaults() { *m = TxnOffsetCommitResponsePartition{} }

@@ -34,7 +34,7 @@ var unregisterBrokerRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -45,7 +45,7 @@ func (m *UnregisterBrokerRequest) SetDefaults() { *m = UnregisterBrokerRequest{}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UnregisterBrokerRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&unregisterBrokerRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&unregisterBrokerRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -65,7 +65,7 @@ func (m *UnregisterBrokerRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *UnregisterBrokerRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&unregisterBrokerRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&unregisterBrokerRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

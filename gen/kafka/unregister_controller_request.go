@@ -38,7 +38,7 @@ var unregisterControllerRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -49,7 +49,7 @@ func (m *UnregisterControllerRequest) SetDefaults() { *m = UnregisterControllerR
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UnregisterControllerRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&unregisterControllerRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&unregisterControllerRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -69,7 +69,7 @@ func (m *UnregisterControllerRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *UnregisterControllerRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&unregisterControllerRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&unregisterControllerRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -15,6 +15,9 @@ import (
 //
 // Reports whether the registration of a controller was removed (KIP-1312).
 //
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewUnregisterControllerResponse].
+//
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
@@ -52,7 +55,7 @@ var unregisterControllerResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -67,7 +70,7 @@ func (m *UnregisterControllerResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UnregisterControllerResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&unregisterControllerResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&unregisterControllerResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -87,7 +90,7 @@ func (m *UnregisterControllerResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *UnregisterControllerResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&unregisterControllerResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&unregisterControllerResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -20,6 +20,9 @@ import (
 //
 // Version 2 keeps the layout; the response no longer has a result per feature.
 //
+// The zero value differs from the defaults in TimeoutMs; see
+// [NewUpdateFeaturesRequest].
+//
 //	field           versions  wire type
 //	timeoutMs       0+        int32
 //	FeatureUpdates  0+        []FeatureUpdateKey
@@ -42,6 +45,42 @@ type UpdateFeaturesRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// UpdateFeaturesRequestFeatureUpdateKey is an element of
+// UpdateFeaturesRequest.FeatureUpdates.
+//
+// The zero value differs from the defaults in UpgradeType; see
+// [NewUpdateFeaturesRequestFeatureUpdateKey].
+//
+//	field            versions  wire type
+//	Feature          0+        string
+//	MaxVersionLevel  0+        int16
+//	AllowDowngrade   0         bool
+//	UpgradeType      1+        int8
+type UpdateFeaturesRequestFeatureUpdateKey struct {
+	// Name of the feature, such as metadata.version or group.version.
+	//
+	// Key of the element.
+	Feature string
+
+	// Level at which the cluster should use the feature from now on; 0 switches
+	// the feature off.
+	MaxVersionLevel int16
+
+	// True to permit a level below the current one; only in version 0, later
+	// replaced by UpgradeType.
+	//
+	// Versions 0.
+	AllowDowngrade bool
+
+	// Direction of the change: 1 upgrade, 2 downgrade if no metadata is lost by
+	// it, 3 downgrade even with loss of metadata (KIP-778).
+	//
+	// Versions 1+, default 1.
+	UpgradeType int8
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewUpdateFeaturesRequest returns an UpdateFeaturesRequest with all fields
 // set to their defaults.
 func NewUpdateFeaturesRequest() *UpdateFeaturesRequest {
@@ -58,7 +97,7 @@ var updateFeaturesRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  0,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -73,7 +112,7 @@ func (m *UpdateFeaturesRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UpdateFeaturesRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&updateFeaturesRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&updateFeaturesRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -93,13 +132,28 @@ func (m *UpdateFeaturesRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *UpdateFeaturesRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&updateFeaturesRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&updateFeaturesRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &updateFeaturesRequestInfo, version)
+}
+
+// NewUpdateFeaturesRequestFeatureUpdateKey returns an
+// UpdateFeaturesRequestFeatureUpdateKey with all fields set to their defaults.
+func NewUpdateFeaturesRequestFeatureUpdateKey() *UpdateFeaturesRequestFeatureUpdateKey {
+	m := new(UpdateFeaturesRequestFeatureUpdateKey)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *UpdateFeaturesRequestFeatureUpdateKey) SetDefaults() {
+	*m = UpdateFeaturesRequestFeatureUpdateKey{
+		UpgradeType: 1,
+	}
 }
 
 func (m *UpdateFeaturesRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -175,52 +229,4 @@ func (m *UpdateFeaturesRequest) decode(d *codec.Decoder, b []byte, i int, versio
 		m.ValidateOnly = false
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// UpdateFeaturesRequestFeatureUpdateKey is an element of
-// UpdateFeaturesRequest.FeatureUpdates.
-//
-//	field            versions  wire type
-//	Feature          0+        string
-//	MaxVersionLevel  0+        int16
-//	AllowDowngrade   0         bool
-//	UpgradeType      1+        int8
-type UpdateFeaturesRequestFeatureUpdateKey struct {
-	// Name of the feature, such as metadata.version or group.version.
-	//
-	// Key of the element.
-	Feature string
-
-	// Level at which the cluster should use the feature from now on; 0 switches
-	// the feature off.
-	MaxVersionLevel int16
-
-	// True to permit a level below the current one; only in version 0, later
-	// replaced by UpgradeType.
-	//
-	// Versions 0.
-	AllowDowngrade bool
-
-	// Direction of the change: 1 upgrade, 2 downgrade if no metadata is lost by
-	// it, 3 downgrade even with loss of metadata (KIP-778).
-	//
-	// Versions 1+, default 1.
-	UpgradeType int8
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewUpdateFeaturesRequestFeatureUpdateKey returns an
-// UpdateFeaturesRequestFeatureUpdateKey with all fields set to their defaults.
-func NewUpdateFeaturesRequestFeatureUpdateKey() *UpdateFeaturesRequestFeatureUpdateKey {
-	m := new(UpdateFeaturesRequestFeatureUpdateKey)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *UpdateFeaturesRequestFeatureUpdateKey) SetDefaults() {
-	*m = UpdateFeaturesRequestFeatureUpdateKey{
-		UpgradeType: 1,
-	}
 }

@@ -20,6 +20,9 @@ import (
 //
 // Version 2 removes Results: an update now succeeds or fails as a whole.
 //
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewUpdateFeaturesResponse].
+//
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
@@ -47,6 +50,36 @@ type UpdateFeaturesResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// UpdateFeaturesResponseUpdatableFeatureResult is an element of
+// UpdateFeaturesResponse.Results.
+//
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewUpdateFeaturesResponseUpdatableFeatureResult].
+//
+//	field         versions  wire type
+//	Feature       0-1       string
+//	ErrorCode     0-1       int16
+//	ErrorMessage  0-1       string, nullable
+type UpdateFeaturesResponseUpdatableFeatureResult struct {
+	// Name of the feature, copied from the request.
+	//
+	// Versions 0-1, key of the element.
+	Feature string
+
+	// Error code for this feature only; 0 means success.
+	//
+	// Versions 0-1.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Versions 0-1, can be null, default "".
+	ErrorMessage kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewUpdateFeaturesResponse returns an UpdateFeaturesResponse with all fields
 // set to their defaults.
 func NewUpdateFeaturesResponse() *UpdateFeaturesResponse {
@@ -62,7 +95,7 @@ var updateFeaturesResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        2,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -77,7 +110,7 @@ func (m *UpdateFeaturesResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UpdateFeaturesResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&updateFeaturesResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&updateFeaturesResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -97,13 +130,29 @@ func (m *UpdateFeaturesResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *UpdateFeaturesResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&updateFeaturesResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&updateFeaturesResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &updateFeaturesResponseInfo, version)
+}
+
+// NewUpdateFeaturesResponseUpdatableFeatureResult returns an
+// UpdateFeaturesResponseUpdatableFeatureResult with all fields set to their
+// defaults.
+func NewUpdateFeaturesResponseUpdatableFeatureResult() *UpdateFeaturesResponseUpdatableFeatureResult {
+	m := new(UpdateFeaturesResponseUpdatableFeatureResult)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *UpdateFeaturesResponseUpdatableFeatureResult) SetDefaults() {
+	*m = UpdateFeaturesResponseUpdatableFeatureResult{
+		ErrorMessage: kwire.StringOf(""),
+	}
 }
 
 func (m *UpdateFeaturesResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -121,7 +170,7 @@ func (m *UpdateFeaturesResponse) encode(e *codec.Encoder, b []byte, version int1
 			elem := &list[j]
 			b = append(e.CompactStringLen(b, len(elem.Feature), "Feature"), elem.Feature...)
 			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-			b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {
 				return e.InElement(b, "Results", j)
@@ -161,47 +210,4 @@ func (m *UpdateFeaturesResponse) decode(d *codec.Decoder, b []byte, i int, versi
 		m.Results = nil
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// UpdateFeaturesResponseUpdatableFeatureResult is an element of
-// UpdateFeaturesResponse.Results.
-//
-//	field         versions  wire type
-//	Feature       0-1       string
-//	ErrorCode     0-1       int16
-//	ErrorMessage  0-1       string, nullable
-type UpdateFeaturesResponseUpdatableFeatureResult struct {
-	// Name of the feature, copied from the request.
-	//
-	// Versions 0-1, key of the element.
-	Feature string
-
-	// Error code for this feature only; 0 means success.
-	//
-	// Versions 0-1.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Versions 0-1, can be null, default "".
-	ErrorMessage kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewUpdateFeaturesResponseUpdatableFeatureResult returns an
-// UpdateFeaturesResponseUpdatableFeatureResult with all fields set to their
-// defaults.
-func NewUpdateFeaturesResponseUpdatableFeatureResult() *UpdateFeaturesResponseUpdatableFeatureResult {
-	m := new(UpdateFeaturesResponseUpdatableFeatureResult)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *UpdateFeaturesResponseUpdatableFeatureResult) SetDefaults() {
-	*m = UpdateFeaturesResponseUpdatableFeatureResult{
-		ErrorMessage: kwire.StringOf(""),
-	}
 }

@@ -14,6 +14,9 @@ import (
 // Tells the leader of the KRaft quorum that a voter has changed its listeners
 // or its supported range of kraft.version (KIP-853).
 //
+// The zero value differs from the defaults in ClusterId; see
+// [NewUpdateRaftVoterRequest].
+//
 //	field                versions  wire type
 //	ClusterId            0+        string, nullable
 //	CurrentLeaderEpoch   0+        int32
@@ -48,6 +51,44 @@ type UpdateRaftVoterRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// UpdateRaftVoterRequestListener is an element of
+// UpdateRaftVoterRequest.Listeners.
+//
+//	field  versions  wire type
+//	Name   0+        string
+//	Host   0+        string
+//	Port   0+        uint16
+type UpdateRaftVoterRequestListener struct {
+	// Listener name, one of those in controller.listener.names.
+	//
+	// Key of the element.
+	Name string
+
+	// Host name or IP address at which this listener is reached.
+	Host string
+
+	// TCP port that the listener accepts connections on.
+	Port uint16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// UpdateRaftVoterRequestKRaftVersionFeature is the type of
+// UpdateRaftVoterRequest.KRaftVersionFeature.
+//
+//	field                versions  wire type
+//	MinSupportedVersion  0+        int16
+//	MaxSupportedVersion  0+        int16
+type UpdateRaftVoterRequestKRaftVersionFeature struct {
+	// Lowest level of kraft.version that the replica supports.
+	MinSupportedVersion int16
+
+	// Highest level of kraft.version that the replica supports.
+	MaxSupportedVersion int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewUpdateRaftVoterRequest returns an UpdateRaftVoterRequest with all fields
 // set to their defaults.
 func NewUpdateRaftVoterRequest() *UpdateRaftVoterRequest {
@@ -64,7 +105,7 @@ var updateRaftVoterRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -79,7 +120,7 @@ func (m *UpdateRaftVoterRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UpdateRaftVoterRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&updateRaftVoterRequestInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&updateRaftVoterRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -99,13 +140,34 @@ func (m *UpdateRaftVoterRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *UpdateRaftVoterRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&updateRaftVoterRequestInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&updateRaftVoterRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &updateRaftVoterRequestInfo, version)
+}
+
+// NewUpdateRaftVoterRequestListener returns an UpdateRaftVoterRequestListener
+// with all fields set to their defaults.
+func NewUpdateRaftVoterRequestListener() *UpdateRaftVoterRequestListener {
+	return new(UpdateRaftVoterRequestListener)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *UpdateRaftVoterRequestListener) SetDefaults() { *m = UpdateRaftVoterRequestListener{} }
+
+// NewUpdateRaftVoterRequestKRaftVersionFeature returns an
+// UpdateRaftVoterRequestKRaftVersionFeature with all fields set to their
+// defaults.
+func NewUpdateRaftVoterRequestKRaftVersionFeature() *UpdateRaftVoterRequestKRaftVersionFeature {
+	return new(UpdateRaftVoterRequestKRaftVersionFeature)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *UpdateRaftVoterRequestKRaftVersionFeature) SetDefaults() {
+	*m = UpdateRaftVoterRequestKRaftVersionFeature{}
 }
 
 func (m *UpdateRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -162,65 +224,6 @@ func (m *UpdateRaftVoterRequest) decode(d *codec.Decoder, b []byte, i int, versi
 		i = d.InField(m.KRaftVersionFeature.decode(d, b, i, version), "KRaftVersionFeature")
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// UpdateRaftVoterRequestListener is an element of
-// UpdateRaftVoterRequest.Listeners.
-//
-//	field  versions  wire type
-//	Name   0+        string
-//	Host   0+        string
-//	Port   0+        uint16
-type UpdateRaftVoterRequestListener struct {
-	// Listener name, one of those in controller.listener.names.
-	//
-	// Key of the element.
-	Name string
-
-	// Host name or IP address at which this listener is reached.
-	Host string
-
-	// TCP port that the listener accepts connections on.
-	Port uint16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewUpdateRaftVoterRequestListener returns an UpdateRaftVoterRequestListener
-// with all fields set to their defaults.
-func NewUpdateRaftVoterRequestListener() *UpdateRaftVoterRequestListener {
-	return new(UpdateRaftVoterRequestListener)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *UpdateRaftVoterRequestListener) SetDefaults() { *m = UpdateRaftVoterRequestListener{} }
-
-// UpdateRaftVoterRequestKRaftVersionFeature is the type of
-// UpdateRaftVoterRequest.KRaftVersionFeature.
-//
-//	field                versions  wire type
-//	MinSupportedVersion  0+        int16
-//	MaxSupportedVersion  0+        int16
-type UpdateRaftVoterRequestKRaftVersionFeature struct {
-	// Lowest level of kraft.version that the replica supports.
-	MinSupportedVersion int16
-
-	// Highest level of kraft.version that the replica supports.
-	MaxSupportedVersion int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewUpdateRaftVoterRequestKRaftVersionFeature returns an
-// UpdateRaftVoterRequestKRaftVersionFeature with all fields set to their
-// defaults.
-func NewUpdateRaftVoterRequestKRaftVersionFeature() *UpdateRaftVoterRequestKRaftVersionFeature {
-	return new(UpdateRaftVoterRequestKRaftVersionFeature)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *UpdateRaftVoterRequestKRaftVersionFeature) SetDefaults() {
-	*m = UpdateRaftVoterRequestKRaftVersionFeature{}
 }
 
 func (m *UpdateRaftVoterRequestKRaftVersionFeature) encode(e *codec.Encoder, b []byte, version int16) []byte {

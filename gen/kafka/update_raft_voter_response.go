@@ -36,6 +36,40 @@ type UpdateRaftVoterResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// UpdateRaftVoterResponseCurrentLeader is the type of
+// UpdateRaftVoterResponse.CurrentLeader.
+//
+// The zero value differs from the defaults in LeaderId and LeaderEpoch; see
+// [NewUpdateRaftVoterResponseCurrentLeader].
+//
+//	field        versions  wire type
+//	LeaderId     0+        int32
+//	LeaderEpoch  0+        int32
+//	Host         0+        string
+//	Port         0+        int32
+type UpdateRaftVoterResponseCurrentLeader struct {
+	// Node ID of the controller that leads the quorum now; -1 when it is
+	// unknown.
+	//
+	// Default -1.
+	LeaderId int32
+
+	// Epoch of that leadership, raised with every election; -1 when it is
+	// unknown.
+	//
+	// Default -1.
+	LeaderEpoch int32
+
+	// Host name or IP address of the leader, for the listener that received the
+	// request; empty when there is none.
+	Host string
+
+	// TCP port of the leader on that listener; 0 when there is none.
+	Port int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewUpdateRaftVoterResponse returns an UpdateRaftVoterResponse with all
 // fields set to their defaults.
 func NewUpdateRaftVoterResponse() *UpdateRaftVoterResponse { return new(UpdateRaftVoterResponse) }
@@ -47,7 +81,7 @@ var updateRaftVoterResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -67,7 +101,7 @@ func (m *UpdateRaftVoterResponse) GetCurrentLeader() (s UpdateRaftVoterResponseC
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UpdateRaftVoterResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&updateRaftVoterResponseInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&updateRaftVoterResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -87,13 +121,29 @@ func (m *UpdateRaftVoterResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *UpdateRaftVoterResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&updateRaftVoterResponseInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&updateRaftVoterResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &updateRaftVoterResponseInfo, version)
+}
+
+// NewUpdateRaftVoterResponseCurrentLeader returns an
+// UpdateRaftVoterResponseCurrentLeader with all fields set to their defaults.
+func NewUpdateRaftVoterResponseCurrentLeader() *UpdateRaftVoterResponseCurrentLeader {
+	m := new(UpdateRaftVoterResponseCurrentLeader)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *UpdateRaftVoterResponseCurrentLeader) SetDefaults() {
+	*m = UpdateRaftVoterResponseCurrentLeader{
+		LeaderId:    -1,
+		LeaderEpoch: -1,
+	}
 }
 
 func (m *UpdateRaftVoterResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -158,60 +208,13 @@ func (m *UpdateRaftVoterResponse) decodeTags(d *codec.Decoder, b []byte, i int, 
 	return t.End(d)
 }
 
-// UpdateRaftVoterResponseCurrentLeader is the type of
-// UpdateRaftVoterResponse.CurrentLeader.
-//
-//	field        versions  wire type
-//	LeaderId     0+        int32
-//	LeaderEpoch  0+        int32
-//	Host         0+        string
-//	Port         0+        int32
-type UpdateRaftVoterResponseCurrentLeader struct {
-	// Node ID of the controller that leads the quorum now; -1 when it is
-	// unknown.
-	//
-	// Default -1.
-	LeaderId int32
-
-	// Epoch of that leadership, raised with every election; -1 when it is
-	// unknown.
-	//
-	// Default -1.
-	LeaderEpoch int32
-
-	// Host name or IP address of the leader, for the listener that received the
-	// request; empty when there is none.
-	Host string
-
-	// TCP port of the leader on that listener; 0 when there is none.
-	Port int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewUpdateRaftVoterResponseCurrentLeader returns an
-// UpdateRaftVoterResponseCurrentLeader with all fields set to their defaults.
-func NewUpdateRaftVoterResponseCurrentLeader() *UpdateRaftVoterResponseCurrentLeader {
-	m := new(UpdateRaftVoterResponseCurrentLeader)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *UpdateRaftVoterResponseCurrentLeader) SetDefaults() {
-	*m = UpdateRaftVoterResponseCurrentLeader{
-		LeaderId:    -1,
-		LeaderEpoch: -1,
-	}
-}
-
 // isDefault reports whether all fields have their defaults.
 func (m *UpdateRaftVoterResponseCurrentLeader) isDefault() bool {
-	return !(m.LeaderId != -1 ||
-		m.LeaderEpoch != -1 ||
-		m.Host != "" ||
-		m.Port != 0 ||
-		!m.UnknownTags.IsEmpty())
+	return m.LeaderId == -1 &&
+		m.LeaderEpoch == -1 &&
+		m.Host == "" &&
+		m.Port == 0 &&
+		m.UnknownTags.IsEmpty()
 }
 
 func (m *UpdateRaftVoterResponseCurrentLeader) encode(e *codec.Encoder, b []byte, version int16) []byte {

@@ -19,6 +19,8 @@ import (
 // Version 2 adds PreVote, a test that does not change epochs, and renames the
 // fields about the candidate to the replica (KIP-996).
 //
+// The zero value differs from the defaults in VoterId; see [NewVoteRequest].
+//
 //	field      versions  wire type
 //	ClusterId  0+        string, nullable
 //	VoterId    1+        int32
@@ -43,6 +45,73 @@ type VoteRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// VoteRequestTopicData is an element of VoteRequest.Topics.
+//
+//	field       versions  wire type
+//	TopicName   0+        string
+//	Partitions  0+        []PartitionData
+type VoteRequestTopicData struct {
+	// Name of the topic that this entry describes.
+	TopicName string
+
+	// Partitions of this topic to elect a leader for; in practice only number
+	// 0.
+	Partitions []VoteRequestPartitionData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// VoteRequestPartitionData is an element of VoteRequestTopicData.Partitions.
+//
+//	field               versions  wire type
+//	PartitionIndex      0+        int32
+//	ReplicaEpoch        0+        int32
+//	ReplicaId           0+        int32
+//	ReplicaDirectoryId  1+        uuid
+//	VoterDirectoryId    1+        uuid
+//	LastOffsetEpoch     0+        int32
+//	LastOffset          0+        int64
+//	PreVote             2+        bool
+type VoteRequestPartitionData struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Epoch of the sender: the epoch of the election or, with PreVote, its
+	// current epoch.
+	ReplicaEpoch int32
+
+	// Node ID of the controller that asks for the vote.
+	ReplicaId int32
+
+	// UUID of the log directory of the controller that asks for the vote
+	// (KIP-853).
+	//
+	// Versions 1+ (omitted in others).
+	ReplicaDirectoryId kwire.UUID
+
+	// UUID of the log directory of the voter that receives the request
+	// (KIP-853).
+	//
+	// Versions 1+ (omitted in others).
+	VoterDirectoryId kwire.UUID
+
+	// Leader epoch of the last record in the sender's log. The voter compares
+	// it before LastOffset.
+	LastOffsetEpoch int32
+
+	// End offset of the sender's log. A voter with a longer log in the same
+	// epoch rejects.
+	LastOffset int64
+
+	// True to ask whether a vote would be granted, without casting it
+	// (KIP-996).
+	//
+	// Versions 2+.
+	PreVote bool
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewVoteRequest returns a VoteRequest with all fields set to their defaults.
 func NewVoteRequest() *VoteRequest {
 	m := new(VoteRequest)
@@ -58,7 +127,7 @@ var voteRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  0,
 	Listeners:      "controller",
-	HeaderVersions: "\x02",
+	HeaderVersions: "\x02", // header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -73,7 +142,7 @@ func (m *VoteRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *VoteRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&voteRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&voteRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -89,7 +158,7 @@ func (m *VoteRequest) Decode(src []byte, version int16) error { return m.DecodeW
 
 // DecodeWith is like Decode but takes flags.
 func (m *VoteRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&voteRequestInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&voteRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -99,7 +168,21 @@ func (m *VoteRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFl
 	return d.End(src, i, &voteRequestInfo, version)
 }
 
-// voteRequestSlabs allocates the slices inside array elements, many at once.
+// NewVoteRequestTopicData returns a VoteRequestTopicData with all fields set
+// to their defaults.
+func NewVoteRequestTopicData() *VoteRequestTopicData { return new(VoteRequestTopicData) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *VoteRequestTopicData) SetDefaults() { *m = VoteRequestTopicData{} }
+
+// NewVoteRequestPartitionData returns a VoteRequestPartitionData with all
+// fields set to their defaults.
+func NewVoteRequestPartitionData() *VoteRequestPartitionData { return new(VoteRequestPartitionData) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *VoteRequestPartitionData) SetDefaults() { *m = VoteRequestPartitionData{} }
+
+// voteRequestSlabs batches the allocations of nested slices.
 type voteRequestSlabs struct {
 	voteRequestPartitionDataList codec.Slab[VoteRequestPartitionData]
 }
@@ -131,6 +214,8 @@ func (m *VoteRequest) decode(d *codec.Decoder, b []byte, i int, version int16, s
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]VoteRequestTopicData, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -140,29 +225,6 @@ func (m *VoteRequest) decode(d *codec.Decoder, b []byte, i int, version int16, s
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// VoteRequestTopicData is an element of VoteRequest.Topics.
-//
-//	field       versions  wire type
-//	TopicName   0+        string
-//	Partitions  0+        []PartitionData
-type VoteRequestTopicData struct {
-	// Name of the topic that this entry describes.
-	TopicName string
-
-	// Partitions of this topic to elect a leader for; in practice only number
-	// 0.
-	Partitions []VoteRequestPartitionData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewVoteRequestTopicData returns a VoteRequestTopicData with all fields set
-// to their defaults.
-func NewVoteRequestTopicData() *VoteRequestTopicData { return new(VoteRequestTopicData) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *VoteRequestTopicData) SetDefaults() { *m = VoteRequestTopicData{} }
 
 func (m *VoteRequestTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
@@ -256,61 +318,3 @@ func (m *VoteRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// VoteRequestPartitionData is an element of VoteRequestTopicData.Partitions.
-//
-//	field               versions  wire type
-//	PartitionIndex      0+        int32
-//	ReplicaEpoch        0+        int32
-//	ReplicaId           0+        int32
-//	ReplicaDirectoryId  1+        uuid
-//	VoterDirectoryId    1+        uuid
-//	LastOffsetEpoch     0+        int32
-//	LastOffset          0+        int64
-//	PreVote             2+        bool
-type VoteRequestPartitionData struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Epoch of the sender: the epoch of the election or, with PreVote, its
-	// current epoch.
-	ReplicaEpoch int32
-
-	// Node ID of the controller that asks for the vote.
-	ReplicaId int32
-
-	// UUID of the log directory of the controller that asks for the vote
-	// (KIP-853).
-	//
-	// Versions 1+ (omitted in others).
-	ReplicaDirectoryId kwire.UUID
-
-	// UUID of the log directory of the voter that receives the request
-	// (KIP-853).
-	//
-	// Versions 1+ (omitted in others).
-	VoterDirectoryId kwire.UUID
-
-	// Leader epoch of the last record in the sender's log. The voter compares
-	// it before LastOffset.
-	LastOffsetEpoch int32
-
-	// End offset of the sender's log. A voter with a longer log in the same
-	// epoch rejects.
-	LastOffset int64
-
-	// True to ask whether a vote would be granted, without casting it
-	// (KIP-996).
-	//
-	// Versions 2+.
-	PreVote bool
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewVoteRequestPartitionData returns a VoteRequestPartitionData with all
-// fields set to their defaults.
-func NewVoteRequestPartitionData() *VoteRequestPartitionData { return new(VoteRequestPartitionData) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *VoteRequestPartitionData) SetDefaults() { *m = VoteRequestPartitionData{} }

@@ -38,6 +38,74 @@ type VoteResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// VoteResponseTopicData is an element of VoteResponse.Topics.
+//
+//	field       versions  wire type
+//	TopicName   0+        string
+//	Partitions  0+        []PartitionData
+type VoteResponseTopicData struct {
+	// Name of the topic that this entry describes.
+	TopicName string
+
+	// Answers for each partition of this topic.
+	Partitions []VoteResponsePartitionData
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// VoteResponsePartitionData is an element of VoteResponseTopicData.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  0+        int32
+//	ErrorCode       0+        int16
+//	LeaderId        0+        int32
+//	LeaderEpoch     0+        int32
+//	VoteGranted     0+        bool
+type VoteResponsePartitionData struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	// Node ID of the leader that the voter knows; -1 when it knows none.
+	LeaderId int32
+
+	// Newest epoch that the voter knows.
+	LeaderEpoch int32
+
+	// True when the voter votes for the sender, or would do so in case of a
+	// pre-vote.
+	VoteGranted bool
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// VoteResponseNodeEndpoint is an element of VoteResponse.NodeEndpoints.
+//
+//	field   versions  wire type
+//	NodeId  1+        int32
+//	Host    1+        string
+//	Port    1+        uint16
+type VoteResponseNodeEndpoint struct {
+	// Node ID of the leader, a controller.
+	//
+	// Versions 1+, key of the element.
+	NodeId int32
+
+	// Host name or IP address at which clients reach the node.
+	//
+	// Versions 1+.
+	Host string
+
+	// TCP port that clients connect to on that host.
+	//
+	// Versions 1+.
+	Port uint16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewVoteResponse returns a VoteResponse with all fields set to their
 // defaults.
 func NewVoteResponse() *VoteResponse { return new(VoteResponse) }
@@ -49,7 +117,7 @@ var voteResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        2,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -60,7 +128,7 @@ func (m *VoteResponse) SetDefaults() { *m = VoteResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *VoteResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&voteResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&voteResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -76,7 +144,7 @@ func (m *VoteResponse) Decode(src []byte, version int16) error { return m.Decode
 
 // DecodeWith is like Decode but takes flags.
 func (m *VoteResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&voteResponseInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&voteResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -86,7 +154,28 @@ func (m *VoteResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeF
 	return d.End(src, i, &voteResponseInfo, version)
 }
 
-// voteResponseSlabs allocates the slices inside array elements, many at once.
+// NewVoteResponseTopicData returns a VoteResponseTopicData with all fields set
+// to their defaults.
+func NewVoteResponseTopicData() *VoteResponseTopicData { return new(VoteResponseTopicData) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *VoteResponseTopicData) SetDefaults() { *m = VoteResponseTopicData{} }
+
+// NewVoteResponsePartitionData returns a VoteResponsePartitionData with all
+// fields set to their defaults.
+func NewVoteResponsePartitionData() *VoteResponsePartitionData { return new(VoteResponsePartitionData) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *VoteResponsePartitionData) SetDefaults() { *m = VoteResponsePartitionData{} }
+
+// NewVoteResponseNodeEndpoint returns a VoteResponseNodeEndpoint with all
+// fields set to their defaults.
+func NewVoteResponseNodeEndpoint() *VoteResponseNodeEndpoint { return new(VoteResponseNodeEndpoint) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *VoteResponseNodeEndpoint) SetDefaults() { *m = VoteResponseNodeEndpoint{} }
+
+// voteResponseSlabs batches the allocations of nested slices.
 type voteResponseSlabs struct {
 	voteResponsePartitionDataList codec.Slab[VoteResponsePartitionData]
 }
@@ -136,6 +225,8 @@ func (m *VoteResponse) decode(d *codec.Decoder, b []byte, i int, version int16, 
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]VoteResponseTopicData, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -184,28 +275,6 @@ func (m *VoteResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int
 	}
 	return t.End(d)
 }
-
-// VoteResponseTopicData is an element of VoteResponse.Topics.
-//
-//	field       versions  wire type
-//	TopicName   0+        string
-//	Partitions  0+        []PartitionData
-type VoteResponseTopicData struct {
-	// Name of the topic that this entry describes.
-	TopicName string
-
-	// Answers for each partition of this topic.
-	Partitions []VoteResponsePartitionData
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewVoteResponseTopicData returns a VoteResponseTopicData with all fields set
-// to their defaults.
-func NewVoteResponseTopicData() *VoteResponseTopicData { return new(VoteResponseTopicData) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *VoteResponseTopicData) SetDefaults() { *m = VoteResponseTopicData{} }
 
 func (m *VoteResponseTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
@@ -258,73 +327,6 @@ func (m *VoteResponseTopicData) decode(d *codec.Decoder, b []byte, i int, versio
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// VoteResponsePartitionData is an element of VoteResponseTopicData.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  0+        int32
-//	ErrorCode       0+        int16
-//	LeaderId        0+        int32
-//	LeaderEpoch     0+        int32
-//	VoteGranted     0+        bool
-type VoteResponsePartitionData struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	// Node ID of the leader that the voter knows; -1 when it knows none.
-	LeaderId int32
-
-	// Newest epoch that the voter knows.
-	LeaderEpoch int32
-
-	// True when the voter votes for the sender, or would do so in case of a
-	// pre-vote.
-	VoteGranted bool
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewVoteResponsePartitionData returns a VoteResponsePartitionData with all
-// fields set to their defaults.
-func NewVoteResponsePartitionData() *VoteResponsePartitionData { return new(VoteResponsePartitionData) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *VoteResponsePartitionData) SetDefaults() { *m = VoteResponsePartitionData{} }
-
-// VoteResponseNodeEndpoint is an element of VoteResponse.NodeEndpoints.
-//
-//	field   versions  wire type
-//	NodeId  1+        int32
-//	Host    1+        string
-//	Port    1+        uint16
-type VoteResponseNodeEndpoint struct {
-	// Node ID of the leader, a controller.
-	//
-	// Versions 1+, key of the element.
-	NodeId int32
-
-	// Host name or IP address at which clients reach the node.
-	//
-	// Versions 1+.
-	Host string
-
-	// TCP port that clients connect to on that host.
-	//
-	// Versions 1+.
-	Port uint16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewVoteResponseNodeEndpoint returns a VoteResponseNodeEndpoint with all
-// fields set to their defaults.
-func NewVoteResponseNodeEndpoint() *VoteResponseNodeEndpoint { return new(VoteResponseNodeEndpoint) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *VoteResponseNodeEndpoint) SetDefaults() { *m = VoteResponseNodeEndpoint{} }
 
 func (m *VoteResponseNodeEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))

@@ -27,84 +27,6 @@ type VotersRecord struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewVotersRecord returns a VotersRecord with all fields set to their
-// defaults.
-func NewVotersRecord() *VotersRecord { return new(VotersRecord) }
-
-var votersRecordInfo = kwire.Info{
-	Name:          "VotersRecord",
-	Kind:          kwire.KindData,
-	APIKey:        -1,
-	Lowest:        0,
-	Highest:       0,
-	FirstFlexible: 0,
-}
-
-// Info returns the name, API key and versions of the message.
-func (*VotersRecord) Info() kwire.Info { return votersRecordInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *VotersRecord) SetDefaults() { *m = VotersRecord{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *VotersRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&votersRecordInfo, version) {
-		return dst, codec.Unsupported(&votersRecordInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &votersRecordInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *VotersRecord) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *VotersRecord) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
-
-// DecodeWith is like Decode but takes flags.
-func (m *VotersRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&votersRecordInfo, version) {
-		return codec.Unsupported(&votersRecordInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs votersRecordSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &votersRecordInfo, version)
-}
-
-// votersRecordSlabs allocates the slices inside array elements, many at once.
-type votersRecordSlabs struct {
-	votersRecordEndpointList codec.Slab[VotersRecordEndpoint]
-}
-
-func (m *VotersRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.Version))
-	b = codec.AppendCompactLen(b, len(m.Voters))
-	for j := range m.Voters {
-		if b = m.Voters[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Voters", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *VotersRecord) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *votersRecordSlabs) int {
-	m.Version, i = d.Int16(b, i, "Version")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 27, "Voters")
-	if n > cap(m.Voters) || m.Voters == nil {
-		m.Voters = make([]VotersRecordVoter, n)
-	}
-	m.Voters = m.Voters[:n]
-	for j := range m.Voters {
-		if i = m.Voters[j].decode(d, b, i, version, slabs, len(m.Voters)-j); i < 0 {
-			return d.InElement(i, "Voters", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // VotersRecordVoter is an element of VotersRecord.Voters.
 //
 //	field                versions  wire type
@@ -129,12 +51,145 @@ type VotersRecordVoter struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// VotersRecordEndpoint is an element of VotersRecordVoter.Endpoints.
+//
+//	field  versions  wire type
+//	Name   0+        string
+//	Host   0+        string
+//	Port   0+        uint16
+type VotersRecordEndpoint struct {
+	// Listener name, one of those in controller.listener.names.
+	//
+	// Key of the element.
+	Name string
+
+	// Host name or IP address at which this listener is reached.
+	Host string
+
+	// TCP port that the listener accepts connections on.
+	Port uint16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// VotersRecordKRaftVersionFeature is the type of
+// VotersRecordVoter.KRaftVersionFeature.
+//
+//	field                versions  wire type
+//	MinSupportedVersion  0+        int16
+//	MaxSupportedVersion  0+        int16
+type VotersRecordKRaftVersionFeature struct {
+	// Lowest level of kraft.version that the replica supports.
+	MinSupportedVersion int16
+
+	// Highest level of kraft.version that the replica supports.
+	MaxSupportedVersion int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewVotersRecord returns a VotersRecord with all fields set to their
+// defaults.
+func NewVotersRecord() *VotersRecord { return new(VotersRecord) }
+
+var votersRecordInfo = kwire.Info{
+	Name:          "VotersRecord",
+	Kind:          kwire.KindData,
+	APIKey:        -1,
+	Lowest:        0,
+	Highest:       0,
+	FirstFlexible: 0,
+}
+
+// Info returns the name, API key and versions of the message.
+func (*VotersRecord) Info() kwire.Info { return votersRecordInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *VotersRecord) SetDefaults() { *m = VotersRecord{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *VotersRecord) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version != 0 {
+		return dst, codec.Unsupported(&votersRecordInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &votersRecordInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *VotersRecord) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *VotersRecord) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+
+// DecodeWith is like Decode but takes flags.
+func (m *VotersRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version != 0 {
+		return codec.Unsupported(&votersRecordInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs votersRecordSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &votersRecordInfo, version)
+}
+
 // NewVotersRecordVoter returns a VotersRecordVoter with all fields set to
 // their defaults.
 func NewVotersRecordVoter() *VotersRecordVoter { return new(VotersRecordVoter) }
 
 // SetDefaults sets all fields to their defaults.
 func (m *VotersRecordVoter) SetDefaults() { *m = VotersRecordVoter{} }
+
+// NewVotersRecordEndpoint returns a VotersRecordEndpoint with all fields set
+// to their defaults.
+func NewVotersRecordEndpoint() *VotersRecordEndpoint { return new(VotersRecordEndpoint) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *VotersRecordEndpoint) SetDefaults() { *m = VotersRecordEndpoint{} }
+
+// NewVotersRecordKRaftVersionFeature returns a VotersRecordKRaftVersionFeature
+// with all fields set to their defaults.
+func NewVotersRecordKRaftVersionFeature() *VotersRecordKRaftVersionFeature {
+	return new(VotersRecordKRaftVersionFeature)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *VotersRecordKRaftVersionFeature) SetDefaults() { *m = VotersRecordKRaftVersionFeature{} }
+
+// votersRecordSlabs batches the allocations of nested slices.
+type votersRecordSlabs struct {
+	votersRecordEndpointList codec.Slab[VotersRecordEndpoint]
+}
+
+func (m *VotersRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint16(b, uint16(m.Version))
+	b = codec.AppendCompactLen(b, len(m.Voters))
+	for j := range m.Voters {
+		if b = m.Voters[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Voters", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *VotersRecord) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *votersRecordSlabs) int {
+	m.Version, i = d.Int16(b, i, "Version")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 27, "Voters")
+	if n > cap(m.Voters) || m.Voters == nil {
+		m.Voters = make([]VotersRecordVoter, n)
+	} else if n > len(m.Voters) {
+		clear(m.Voters[len(m.Voters):n])
+	}
+	m.Voters = m.Voters[:n]
+	for j := range m.Voters {
+		if i = m.Voters[j].decode(d, b, i, version, slabs, len(m.Voters)-j); i < 0 {
+			return d.InElement(i, "Voters", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
 
 func (m *VotersRecordVoter) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 20)
@@ -189,59 +244,6 @@ func (m *VotersRecordVoter) decode(d *codec.Decoder, b []byte, i int, version in
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// VotersRecordEndpoint is an element of VotersRecordVoter.Endpoints.
-//
-//	field  versions  wire type
-//	Name   0+        string
-//	Host   0+        string
-//	Port   0+        uint16
-type VotersRecordEndpoint struct {
-	// Listener name, one of those in controller.listener.names.
-	//
-	// Key of the element.
-	Name string
-
-	// Host name or IP address at which this listener is reached.
-	Host string
-
-	// TCP port that the listener accepts connections on.
-	Port uint16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewVotersRecordEndpoint returns a VotersRecordEndpoint with all fields set
-// to their defaults.
-func NewVotersRecordEndpoint() *VotersRecordEndpoint { return new(VotersRecordEndpoint) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *VotersRecordEndpoint) SetDefaults() { *m = VotersRecordEndpoint{} }
-
-// VotersRecordKRaftVersionFeature is the type of
-// VotersRecordVoter.KRaftVersionFeature.
-//
-//	field                versions  wire type
-//	MinSupportedVersion  0+        int16
-//	MaxSupportedVersion  0+        int16
-type VotersRecordKRaftVersionFeature struct {
-	// Lowest level of kraft.version that the replica supports.
-	MinSupportedVersion int16
-
-	// Highest level of kraft.version that the replica supports.
-	MaxSupportedVersion int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewVotersRecordKRaftVersionFeature returns a VotersRecordKRaftVersionFeature
-// with all fields set to their defaults.
-func NewVotersRecordKRaftVersionFeature() *VotersRecordKRaftVersionFeature {
-	return new(VotersRecordKRaftVersionFeature)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *VotersRecordKRaftVersionFeature) SetDefaults() { *m = VotersRecordKRaftVersionFeature{} }
 
 func (m *VotersRecordKRaftVersionFeature) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 4)

@@ -31,96 +31,6 @@ type WriteShareGroupStateRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewWriteShareGroupStateRequest returns a WriteShareGroupStateRequest with
-// all fields set to their defaults.
-func NewWriteShareGroupStateRequest() *WriteShareGroupStateRequest {
-	return new(WriteShareGroupStateRequest)
-}
-
-var writeShareGroupStateRequestInfo = kwire.Info{
-	Name:           "WriteShareGroupStateRequest",
-	Kind:           kwire.KindRequest,
-	APIKey:         85,
-	Lowest:         0,
-	Highest:        1,
-	FirstFlexible:  0,
-	Listeners:      "broker",
-	HeaderVersions: "\x02",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*WriteShareGroupStateRequest) Info() kwire.Info { return writeShareGroupStateRequestInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *WriteShareGroupStateRequest) SetDefaults() { *m = WriteShareGroupStateRequest{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *WriteShareGroupStateRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&writeShareGroupStateRequestInfo, version) {
-		return dst, codec.Unsupported(&writeShareGroupStateRequestInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &writeShareGroupStateRequestInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *WriteShareGroupStateRequest) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *WriteShareGroupStateRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *WriteShareGroupStateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&writeShareGroupStateRequestInfo, version) {
-		return codec.Unsupported(&writeShareGroupStateRequestInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs writeShareGroupStateRequestSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &writeShareGroupStateRequestInfo, version)
-}
-
-// writeShareGroupStateRequestSlabs allocates the slices inside array elements, many at once.
-type writeShareGroupStateRequestSlabs struct {
-	writeShareGroupStateRequestPartitionDataList codec.Slab[WriteShareGroupStateRequestPartitionData]
-	writeShareGroupStateRequestStateBatchList    codec.Slab[WriteShareGroupStateRequestStateBatch]
-}
-
-func (m *WriteShareGroupStateRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.GroupId, "GroupId")
-	b = codec.AppendCompactLen(b, len(m.Topics))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.Topics {
-		if b = m.Topics[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Topics", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *WriteShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeShareGroupStateRequestSlabs) int {
-	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]WriteShareGroupStateRequestWriteStateData, n)
-	}
-	m.Topics = m.Topics[:n]
-	for j := range m.Topics {
-		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-			return d.InElement(i, "Topics", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // WriteShareGroupStateRequestWriteStateData is an element of
 // WriteShareGroupStateRequest.Topics.
 //
@@ -137,51 +47,11 @@ type WriteShareGroupStateRequestWriteStateData struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewWriteShareGroupStateRequestWriteStateData returns a
-// WriteShareGroupStateRequestWriteStateData with all fields set to their
-// defaults.
-func NewWriteShareGroupStateRequestWriteStateData() *WriteShareGroupStateRequestWriteStateData {
-	return new(WriteShareGroupStateRequestWriteStateData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *WriteShareGroupStateRequestWriteStateData) SetDefaults() {
-	*m = WriteShareGroupStateRequestWriteStateData{}
-}
-
-func (m *WriteShareGroupStateRequestWriteStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
-	b = codec.AppendCompactLen(b, len(m.Partitions))
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Partitions", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *WriteShareGroupStateRequestWriteStateData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeShareGroupStateRequestSlabs, groups int) int {
-	if len(b)-i < 16 {
-		return d.ShortRun(b, i, "TopicId:16")
-	}
-	m.TopicId = kwire.UUID(b[i:])
-	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions")
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.writeShareGroupStateRequestPartitionDataList.Make(n, groups, (len(b)-i)/22)
-	}
-	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
-			return d.InElement(i, "Partitions", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // WriteShareGroupStateRequestPartitionData is an element of
 // WriteShareGroupStateRequestWriteStateData.Partitions.
+//
+// The zero value differs from the defaults in DeliveryCompleteCount; see
+// [NewWriteShareGroupStateRequestPartitionData].
 //
 //	field                  versions  wire type
 //	Partition              0+        int32
@@ -219,6 +89,98 @@ type WriteShareGroupStateRequestPartitionData struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// WriteShareGroupStateRequestStateBatch is an element of
+// WriteShareGroupStateRequestPartitionData.StateBatches.
+//
+//	field          versions  wire type
+//	FirstOffset    0+        int64
+//	LastOffset     0+        int64
+//	DeliveryState  0+        int8
+//	DeliveryCount  0+        int16
+type WriteShareGroupStateRequestStateBatch struct {
+	// First offset of the range of records that this entry describes.
+	FirstOffset int64
+
+	// Last offset of that range (inclusive).
+	LastOffset int64
+
+	// State of these records: 0 available for delivery, 2 acknowledged, 4
+	// archived, which means that they are not delivered again.
+	DeliveryState int8
+
+	// How often these records have been handed to a consumer so far.
+	DeliveryCount int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewWriteShareGroupStateRequest returns a WriteShareGroupStateRequest with
+// all fields set to their defaults.
+func NewWriteShareGroupStateRequest() *WriteShareGroupStateRequest {
+	return new(WriteShareGroupStateRequest)
+}
+
+var writeShareGroupStateRequestInfo = kwire.Info{
+	Name:           "WriteShareGroupStateRequest",
+	Kind:           kwire.KindRequest,
+	APIKey:         85,
+	Lowest:         0,
+	Highest:        1,
+	FirstFlexible:  0,
+	Listeners:      "broker",
+	HeaderVersions: "\x02", // header v2
+}
+
+// Info returns the name, API key and versions of the message.
+func (*WriteShareGroupStateRequest) Info() kwire.Info { return writeShareGroupStateRequestInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *WriteShareGroupStateRequest) SetDefaults() { *m = WriteShareGroupStateRequest{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *WriteShareGroupStateRequest) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 0 || version > 1 {
+		return dst, codec.Unsupported(&writeShareGroupStateRequestInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &writeShareGroupStateRequestInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *WriteShareGroupStateRequest) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *WriteShareGroupStateRequest) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *WriteShareGroupStateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 0 || version > 1 {
+		return codec.Unsupported(&writeShareGroupStateRequestInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs writeShareGroupStateRequestSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &writeShareGroupStateRequestInfo, version)
+}
+
+// NewWriteShareGroupStateRequestWriteStateData returns a
+// WriteShareGroupStateRequestWriteStateData with all fields set to their
+// defaults.
+func NewWriteShareGroupStateRequestWriteStateData() *WriteShareGroupStateRequestWriteStateData {
+	return new(WriteShareGroupStateRequestWriteStateData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *WriteShareGroupStateRequestWriteStateData) SetDefaults() {
+	*m = WriteShareGroupStateRequestWriteStateData{}
+}
+
 // NewWriteShareGroupStateRequestPartitionData returns a
 // WriteShareGroupStateRequestPartitionData with all fields set to their
 // defaults.
@@ -233,6 +195,87 @@ func (m *WriteShareGroupStateRequestPartitionData) SetDefaults() {
 	*m = WriteShareGroupStateRequestPartitionData{
 		DeliveryCompleteCount: -1,
 	}
+}
+
+// NewWriteShareGroupStateRequestStateBatch returns a
+// WriteShareGroupStateRequestStateBatch with all fields set to their defaults.
+func NewWriteShareGroupStateRequestStateBatch() *WriteShareGroupStateRequestStateBatch {
+	return new(WriteShareGroupStateRequestStateBatch)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *WriteShareGroupStateRequestStateBatch) SetDefaults() {
+	*m = WriteShareGroupStateRequestStateBatch{}
+}
+
+// writeShareGroupStateRequestSlabs batches the allocations of nested slices.
+type writeShareGroupStateRequestSlabs struct {
+	writeShareGroupStateRequestPartitionDataList codec.Slab[WriteShareGroupStateRequestPartitionData]
+	writeShareGroupStateRequestStateBatchList    codec.Slab[WriteShareGroupStateRequestStateBatch]
+}
+
+func (m *WriteShareGroupStateRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = e.String(b, codec.Compact, m.GroupId, "GroupId")
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Topics {
+		if b = m.Topics[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *WriteShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeShareGroupStateRequestSlabs) int {
+	i = d.CompactString(b, i, &m.GroupId, "GroupId")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+	if n > cap(m.Topics) || m.Topics == nil {
+		m.Topics = make([]WriteShareGroupStateRequestWriteStateData, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
+	}
+	m.Topics = m.Topics[:n]
+	for j := range m.Topics {
+		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+			return d.InElement(i, "Topics", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+func (m *WriteShareGroupStateRequestWriteStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = append(b, m.TopicId[:]...)
+	b = codec.AppendCompactLen(b, len(m.Partitions))
+	for j := range m.Partitions {
+		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Partitions", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *WriteShareGroupStateRequestWriteStateData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeShareGroupStateRequestSlabs, groups int) int {
+	if len(b)-i < 16 {
+		return d.ShortRun(b, i, "TopicId:16")
+	}
+	m.TopicId = kwire.UUID(b[i:])
+	i += 16
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions")
+	if n > cap(m.Partitions) || m.Partitions == nil {
+		m.Partitions = slabs.writeShareGroupStateRequestPartitionDataList.Make(n, groups, (len(b)-i)/22)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
+	}
+	m.Partitions = m.Partitions[:n]
+	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	for j := range m.Partitions {
+		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *WriteShareGroupStateRequestPartitionData) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -305,40 +348,4 @@ func (m *WriteShareGroupStateRequestPartitionData) decode(d *codec.Decoder, b []
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// WriteShareGroupStateRequestStateBatch is an element of
-// WriteShareGroupStateRequestPartitionData.StateBatches.
-//
-//	field          versions  wire type
-//	FirstOffset    0+        int64
-//	LastOffset     0+        int64
-//	DeliveryState  0+        int8
-//	DeliveryCount  0+        int16
-type WriteShareGroupStateRequestStateBatch struct {
-	// First offset of the range of records that this entry describes.
-	FirstOffset int64
-
-	// Last offset of that range (inclusive).
-	LastOffset int64
-
-	// State of these records: 0 available for delivery, 2 acknowledged, 4
-	// archived, which means that they are not delivered again.
-	DeliveryState int8
-
-	// How often these records have been handed to a consumer so far.
-	DeliveryCount int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewWriteShareGroupStateRequestStateBatch returns a
-// WriteShareGroupStateRequestStateBatch with all fields set to their defaults.
-func NewWriteShareGroupStateRequestStateBatch() *WriteShareGroupStateRequestStateBatch {
-	return new(WriteShareGroupStateRequestStateBatch)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *WriteShareGroupStateRequestStateBatch) SetDefaults() {
-	*m = WriteShareGroupStateRequestStateBatch{}
 }

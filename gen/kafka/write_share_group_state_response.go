@@ -30,6 +30,45 @@ type WriteShareGroupStateResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// WriteShareGroupStateResponseWriteStateResult is an element of
+// WriteShareGroupStateResponse.Results.
+//
+//	field       versions  wire type
+//	TopicId     0+        uuid
+//	Partitions  0+        []PartitionResult
+type WriteShareGroupStateResponseWriteStateResult struct {
+	// UUID of the topic whose share-partitions follow (KIP-932).
+	TopicId kwire.UUID
+
+	// Outcome for each share-partition of this topic.
+	Partitions []WriteShareGroupStateResponsePartitionResult
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// WriteShareGroupStateResponsePartitionResult is an element of
+// WriteShareGroupStateResponseWriteStateResult.Partitions.
+//
+//	field         versions  wire type
+//	Partition     0+        int32
+//	ErrorCode     0+        int16
+//	ErrorMessage  0+        string, nullable
+type WriteShareGroupStateResponsePartitionResult struct {
+	// Partition number within the topic, counted from 0.
+	Partition int32
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Can be null, default null.
+	ErrorMessage kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewWriteShareGroupStateResponse returns a WriteShareGroupStateResponse with
 // all fields set to their defaults.
 func NewWriteShareGroupStateResponse() *WriteShareGroupStateResponse {
@@ -43,7 +82,7 @@ var writeShareGroupStateResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -54,7 +93,7 @@ func (m *WriteShareGroupStateResponse) SetDefaults() { *m = WriteShareGroupState
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *WriteShareGroupStateResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&writeShareGroupStateResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&writeShareGroupStateResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -74,7 +113,7 @@ func (m *WriteShareGroupStateResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *WriteShareGroupStateResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&writeShareGroupStateResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&writeShareGroupStateResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -84,7 +123,31 @@ func (m *WriteShareGroupStateResponse) DecodeWith(src []byte, version int16, fla
 	return d.End(src, i, &writeShareGroupStateResponseInfo, version)
 }
 
-// writeShareGroupStateResponseSlabs allocates the slices inside array elements, many at once.
+// NewWriteShareGroupStateResponseWriteStateResult returns a
+// WriteShareGroupStateResponseWriteStateResult with all fields set to their
+// defaults.
+func NewWriteShareGroupStateResponseWriteStateResult() *WriteShareGroupStateResponseWriteStateResult {
+	return new(WriteShareGroupStateResponseWriteStateResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *WriteShareGroupStateResponseWriteStateResult) SetDefaults() {
+	*m = WriteShareGroupStateResponseWriteStateResult{}
+}
+
+// NewWriteShareGroupStateResponsePartitionResult returns a
+// WriteShareGroupStateResponsePartitionResult with all fields set to their
+// defaults.
+func NewWriteShareGroupStateResponsePartitionResult() *WriteShareGroupStateResponsePartitionResult {
+	return new(WriteShareGroupStateResponsePartitionResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *WriteShareGroupStateResponsePartitionResult) SetDefaults() {
+	*m = WriteShareGroupStateResponsePartitionResult{}
+}
+
+// writeShareGroupStateResponseSlabs batches the allocations of nested slices.
 type writeShareGroupStateResponseSlabs struct {
 	writeShareGroupStateResponsePartitionResultList codec.Slab[WriteShareGroupStateResponsePartitionResult]
 }
@@ -103,6 +166,8 @@ func (m *WriteShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int,
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results")
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = make([]WriteShareGroupStateResponseWriteStateResult, n)
+	} else if n > len(m.Results) {
+		clear(m.Results[len(m.Results):n])
 	}
 	m.Results = m.Results[:n]
 	for j := range m.Results {
@@ -111,34 +176,6 @@ func (m *WriteShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int,
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// WriteShareGroupStateResponseWriteStateResult is an element of
-// WriteShareGroupStateResponse.Results.
-//
-//	field       versions  wire type
-//	TopicId     0+        uuid
-//	Partitions  0+        []PartitionResult
-type WriteShareGroupStateResponseWriteStateResult struct {
-	// UUID of the topic whose share-partitions follow (KIP-932).
-	TopicId kwire.UUID
-
-	// Outcome for each share-partition of this topic.
-	Partitions []WriteShareGroupStateResponsePartitionResult
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewWriteShareGroupStateResponseWriteStateResult returns a
-// WriteShareGroupStateResponseWriteStateResult with all fields set to their
-// defaults.
-func NewWriteShareGroupStateResponseWriteStateResult() *WriteShareGroupStateResponseWriteStateResult {
-	return new(WriteShareGroupStateResponseWriteStateResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *WriteShareGroupStateResponseWriteStateResult) SetDefaults() {
-	*m = WriteShareGroupStateResponseWriteStateResult{}
 }
 
 func (m *WriteShareGroupStateResponseWriteStateResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -150,7 +187,7 @@ func (m *WriteShareGroupStateResponseWriteStateResult) encode(e *codec.Encoder, 
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
@@ -187,39 +224,4 @@ func (m *WriteShareGroupStateResponseWriteStateResult) decode(d *codec.Decoder, 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// WriteShareGroupStateResponsePartitionResult is an element of
-// WriteShareGroupStateResponseWriteStateResult.Partitions.
-//
-//	field         versions  wire type
-//	Partition     0+        int32
-//	ErrorCode     0+        int16
-//	ErrorMessage  0+        string, nullable
-type WriteShareGroupStateResponsePartitionResult struct {
-	// Partition number within the topic, counted from 0.
-	Partition int32
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Can be null, default null.
-	ErrorMessage kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewWriteShareGroupStateResponsePartitionResult returns a
-// WriteShareGroupStateResponsePartitionResult with all fields set to their
-// defaults.
-func NewWriteShareGroupStateResponsePartitionResult() *WriteShareGroupStateResponsePartitionResult {
-	return new(WriteShareGroupStateResponsePartitionResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *WriteShareGroupStateResponsePartitionResult) SetDefaults() {
-	*m = WriteShareGroupStateResponsePartitionResult{}
 }

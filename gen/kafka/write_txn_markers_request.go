@@ -31,89 +31,6 @@ type WriteTxnMarkersRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewWriteTxnMarkersRequest returns a WriteTxnMarkersRequest with all fields
-// set to their defaults.
-func NewWriteTxnMarkersRequest() *WriteTxnMarkersRequest { return new(WriteTxnMarkersRequest) }
-
-var writeTxnMarkersRequestInfo = kwire.Info{
-	Name:           "WriteTxnMarkersRequest",
-	Kind:           kwire.KindRequest,
-	APIKey:         27,
-	Lowest:         1,
-	Highest:        2,
-	FirstFlexible:  1,
-	Listeners:      "broker",
-	HeaderVersions: "\x01\x02",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*WriteTxnMarkersRequest) Info() kwire.Info { return writeTxnMarkersRequestInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *WriteTxnMarkersRequest) SetDefaults() { *m = WriteTxnMarkersRequest{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *WriteTxnMarkersRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&writeTxnMarkersRequestInfo, version) {
-		return dst, codec.Unsupported(&writeTxnMarkersRequestInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &writeTxnMarkersRequestInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *WriteTxnMarkersRequest) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *WriteTxnMarkersRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *WriteTxnMarkersRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&writeTxnMarkersRequestInfo, version) {
-		return codec.Unsupported(&writeTxnMarkersRequestInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs writeTxnMarkersRequestSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &writeTxnMarkersRequestInfo, version)
-}
-
-// writeTxnMarkersRequestSlabs allocates the slices inside array elements, many at once.
-type writeTxnMarkersRequestSlabs struct {
-	int32s                                           codec.Slab[int32]
-	writeTxnMarkersRequestWritableTxnMarkerTopicList codec.Slab[WriteTxnMarkersRequestWritableTxnMarkerTopic]
-}
-
-func (m *WriteTxnMarkersRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendCompactLen(b, len(m.Markers))
-	for j := range m.Markers {
-		if b = m.Markers[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Markers", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *WriteTxnMarkersRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersRequestSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Markers")
-	if n > cap(m.Markers) || m.Markers == nil {
-		m.Markers = make([]WriteTxnMarkersRequestWritableTxnMarker, n)
-	}
-	m.Markers = m.Markers[:n]
-	for j := range m.Markers {
-		if i = m.Markers[j].decode(d, b, i, version, slabs, len(m.Markers)-j); i < 0 {
-			return d.InElement(i, "Markers", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // WriteTxnMarkersRequestWritableTxnMarker is an element of
 // WriteTxnMarkersRequest.Markers.
 //
@@ -151,6 +68,75 @@ type WriteTxnMarkersRequestWritableTxnMarker struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// WriteTxnMarkersRequestWritableTxnMarkerTopic is an element of
+// WriteTxnMarkersRequestWritableTxnMarker.Topics.
+//
+//	field             versions  wire type
+//	Name              1+        string
+//	PartitionIndexes  1+        []int32
+type WriteTxnMarkersRequestWritableTxnMarkerTopic struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// Numbers of the partitions to write the marker to.
+	PartitionIndexes []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewWriteTxnMarkersRequest returns a WriteTxnMarkersRequest with all fields
+// set to their defaults.
+func NewWriteTxnMarkersRequest() *WriteTxnMarkersRequest { return new(WriteTxnMarkersRequest) }
+
+var writeTxnMarkersRequestInfo = kwire.Info{
+	Name:           "WriteTxnMarkersRequest",
+	Kind:           kwire.KindRequest,
+	APIKey:         27,
+	Lowest:         1,
+	Highest:        2,
+	FirstFlexible:  1,
+	Listeners:      "broker",
+	HeaderVersions: "\x01\x02", // header v2
+}
+
+// Info returns the name, API key and versions of the message.
+func (*WriteTxnMarkersRequest) Info() kwire.Info { return writeTxnMarkersRequestInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *WriteTxnMarkersRequest) SetDefaults() { *m = WriteTxnMarkersRequest{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *WriteTxnMarkersRequest) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 1 || version > 2 {
+		return dst, codec.Unsupported(&writeTxnMarkersRequestInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &writeTxnMarkersRequestInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *WriteTxnMarkersRequest) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *WriteTxnMarkersRequest) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *WriteTxnMarkersRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 1 || version > 2 {
+		return codec.Unsupported(&writeTxnMarkersRequestInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs writeTxnMarkersRequestSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &writeTxnMarkersRequestInfo, version)
+}
+
 // NewWriteTxnMarkersRequestWritableTxnMarker returns a
 // WriteTxnMarkersRequestWritableTxnMarker with all fields set to their
 // defaults.
@@ -161,6 +147,50 @@ func NewWriteTxnMarkersRequestWritableTxnMarker() *WriteTxnMarkersRequestWritabl
 // SetDefaults sets all fields to their defaults.
 func (m *WriteTxnMarkersRequestWritableTxnMarker) SetDefaults() {
 	*m = WriteTxnMarkersRequestWritableTxnMarker{}
+}
+
+// NewWriteTxnMarkersRequestWritableTxnMarkerTopic returns a
+// WriteTxnMarkersRequestWritableTxnMarkerTopic with all fields set to their
+// defaults.
+func NewWriteTxnMarkersRequestWritableTxnMarkerTopic() *WriteTxnMarkersRequestWritableTxnMarkerTopic {
+	return new(WriteTxnMarkersRequestWritableTxnMarkerTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *WriteTxnMarkersRequestWritableTxnMarkerTopic) SetDefaults() {
+	*m = WriteTxnMarkersRequestWritableTxnMarkerTopic{}
+}
+
+// writeTxnMarkersRequestSlabs batches the allocations of nested slices.
+type writeTxnMarkersRequestSlabs struct {
+	int32s                                           codec.Slab[int32]
+	writeTxnMarkersRequestWritableTxnMarkerTopicList codec.Slab[WriteTxnMarkersRequestWritableTxnMarkerTopic]
+}
+
+func (m *WriteTxnMarkersRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = codec.AppendCompactLen(b, len(m.Markers))
+	for j := range m.Markers {
+		if b = m.Markers[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Markers", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *WriteTxnMarkersRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersRequestSlabs) int {
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Markers")
+	if n > cap(m.Markers) || m.Markers == nil {
+		m.Markers = make([]WriteTxnMarkersRequestWritableTxnMarker, n)
+	} else if n > len(m.Markers) {
+		clear(m.Markers[len(m.Markers):n])
+	}
+	m.Markers = m.Markers[:n]
+	for j := range m.Markers {
+		if i = m.Markers[j].decode(d, b, i, version, slabs, len(m.Markers)-j); i < 0 {
+			return d.InElement(i, "Markers", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *WriteTxnMarkersRequestWritableTxnMarker) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -198,6 +228,8 @@ func (m *WriteTxnMarkersRequestWritableTxnMarker) decode(d *codec.Decoder, b []b
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.writeTxnMarkersRequestWritableTxnMarkerTopicList.Make(n, groups, (len(b)-i)/3)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	topicsLeft := codec.Groups(groups, len(m.Topics))
@@ -226,32 +258,4 @@ func (m *WriteTxnMarkersRequestWritableTxnMarker) decode(d *codec.Decoder, b []b
 		m.TransactionVersion = 0
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// WriteTxnMarkersRequestWritableTxnMarkerTopic is an element of
-// WriteTxnMarkersRequestWritableTxnMarker.Topics.
-//
-//	field             versions  wire type
-//	Name              1+        string
-//	PartitionIndexes  1+        []int32
-type WriteTxnMarkersRequestWritableTxnMarkerTopic struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// Numbers of the partitions to write the marker to.
-	PartitionIndexes []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewWriteTxnMarkersRequestWritableTxnMarkerTopic returns a
-// WriteTxnMarkersRequestWritableTxnMarkerTopic with all fields set to their
-// defaults.
-func NewWriteTxnMarkersRequestWritableTxnMarkerTopic() *WriteTxnMarkersRequestWritableTxnMarkerTopic {
-	return new(WriteTxnMarkersRequestWritableTxnMarkerTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *WriteTxnMarkersRequestWritableTxnMarkerTopic) SetDefaults() {
-	*m = WriteTxnMarkersRequestWritableTxnMarkerTopic{}
 }

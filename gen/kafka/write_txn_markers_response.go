@@ -31,6 +31,54 @@ type WriteTxnMarkersResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// WriteTxnMarkersResponseWritableTxnMarkerResult is an element of
+// WriteTxnMarkersResponse.Markers.
+//
+//	field       versions  wire type
+//	ProducerId  1+        int64
+//	Topics      1+        []WritableTxnMarkerTopicResult
+type WriteTxnMarkersResponseWritableTxnMarkerResult struct {
+	// Producer ID whose transaction was to end.
+	ProducerId int64
+
+	// Outcome of the writing, grouped by topic.
+	Topics []WriteTxnMarkersResponseWritableTxnMarkerTopicResult
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// WriteTxnMarkersResponseWritableTxnMarkerTopicResult is an element of
+// WriteTxnMarkersResponseWritableTxnMarkerResult.Topics.
+//
+//	field       versions  wire type
+//	Name        1+        string
+//	Partitions  1+        []WritableTxnMarkerPartitionResult
+type WriteTxnMarkersResponseWritableTxnMarkerTopicResult struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// Outcome for each partition of this topic.
+	Partitions []WriteTxnMarkersResponseWritableTxnMarkerPartitionResult
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// WriteTxnMarkersResponseWritableTxnMarkerPartitionResult is an element of
+// WriteTxnMarkersResponseWritableTxnMarkerTopicResult.Partitions.
+//
+//	field           versions  wire type
+//	PartitionIndex  1+        int32
+//	ErrorCode       1+        int16
+type WriteTxnMarkersResponseWritableTxnMarkerPartitionResult struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewWriteTxnMarkersResponse returns a WriteTxnMarkersResponse with all fields
 // set to their defaults.
 func NewWriteTxnMarkersResponse() *WriteTxnMarkersResponse { return new(WriteTxnMarkersResponse) }
@@ -42,7 +90,7 @@ var writeTxnMarkersResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        2,
 	FirstFlexible:  1,
-	HeaderVersions: "\x00\x01",
+	HeaderVersions: "\x00\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -53,7 +101,7 @@ func (m *WriteTxnMarkersResponse) SetDefaults() { *m = WriteTxnMarkersResponse{}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *WriteTxnMarkersResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&writeTxnMarkersResponseInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return dst, codec.Unsupported(&writeTxnMarkersResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -73,7 +121,7 @@ func (m *WriteTxnMarkersResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *WriteTxnMarkersResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&writeTxnMarkersResponseInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&writeTxnMarkersResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -83,7 +131,43 @@ func (m *WriteTxnMarkersResponse) DecodeWith(src []byte, version int16, flags kw
 	return d.End(src, i, &writeTxnMarkersResponseInfo, version)
 }
 
-// writeTxnMarkersResponseSlabs allocates the slices inside array elements, many at once.
+// NewWriteTxnMarkersResponseWritableTxnMarkerResult returns a
+// WriteTxnMarkersResponseWritableTxnMarkerResult with all fields set to their
+// defaults.
+func NewWriteTxnMarkersResponseWritableTxnMarkerResult() *WriteTxnMarkersResponseWritableTxnMarkerResult {
+	return new(WriteTxnMarkersResponseWritableTxnMarkerResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *WriteTxnMarkersResponseWritableTxnMarkerResult) SetDefaults() {
+	*m = WriteTxnMarkersResponseWritableTxnMarkerResult{}
+}
+
+// NewWriteTxnMarkersResponseWritableTxnMarkerTopicResult returns a
+// WriteTxnMarkersResponseWritableTxnMarkerTopicResult with all fields set to
+// their defaults.
+func NewWriteTxnMarkersResponseWritableTxnMarkerTopicResult() *WriteTxnMarkersResponseWritableTxnMarkerTopicResult {
+	return new(WriteTxnMarkersResponseWritableTxnMarkerTopicResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) SetDefaults() {
+	*m = WriteTxnMarkersResponseWritableTxnMarkerTopicResult{}
+}
+
+// NewWriteTxnMarkersResponseWritableTxnMarkerPartitionResult returns a
+// WriteTxnMarkersResponseWritableTxnMarkerPartitionResult with all fields set
+// to their defaults.
+func NewWriteTxnMarkersResponseWritableTxnMarkerPartitionResult() *WriteTxnMarkersResponseWritableTxnMarkerPartitionResult {
+	return new(WriteTxnMarkersResponseWritableTxnMarkerPartitionResult)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *WriteTxnMarkersResponseWritableTxnMarkerPartitionResult) SetDefaults() {
+	*m = WriteTxnMarkersResponseWritableTxnMarkerPartitionResult{}
+}
+
+// writeTxnMarkersResponseSlabs batches the allocations of nested slices.
 type writeTxnMarkersResponseSlabs struct {
 	writeTxnMarkersResponseWritableTxnMarkerPartitionResultList codec.Slab[WriteTxnMarkersResponseWritableTxnMarkerPartitionResult]
 	writeTxnMarkersResponseWritableTxnMarkerTopicResultList     codec.Slab[WriteTxnMarkersResponseWritableTxnMarkerTopicResult]
@@ -103,6 +187,8 @@ func (m *WriteTxnMarkersResponse) decode(d *codec.Decoder, b []byte, i int, vers
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 10, "Markers")
 	if n > cap(m.Markers) || m.Markers == nil {
 		m.Markers = make([]WriteTxnMarkersResponseWritableTxnMarkerResult, n)
+	} else if n > len(m.Markers) {
+		clear(m.Markers[len(m.Markers):n])
 	}
 	m.Markers = m.Markers[:n]
 	for j := range m.Markers {
@@ -111,34 +197,6 @@ func (m *WriteTxnMarkersResponse) decode(d *codec.Decoder, b []byte, i int, vers
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// WriteTxnMarkersResponseWritableTxnMarkerResult is an element of
-// WriteTxnMarkersResponse.Markers.
-//
-//	field       versions  wire type
-//	ProducerId  1+        int64
-//	Topics      1+        []WritableTxnMarkerTopicResult
-type WriteTxnMarkersResponseWritableTxnMarkerResult struct {
-	// Producer ID whose transaction was to end.
-	ProducerId int64
-
-	// Outcome of the writing, grouped by topic.
-	Topics []WriteTxnMarkersResponseWritableTxnMarkerTopicResult
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewWriteTxnMarkersResponseWritableTxnMarkerResult returns a
-// WriteTxnMarkersResponseWritableTxnMarkerResult with all fields set to their
-// defaults.
-func NewWriteTxnMarkersResponseWritableTxnMarkerResult() *WriteTxnMarkersResponseWritableTxnMarkerResult {
-	return new(WriteTxnMarkersResponseWritableTxnMarkerResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *WriteTxnMarkersResponseWritableTxnMarkerResult) SetDefaults() {
-	*m = WriteTxnMarkersResponseWritableTxnMarkerResult{}
 }
 
 func (m *WriteTxnMarkersResponseWritableTxnMarkerResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -161,6 +219,8 @@ func (m *WriteTxnMarkersResponseWritableTxnMarkerResult) decode(d *codec.Decoder
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.writeTxnMarkersResponseWritableTxnMarkerTopicResultList.Make(n, groups, (len(b)-i)/3)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	topicsLeft := codec.Groups(groups, len(m.Topics))
@@ -170,34 +230,6 @@ func (m *WriteTxnMarkersResponseWritableTxnMarkerResult) decode(d *codec.Decoder
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// WriteTxnMarkersResponseWritableTxnMarkerTopicResult is an element of
-// WriteTxnMarkersResponseWritableTxnMarkerResult.Topics.
-//
-//	field       versions  wire type
-//	Name        1+        string
-//	Partitions  1+        []WritableTxnMarkerPartitionResult
-type WriteTxnMarkersResponseWritableTxnMarkerTopicResult struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// Outcome for each partition of this topic.
-	Partitions []WriteTxnMarkersResponseWritableTxnMarkerPartitionResult
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewWriteTxnMarkersResponseWritableTxnMarkerTopicResult returns a
-// WriteTxnMarkersResponseWritableTxnMarkerTopicResult with all fields set to
-// their defaults.
-func NewWriteTxnMarkersResponseWritableTxnMarkerTopicResult() *WriteTxnMarkersResponseWritableTxnMarkerTopicResult {
-	return new(WriteTxnMarkersResponseWritableTxnMarkerTopicResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) SetDefaults() {
-	*m = WriteTxnMarkersResponseWritableTxnMarkerTopicResult{}
 }
 
 func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -244,32 +276,4 @@ func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) decode(d *codec.De
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// WriteTxnMarkersResponseWritableTxnMarkerPartitionResult is an element of
-// WriteTxnMarkersResponseWritableTxnMarkerTopicResult.Partitions.
-//
-//	field           versions  wire type
-//	PartitionIndex  1+        int32
-//	ErrorCode       1+        int16
-type WriteTxnMarkersResponseWritableTxnMarkerPartitionResult struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewWriteTxnMarkersResponseWritableTxnMarkerPartitionResult returns a
-// WriteTxnMarkersResponseWritableTxnMarkerPartitionResult with all fields set
-// to their defaults.
-func NewWriteTxnMarkersResponseWritableTxnMarkerPartitionResult() *WriteTxnMarkersResponseWritableTxnMarkerPartitionResult {
-	return new(WriteTxnMarkersResponseWritableTxnMarkerPartitionResult)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *WriteTxnMarkersResponseWritableTxnMarkerPartitionResult) SetDefaults() {
-	*m = WriteTxnMarkersResponseWritableTxnMarkerPartitionResult{}
 }

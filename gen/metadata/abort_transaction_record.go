@@ -46,7 +46,7 @@ func (m *AbortTransactionRecord) SetDefaults() { *m = AbortTransactionRecord{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AbortTransactionRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&abortTransactionRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&abortTransactionRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -66,7 +66,7 @@ func (m *AbortTransactionRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AbortTransactionRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&abortTransactionRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&abortTransactionRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -77,7 +77,7 @@ func (m *AccessControlEntryRecord) SetDefaults() { *m = AccessControlEntryRecord
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AccessControlEntryRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&accessControlEntryRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&accessControlEntryRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -97,7 +97,7 @@ func (m *AccessControlEntryRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AccessControlEntryRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&accessControlEntryRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&accessControlEntryRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

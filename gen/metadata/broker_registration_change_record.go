@@ -83,7 +83,7 @@ func (m *BrokerRegistrationChangeRecord) SetDefaults() { *m = BrokerRegistration
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *BrokerRegistrationChangeRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&brokerRegistrationChangeRecordInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return dst, codec.Unsupported(&brokerRegistrationChangeRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -103,7 +103,7 @@ func (m *BrokerRegistrationChangeRecord) Decode(src []byte, version int16) error
 
 // DecodeWith is like Decode but takes flags.
 func (m *BrokerRegistrationChangeRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&brokerRegistrationChangeRecordInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&brokerRegistrationChangeRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -37,6 +37,27 @@ type ClientQuotaRecord struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ClientQuotaRecordEntityData is an element of ClientQuotaRecord.Entity.
+//
+// The zero value differs from the defaults in EntityName; see
+// [NewClientQuotaRecordEntityData].
+//
+//	field       versions  wire type
+//	EntityType  0+        string
+//	EntityName  0+        string, nullable
+type ClientQuotaRecordEntityData struct {
+	// Kind of the part: user, client-id or ip.
+	EntityType string
+
+	// User, client ID or IP address; null for the default, which applies to
+	// names without their own quota.
+	//
+	// Can be null, default "".
+	EntityName kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewClientQuotaRecord returns a ClientQuotaRecord with all fields set to
 // their defaults.
 func NewClientQuotaRecord() *ClientQuotaRecord { return new(ClientQuotaRecord) }
@@ -58,7 +79,7 @@ func (m *ClientQuotaRecord) SetDefaults() { *m = ClientQuotaRecord{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ClientQuotaRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&clientQuotaRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&clientQuotaRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -78,7 +99,7 @@ func (m *ClientQuotaRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ClientQuotaRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&clientQuotaRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&clientQuotaRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -87,12 +108,27 @@ func (m *ClientQuotaRecord) DecodeWith(src []byte, version int16, flags kwire.De
 	return d.End(src, i, &clientQuotaRecordInfo, version)
 }
 
+// NewClientQuotaRecordEntityData returns a ClientQuotaRecordEntityData with
+// all fields set to their defaults.
+func NewClientQuotaRecordEntityData() *ClientQuotaRecordEntityData {
+	m := new(ClientQuotaRecordEntityData)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ClientQuotaRecordEntityData) SetDefaults() {
+	*m = ClientQuotaRecordEntityData{
+		EntityName: kwire.StringOf(""),
+	}
+}
+
 func (m *ClientQuotaRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Entity))
 	for j, list := 0, m.Entity; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.EntityType), "EntityType"), elem.EntityType...)
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.EntityName), "EntityName"), elem.EntityName.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.EntityName), "EntityName"), elem.EntityName)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Entity", j)
@@ -126,37 +162,4 @@ func (m *ClientQuotaRecord) decode(d *codec.Decoder, b []byte, i int, version in
 	m.Value, i = d.Float64(b, i, "Value")
 	m.Remove, i = d.Bool(b, i, "Remove")
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// ClientQuotaRecordEntityData is an element of ClientQuotaRecord.Entity.
-//
-//	field       versions  wire type
-//	EntityType  0+        string
-//	EntityName  0+        string, nullable
-type ClientQuotaRecordEntityData struct {
-	// Kind of the part: user, client-id or ip.
-	EntityType string
-
-	// User, client ID or IP address; null for the default, which applies to
-	// names without their own quota.
-	//
-	// Can be null, default "".
-	EntityName kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewClientQuotaRecordEntityData returns a ClientQuotaRecordEntityData with
-// all fields set to their defaults.
-func NewClientQuotaRecordEntityData() *ClientQuotaRecordEntityData {
-	m := new(ClientQuotaRecordEntityData)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ClientQuotaRecordEntityData) SetDefaults() {
-	*m = ClientQuotaRecordEntityData{
-		EntityName: kwire.StringOf(""),
-	}
 }

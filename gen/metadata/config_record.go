@@ -11,6 +11,8 @@ import (
 //
 // Sets or deletes one dynamic configuration entry of a resource.
 //
+// The zero value differs from the defaults in Value; see [NewConfigRecord].
+//
 //	field         versions  wire type
 //	ResourceType  0+        int8
 //	ResourceName  0+        string
@@ -66,7 +68,7 @@ func (m *ConfigRecord) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConfigRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&configRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&configRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -82,7 +84,7 @@ func (m *ConfigRecord) Decode(src []byte, version int16) error { return m.Decode
 
 // DecodeWith is like Decode but takes flags.
 func (m *ConfigRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&configRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&configRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

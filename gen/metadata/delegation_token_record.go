@@ -73,7 +73,7 @@ func (m *DelegationTokenRecord) SetDefaults() { *m = DelegationTokenRecord{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DelegationTokenRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&delegationTokenRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&delegationTokenRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -93,7 +93,7 @@ func (m *DelegationTokenRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DelegationTokenRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&delegationTokenRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&delegationTokenRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -37,7 +37,7 @@ func (m *EndTransactionRecord) SetDefaults() { *m = EndTransactionRecord{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *EndTransactionRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&endTransactionRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&endTransactionRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -57,7 +57,7 @@ func (m *EndTransactionRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *EndTransactionRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&endTransactionRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&endTransactionRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -51,7 +51,7 @@ func (m *FeatureLevelRecord) SetDefaults() { *m = FeatureLevelRecord{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *FeatureLevelRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&featureLevelRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&featureLevelRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -71,7 +71,7 @@ func (m *FeatureLevelRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *FeatureLevelRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&featureLevelRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&featureLevelRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -50,7 +50,7 @@ func (m *FenceBrokerRecord) SetDefaults() { *m = FenceBrokerRecord{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *FenceBrokerRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&fenceBrokerRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&fenceBrokerRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -70,7 +70,7 @@ func (m *FenceBrokerRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *FenceBrokerRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&fenceBrokerRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&fenceBrokerRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

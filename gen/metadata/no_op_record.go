@@ -35,7 +35,7 @@ func (m *NoOpRecord) SetDefaults() { *m = NoOpRecord{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *NoOpRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&noOpRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&noOpRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -51,7 +51,7 @@ func (m *NoOpRecord) Decode(src []byte, version int16) error { return m.DecodeWi
 
 // DecodeWith is like Decode but takes flags.
 func (m *NoOpRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&noOpRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&noOpRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -19,6 +19,9 @@ import (
 //
 // Version 2 adds EligibleLeaderReplicas and LastKnownElr (KIP-966).
 //
+// The zero value differs from the defaults in PartitionId, Leader and
+// LeaderRecoveryState; see [NewPartitionChangeRecord].
+//
 //	field                   versions  wire type
 //	PartitionId             0+        int32
 //	TopicId                 0+        uuid
@@ -129,7 +132,7 @@ func (m *PartitionChangeRecord) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *PartitionChangeRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&partitionChangeRecordInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&partitionChangeRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -149,7 +152,7 @@ func (m *PartitionChangeRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *PartitionChangeRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&partitionChangeRecordInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&partitionChangeRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -17,6 +17,9 @@ import (
 //
 // Version 2 adds EligibleLeaderReplicas and LastKnownElr (KIP-966).
 //
+// The zero value differs from the defaults in PartitionId, Leader, LeaderEpoch
+// and PartitionEpoch; see [NewPartitionRecord].
+//
 //	field                   versions  wire type
 //	PartitionId             0+        int32
 //	TopicId                 0+        uuid
@@ -130,7 +133,7 @@ func (m *PartitionRecord) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *PartitionRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&partitionRecordInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return dst, codec.Unsupported(&partitionRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -150,7 +153,7 @@ func (m *PartitionRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *PartitionRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&partitionRecordInfo, version) {
+	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&partitionRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -13,6 +13,9 @@ import (
 //
 // Reserves a block of producer IDs for a broker (KIP-730).
 //
+// The zero value differs from the defaults in BrokerEpoch; see
+// [NewProducerIdsRecord].
+//
 //	field           versions  wire type
 //	BrokerId        0+        int32
 //	BrokerEpoch     0+        int64
@@ -62,7 +65,7 @@ func (m *ProducerIdsRecord) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ProducerIdsRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&producerIdsRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&producerIdsRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -82,7 +85,7 @@ func (m *ProducerIdsRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ProducerIdsRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&producerIdsRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&producerIdsRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -23,6 +23,9 @@ import (
 //
 // Version 4 adds CordonedLogDirs (KIP-1066).
 //
+// The zero value differs from the defaults in Rack and Fenced; see
+// [NewRegisterBrokerRecord].
+//
 //	field                 versions  wire type
 //	BrokerId              0+        int32
 //	IsMigratingZkBroker   2+        bool
@@ -92,6 +95,55 @@ type RegisterBrokerRecord struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// RegisterBrokerRecordBrokerEndpoint is an element of
+// RegisterBrokerRecord.EndPoints.
+//
+//	field             versions  wire type
+//	Name              0+        string
+//	Host              0+        string
+//	Port              0+        uint16
+//	SecurityProtocol  0+        int16
+type RegisterBrokerRecordBrokerEndpoint struct {
+	// Name of the listener that the endpoint belongs to.
+	//
+	// Key of the element.
+	Name string
+
+	// Host name or IP address at which clients reach the node.
+	Host string
+
+	// TCP port that clients connect to on that host.
+	Port uint16
+
+	// Protocol of the listener: 0 PLAINTEXT, 1 SSL, 2 SASL_PLAINTEXT, 3
+	// SASL_SSL.
+	SecurityProtocol int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// RegisterBrokerRecordBrokerFeature is an element of
+// RegisterBrokerRecord.Features.
+//
+//	field                versions  wire type
+//	Name                 0+        string
+//	MinSupportedVersion  0+        int16
+//	MaxSupportedVersion  0+        int16
+type RegisterBrokerRecordBrokerFeature struct {
+	// Feature name, such as metadata.version or transaction.version.
+	//
+	// Key of the element.
+	Name string
+
+	// Lowest level of the feature that the node supports.
+	MinSupportedVersion int16
+
+	// Highest level of the feature that the node supports.
+	MaxSupportedVersion int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewRegisterBrokerRecord returns a RegisterBrokerRecord with all fields set
 // to their defaults.
 func NewRegisterBrokerRecord() *RegisterBrokerRecord {
@@ -122,7 +174,7 @@ func (m *RegisterBrokerRecord) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RegisterBrokerRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&registerBrokerRecordInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return dst, codec.Unsupported(&registerBrokerRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -142,7 +194,7 @@ func (m *RegisterBrokerRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *RegisterBrokerRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&registerBrokerRecordInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&registerBrokerRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -150,6 +202,24 @@ func (m *RegisterBrokerRecord) DecodeWith(src []byte, version int16, flags kwire
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &registerBrokerRecordInfo, version)
 }
+
+// NewRegisterBrokerRecordBrokerEndpoint returns a
+// RegisterBrokerRecordBrokerEndpoint with all fields set to their defaults.
+func NewRegisterBrokerRecordBrokerEndpoint() *RegisterBrokerRecordBrokerEndpoint {
+	return new(RegisterBrokerRecordBrokerEndpoint)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *RegisterBrokerRecordBrokerEndpoint) SetDefaults() { *m = RegisterBrokerRecordBrokerEndpoint{} }
+
+// NewRegisterBrokerRecordBrokerFeature returns a
+// RegisterBrokerRecordBrokerFeature with all fields set to their defaults.
+func NewRegisterBrokerRecordBrokerFeature() *RegisterBrokerRecordBrokerFeature {
+	return new(RegisterBrokerRecordBrokerFeature)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *RegisterBrokerRecordBrokerFeature) SetDefaults() { *m = RegisterBrokerRecordBrokerFeature{} }
 
 func (m *RegisterBrokerRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.BrokerId))
@@ -336,70 +406,3 @@ func (m *RegisterBrokerRecord) decodeTags(d *codec.Decoder, b []byte, i int, ver
 	}
 	return t.End(d)
 }
-
-// RegisterBrokerRecordBrokerEndpoint is an element of
-// RegisterBrokerRecord.EndPoints.
-//
-//	field             versions  wire type
-//	Name              0+        string
-//	Host              0+        string
-//	Port              0+        uint16
-//	SecurityProtocol  0+        int16
-type RegisterBrokerRecordBrokerEndpoint struct {
-	// Name of the listener that the endpoint belongs to.
-	//
-	// Key of the element.
-	Name string
-
-	// Host name or IP address at which clients reach the node.
-	Host string
-
-	// TCP port that clients connect to on that host.
-	Port uint16
-
-	// Protocol of the listener: 0 PLAINTEXT, 1 SSL, 2 SASL_PLAINTEXT, 3
-	// SASL_SSL.
-	SecurityProtocol int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewRegisterBrokerRecordBrokerEndpoint returns a
-// RegisterBrokerRecordBrokerEndpoint with all fields set to their defaults.
-func NewRegisterBrokerRecordBrokerEndpoint() *RegisterBrokerRecordBrokerEndpoint {
-	return new(RegisterBrokerRecordBrokerEndpoint)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *RegisterBrokerRecordBrokerEndpoint) SetDefaults() { *m = RegisterBrokerRecordBrokerEndpoint{} }
-
-// RegisterBrokerRecordBrokerFeature is an element of
-// RegisterBrokerRecord.Features.
-//
-//	field                versions  wire type
-//	Name                 0+        string
-//	MinSupportedVersion  0+        int16
-//	MaxSupportedVersion  0+        int16
-type RegisterBrokerRecordBrokerFeature struct {
-	// Feature name, such as metadata.version or transaction.version.
-	//
-	// Key of the element.
-	Name string
-
-	// Lowest level of the feature that the node supports.
-	MinSupportedVersion int16
-
-	// Highest level of the feature that the node supports.
-	MaxSupportedVersion int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewRegisterBrokerRecordBrokerFeature returns a
-// RegisterBrokerRecordBrokerFeature with all fields set to their defaults.
-func NewRegisterBrokerRecordBrokerFeature() *RegisterBrokerRecordBrokerFeature {
-	return new(RegisterBrokerRecordBrokerFeature)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *RegisterBrokerRecordBrokerFeature) SetDefaults() { *m = RegisterBrokerRecordBrokerFeature{} }

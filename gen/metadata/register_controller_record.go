@@ -42,6 +42,55 @@ type RegisterControllerRecord struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// RegisterControllerRecordControllerEndpoint is an element of
+// RegisterControllerRecord.EndPoints.
+//
+//	field             versions  wire type
+//	Name              0+        string
+//	Host              0+        string
+//	Port              0+        uint16
+//	SecurityProtocol  0+        int16
+type RegisterControllerRecordControllerEndpoint struct {
+	// Name of the listener that the endpoint belongs to.
+	//
+	// Key of the element.
+	Name string
+
+	// Host name or IP address at which clients reach the node.
+	Host string
+
+	// TCP port that clients connect to on that host.
+	Port uint16
+
+	// Protocol of the listener: 0 PLAINTEXT, 1 SSL, 2 SASL_PLAINTEXT, 3
+	// SASL_SSL.
+	SecurityProtocol int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// RegisterControllerRecordControllerFeature is an element of
+// RegisterControllerRecord.Features.
+//
+//	field                versions  wire type
+//	Name                 0+        string
+//	MinSupportedVersion  0+        int16
+//	MaxSupportedVersion  0+        int16
+type RegisterControllerRecordControllerFeature struct {
+	// Feature name, such as metadata.version or transaction.version.
+	//
+	// Key of the element.
+	Name string
+
+	// Lowest level of the feature that the node supports.
+	MinSupportedVersion int16
+
+	// Highest level of the feature that the node supports.
+	MaxSupportedVersion int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewRegisterControllerRecord returns a RegisterControllerRecord with all
 // fields set to their defaults.
 func NewRegisterControllerRecord() *RegisterControllerRecord { return new(RegisterControllerRecord) }
@@ -63,7 +112,7 @@ func (m *RegisterControllerRecord) SetDefaults() { *m = RegisterControllerRecord
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RegisterControllerRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&registerControllerRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&registerControllerRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -83,13 +132,37 @@ func (m *RegisterControllerRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *RegisterControllerRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&registerControllerRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&registerControllerRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &registerControllerRecordInfo, version)
+}
+
+// NewRegisterControllerRecordControllerEndpoint returns a
+// RegisterControllerRecordControllerEndpoint with all fields set to their
+// defaults.
+func NewRegisterControllerRecordControllerEndpoint() *RegisterControllerRecordControllerEndpoint {
+	return new(RegisterControllerRecordControllerEndpoint)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *RegisterControllerRecordControllerEndpoint) SetDefaults() {
+	*m = RegisterControllerRecordControllerEndpoint{}
+}
+
+// NewRegisterControllerRecordControllerFeature returns a
+// RegisterControllerRecordControllerFeature with all fields set to their
+// defaults.
+func NewRegisterControllerRecordControllerFeature() *RegisterControllerRecordControllerFeature {
+	return new(RegisterControllerRecordControllerFeature)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *RegisterControllerRecordControllerFeature) SetDefaults() {
+	*m = RegisterControllerRecordControllerFeature{}
 }
 
 func (m *RegisterControllerRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -176,77 +249,4 @@ func (m *RegisterControllerRecord) decode(d *codec.Decoder, b []byte, i int, ver
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// RegisterControllerRecordControllerEndpoint is an element of
-// RegisterControllerRecord.EndPoints.
-//
-//	field             versions  wire type
-//	Name              0+        string
-//	Host              0+        string
-//	Port              0+        uint16
-//	SecurityProtocol  0+        int16
-type RegisterControllerRecordControllerEndpoint struct {
-	// Name of the listener that the endpoint belongs to.
-	//
-	// Key of the element.
-	Name string
-
-	// Host name or IP address at which clients reach the node.
-	Host string
-
-	// TCP port that clients connect to on that host.
-	Port uint16
-
-	// Protocol of the listener: 0 PLAINTEXT, 1 SSL, 2 SASL_PLAINTEXT, 3
-	// SASL_SSL.
-	SecurityProtocol int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewRegisterControllerRecordControllerEndpoint returns a
-// RegisterControllerRecordControllerEndpoint with all fields set to their
-// defaults.
-func NewRegisterControllerRecordControllerEndpoint() *RegisterControllerRecordControllerEndpoint {
-	return new(RegisterControllerRecordControllerEndpoint)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *RegisterControllerRecordControllerEndpoint) SetDefaults() {
-	*m = RegisterControllerRecordControllerEndpoint{}
-}
-
-// RegisterControllerRecordControllerFeature is an element of
-// RegisterControllerRecord.Features.
-//
-//	field                versions  wire type
-//	Name                 0+        string
-//	MinSupportedVersion  0+        int16
-//	MaxSupportedVersion  0+        int16
-type RegisterControllerRecordControllerFeature struct {
-	// Feature name, such as metadata.version or transaction.version.
-	//
-	// Key of the element.
-	Name string
-
-	// Lowest level of the feature that the node supports.
-	MinSupportedVersion int16
-
-	// Highest level of the feature that the node supports.
-	MaxSupportedVersion int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewRegisterControllerRecordControllerFeature returns a
-// RegisterControllerRecordControllerFeature with all fields set to their
-// defaults.
-func NewRegisterControllerRecordControllerFeature() *RegisterControllerRecordControllerFeature {
-	return new(RegisterControllerRecordControllerFeature)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *RegisterControllerRecordControllerFeature) SetDefaults() {
-	*m = RegisterControllerRecordControllerFeature{}
 }

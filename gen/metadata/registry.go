@@ -11,11 +11,12 @@ import (
 
 // If this line does not compile, the version of the kgen module in go.mod is too
 // old for this code.
-const _ = codec.Generation3
+const _ = codec.Generation4
 
 // NewMetadataRecord returns a new metadata record with the given key, with all
 // fields set to their defaults. The error is [kwire.ErrUnknownKey] if there is
-// none, or [kwire.ErrUnsupportedVersion] if it has no versions any more.
+// none, or [kwire.ErrUnsupportedVersion] if all its versions have been
+// removed.
 func NewMetadataRecord(key int16) (kwire.Message, error) {
 	var m kwire.Message
 	switch key {

@@ -45,7 +45,7 @@ func (m *RemoveAccessControlEntryRecord) SetDefaults() { *m = RemoveAccessContro
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RemoveAccessControlEntryRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&removeAccessControlEntryRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&removeAccessControlEntryRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -65,7 +65,7 @@ func (m *RemoveAccessControlEntryRecord) Decode(src []byte, version int16) error
 
 // DecodeWith is like Decode but takes flags.
 func (m *RemoveAccessControlEntryRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&removeAccessControlEntryRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&removeAccessControlEntryRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

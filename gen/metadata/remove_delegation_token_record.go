@@ -44,7 +44,7 @@ func (m *RemoveDelegationTokenRecord) SetDefaults() { *m = RemoveDelegationToken
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RemoveDelegationTokenRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&removeDelegationTokenRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&removeDelegationTokenRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -64,7 +64,7 @@ func (m *RemoveDelegationTokenRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *RemoveDelegationTokenRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&removeDelegationTokenRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&removeDelegationTokenRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

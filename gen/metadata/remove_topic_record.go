@@ -41,7 +41,7 @@ func (m *RemoveTopicRecord) SetDefaults() { *m = RemoveTopicRecord{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RemoveTopicRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&removeTopicRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&removeTopicRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -61,7 +61,7 @@ func (m *RemoveTopicRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *RemoveTopicRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&removeTopicRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&removeTopicRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

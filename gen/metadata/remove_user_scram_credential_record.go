@@ -49,7 +49,7 @@ func (m *RemoveUserScramCredentialRecord) SetDefaults() { *m = RemoveUserScramCr
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RemoveUserScramCredentialRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&removeUserScramCredentialRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&removeUserScramCredentialRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -69,7 +69,7 @@ func (m *RemoveUserScramCredentialRecord) Decode(src []byte, version int16) erro
 
 // DecodeWith is like Decode but takes flags.
 func (m *RemoveUserScramCredentialRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&removeUserScramCredentialRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&removeUserScramCredentialRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

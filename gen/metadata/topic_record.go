@@ -45,7 +45,7 @@ func (m *TopicRecord) SetDefaults() { *m = TopicRecord{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *TopicRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&topicRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&topicRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -61,7 +61,7 @@ func (m *TopicRecord) Decode(src []byte, version int16) error { return m.DecodeW
 
 // DecodeWith is like Decode but takes flags.
 func (m *TopicRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&topicRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&topicRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -49,7 +49,7 @@ func (m *UnfenceBrokerRecord) SetDefaults() { *m = UnfenceBrokerRecord{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UnfenceBrokerRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&unfenceBrokerRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&unfenceBrokerRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -69,7 +69,7 @@ func (m *UnfenceBrokerRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *UnfenceBrokerRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&unfenceBrokerRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&unfenceBrokerRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

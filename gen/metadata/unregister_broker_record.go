@@ -48,7 +48,7 @@ func (m *UnregisterBrokerRecord) SetDefaults() { *m = UnregisterBrokerRecord{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UnregisterBrokerRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&unregisterBrokerRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&unregisterBrokerRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -68,7 +68,7 @@ func (m *UnregisterBrokerRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *UnregisterBrokerRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&unregisterBrokerRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&unregisterBrokerRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -47,7 +47,7 @@ func (m *UnregisterControllerRecord) SetDefaults() { *m = UnregisterControllerRe
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UnregisterControllerRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&unregisterControllerRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&unregisterControllerRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -67,7 +67,7 @@ func (m *UnregisterControllerRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *UnregisterControllerRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&unregisterControllerRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&unregisterControllerRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

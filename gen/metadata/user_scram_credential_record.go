@@ -71,7 +71,7 @@ func (m *UserScramCredentialRecord) SetDefaults() { *m = UserScramCredentialReco
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UserScramCredentialRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&userScramCredentialRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&userScramCredentialRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -86,10 +86,9 @@ func (m *UserScramCredentialRecord) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *UserScramCredentialRecord) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&userScramCredentialRecordInfo, version) {
+	if m == nil || version != 0 {
 		return nil, codec.Unsupported(&userScramCredentialRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -104,7 +103,7 @@ func (m *UserScramCredentialRecord) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *UserScramCredentialRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&userScramCredentialRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&userScramCredentialRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -18,6 +18,9 @@ import (
 // Version 1 adds VotedDirectoryId and drops ClusterId, AppliedOffset and
 // CurrentVoters (KIP-853).
 //
+// The zero value differs from the defaults in LeaderId, LeaderEpoch, VotedId
+// and CurrentVoters; see [NewQuorumStateData].
+//
 //	field             versions  wire type
 //	ClusterId         0         string
 //	LeaderId          0+        int32
@@ -71,6 +74,19 @@ type QuorumStateData struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// QuorumStateDataVoter is an element of QuorumStateData.CurrentVoters.
+//
+//	field    versions  wire type
+//	VoterId  0         int32
+type QuorumStateDataVoter struct {
+	// Node ID of a controller that has a vote.
+	//
+	// Versions 0.
+	VoterId int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewQuorumStateData returns a QuorumStateData with all fields set to their
 // defaults.
 //
@@ -106,7 +122,7 @@ func (m *QuorumStateData) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *QuorumStateData) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&quorumStateDataInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&quorumStateDataInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -126,7 +142,7 @@ func (m *QuorumStateData) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *QuorumStateData) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&quorumStateDataInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&quorumStateDataInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -134,6 +150,13 @@ func (m *QuorumStateData) DecodeWith(src []byte, version int16, flags kwire.Deco
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &quorumStateDataInfo, version)
 }
+
+// NewQuorumStateDataVoter returns a QuorumStateDataVoter with all fields set
+// to their defaults.
+func NewQuorumStateDataVoter() *QuorumStateDataVoter { return new(QuorumStateDataVoter) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *QuorumStateDataVoter) SetDefaults() { *m = QuorumStateDataVoter{} }
 
 func (m *QuorumStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version == 0 {
@@ -212,23 +235,3 @@ func (m *QuorumStateData) decode(d *codec.Decoder, b []byte, i int, version int1
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// QuorumStateDataVoter is an element of QuorumStateData.CurrentVoters.
-//
-//	field    versions  wire type
-//	VoterId  0         int32
-type QuorumStateDataVoter struct {
-	// Node ID of a controller that has a vote.
-	//
-	// Versions 0.
-	VoterId int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewQuorumStateDataVoter returns a QuorumStateDataVoter with all fields set
-// to their defaults.
-func NewQuorumStateDataVoter() *QuorumStateDataVoter { return new(QuorumStateDataVoter) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *QuorumStateDataVoter) SetDefaults() { *m = QuorumStateDataVoter{} }

@@ -19,6 +19,9 @@ import (
 // Kafka 4.2 adds the tagged field DeliveryCompleteCount to version 0
 // (KIP-1226).
 //
+// The zero value differs from the defaults in DeliveryCompleteCount; see
+// [NewShareSnapshotValue].
+//
 //	field                  versions  wire type
 //	SnapshotEpoch          0+        int32
 //	StateEpoch             0+        int32
@@ -64,6 +67,30 @@ type ShareSnapshotValue struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ShareSnapshotValueStateBatch is an element of
+// ShareSnapshotValue.StateBatches.
+//
+//	field          versions  wire type
+//	FirstOffset    0+        int64
+//	LastOffset     0+        int64
+//	DeliveryState  0+        int8
+//	DeliveryCount  0+        int16
+type ShareSnapshotValueStateBatch struct {
+	// First offset of a range of records with the same state.
+	FirstOffset int64
+
+	// Last offset of the range (inclusive).
+	LastOffset int64
+
+	// State of these records: 0 available, 2 acknowledged, 4 archived.
+	DeliveryState int8
+
+	// How often these records have been handed to a consumer so far.
+	DeliveryCount int16
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewShareSnapshotValue returns a ShareSnapshotValue with all fields set to
 // their defaults.
 func NewShareSnapshotValue() *ShareSnapshotValue {
@@ -93,7 +120,7 @@ func (m *ShareSnapshotValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareSnapshotValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareSnapshotValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&shareSnapshotValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -113,7 +140,7 @@ func (m *ShareSnapshotValue) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareSnapshotValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareSnapshotValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&shareSnapshotValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -121,6 +148,15 @@ func (m *ShareSnapshotValue) DecodeWith(src []byte, version int16, flags kwire.D
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &shareSnapshotValueInfo, version)
 }
+
+// NewShareSnapshotValueStateBatch returns a ShareSnapshotValueStateBatch with
+// all fields set to their defaults.
+func NewShareSnapshotValueStateBatch() *ShareSnapshotValueStateBatch {
+	return new(ShareSnapshotValueStateBatch)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareSnapshotValueStateBatch) SetDefaults() { *m = ShareSnapshotValueStateBatch{} }
 
 func (m *ShareSnapshotValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 36)
@@ -223,36 +259,3 @@ func (m *ShareSnapshotValue) decodeTags(d *codec.Decoder, b []byte, i int, versi
 	}
 	return t.End(d)
 }
-
-// ShareSnapshotValueStateBatch is an element of
-// ShareSnapshotValue.StateBatches.
-//
-//	field          versions  wire type
-//	FirstOffset    0+        int64
-//	LastOffset     0+        int64
-//	DeliveryState  0+        int8
-//	DeliveryCount  0+        int16
-type ShareSnapshotValueStateBatch struct {
-	// First offset of a range of records with the same state.
-	FirstOffset int64
-
-	// Last offset of the range (inclusive).
-	LastOffset int64
-
-	// State of these records: 0 available, 2 acknowledged, 4 archived.
-	DeliveryState int8
-
-	// How often these records have been handed to a consumer so far.
-	DeliveryCount int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareSnapshotValueStateBatch returns a ShareSnapshotValueStateBatch with
-// all fields set to their defaults.
-func NewShareSnapshotValueStateBatch() *ShareSnapshotValueStateBatch {
-	return new(ShareSnapshotValueStateBatch)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareSnapshotValueStateBatch) SetDefaults() { *m = ShareSnapshotValueStateBatch{} }

@@ -53,7 +53,7 @@ func (m *ShareUpdateKey) SetDefaults() { *m = ShareUpdateKey{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareUpdateKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareUpdateKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&shareUpdateKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -73,7 +73,7 @@ func (m *ShareUpdateKey) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareUpdateKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareUpdateKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&shareUpdateKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -17,6 +17,9 @@ import (
 // Kafka 4.2 adds the tagged field DeliveryCompleteCount to version 0
 // (KIP-1226).
 //
+// The zero value differs from the defaults in DeliveryCompleteCount; see
+// [NewShareUpdateValue].
+//
 //	field                  versions  wire type
 //	SnapshotEpoch          0+        int32
 //	LeaderEpoch            0+        int32
@@ -41,6 +44,29 @@ type ShareUpdateValue struct {
 
 	// Ranges of records whose state has changed; other records keep theirs.
 	StateBatches []ShareUpdateValueStateBatch
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// ShareUpdateValueStateBatch is an element of ShareUpdateValue.StateBatches.
+//
+//	field          versions  wire type
+//	FirstOffset    0+        int64
+//	LastOffset     0+        int64
+//	DeliveryState  0+        int8
+//	DeliveryCount  0+        int16
+type ShareUpdateValueStateBatch struct {
+	// First offset of a range of records with the same state.
+	FirstOffset int64
+
+	// Last offset of the range (inclusive).
+	LastOffset int64
+
+	// State of these records: 0 available, 2 acknowledged, 4 archived.
+	DeliveryState int8
+
+	// How often these records have been handed to a consumer so far.
+	DeliveryCount int16
 
 	UnknownTags kwire.Tags // not in the schema
 }
@@ -74,7 +100,7 @@ func (m *ShareUpdateValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareUpdateValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&shareUpdateValueInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&shareUpdateValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -94,7 +120,7 @@ func (m *ShareUpdateValue) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ShareUpdateValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&shareUpdateValueInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&shareUpdateValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -102,6 +128,15 @@ func (m *ShareUpdateValue) DecodeWith(src []byte, version int16, flags kwire.Dec
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &shareUpdateValueInfo, version)
 }
+
+// NewShareUpdateValueStateBatch returns a ShareUpdateValueStateBatch with all
+// fields set to their defaults.
+func NewShareUpdateValueStateBatch() *ShareUpdateValueStateBatch {
+	return new(ShareUpdateValueStateBatch)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ShareUpdateValueStateBatch) SetDefaults() { *m = ShareUpdateValueStateBatch{} }
 
 func (m *ShareUpdateValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 16)
@@ -198,35 +233,3 @@ func (m *ShareUpdateValue) decodeTags(d *codec.Decoder, b []byte, i int, version
 	}
 	return t.End(d)
 }
-
-// ShareUpdateValueStateBatch is an element of ShareUpdateValue.StateBatches.
-//
-//	field          versions  wire type
-//	FirstOffset    0+        int64
-//	LastOffset     0+        int64
-//	DeliveryState  0+        int8
-//	DeliveryCount  0+        int16
-type ShareUpdateValueStateBatch struct {
-	// First offset of a range of records with the same state.
-	FirstOffset int64
-
-	// Last offset of the range (inclusive).
-	LastOffset int64
-
-	// State of these records: 0 available, 2 acknowledged, 4 archived.
-	DeliveryState int8
-
-	// How often these records have been handed to a consumer so far.
-	DeliveryCount int16
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewShareUpdateValueStateBatch returns a ShareUpdateValueStateBatch with all
-// fields set to their defaults.
-func NewShareUpdateValueStateBatch() *ShareUpdateValueStateBatch {
-	return new(ShareUpdateValueStateBatch)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ShareUpdateValueStateBatch) SetDefaults() { *m = ShareUpdateValueStateBatch{} }

@@ -30,6 +30,49 @@ type ProducerSnapshot struct {
 	ProducerEntries []ProducerSnapshotProducerEntry
 }
 
+// ProducerSnapshotProducerEntry is an element of
+// ProducerSnapshot.ProducerEntries.
+//
+//	field                  versions  wire type
+//	ProducerId             1+        int64
+//	Epoch                  1+        int16
+//	LastSequence           1+        int32
+//	LastOffset             1+        int64
+//	OffsetDelta            1+        int32
+//	Timestamp              1+        int64
+//	CoordinatorEpoch       1+        int32
+//	CurrentTxnFirstOffset  1+        int64
+type ProducerSnapshotProducerEntry struct {
+	// Producer ID that the entry is about (KIP-98).
+	ProducerId int64
+
+	// Latest epoch that the partition has seen of the producer.
+	Epoch int16
+
+	// Sequence number of the last record that the producer wrote; -1 when its
+	// state comes from a transaction marker alone.
+	LastSequence int32
+
+	// Offset of the last record that the producer wrote; -1 when it has none.
+	LastOffset int64
+
+	// Number of records in the last batch minus 1. LastSequence minus this
+	// value is the first sequence number of the batch.
+	OffsetDelta int32
+
+	// Largest timestamp of what the producer wrote last, in milliseconds since
+	// the Unix epoch.
+	Timestamp int64
+
+	// Epoch of the transaction coordinator that wrote the latest marker; -1
+	// when there was none. Markers of a lower epoch are rejected.
+	CoordinatorEpoch int32
+
+	// Offset at which the producer's open transaction starts; -1 when none is
+	// open.
+	CurrentTxnFirstOffset int64
+}
+
 // NewProducerSnapshot returns a ProducerSnapshot with all fields set to their
 // defaults.
 func NewProducerSnapshot() *ProducerSnapshot { return new(ProducerSnapshot) }
@@ -51,7 +94,7 @@ func (m *ProducerSnapshot) SetDefaults() { *m = ProducerSnapshot{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ProducerSnapshot) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&producerSnapshotInfo, version) {
+	if m == nil || version != 1 {
 		return dst, codec.Unsupported(&producerSnapshotInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -71,7 +114,7 @@ func (m *ProducerSnapshot) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ProducerSnapshot) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&producerSnapshotInfo, version) {
+	if m == nil || version != 1 {
 		return codec.Unsupported(&producerSnapshotInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -79,6 +122,15 @@ func (m *ProducerSnapshot) DecodeWith(src []byte, version int16, flags kwire.Dec
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &producerSnapshotInfo, version)
 }
+
+// NewProducerSnapshotProducerEntry returns a ProducerSnapshotProducerEntry
+// with all fields set to their defaults.
+func NewProducerSnapshotProducerEntry() *ProducerSnapshotProducerEntry {
+	return new(ProducerSnapshotProducerEntry)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ProducerSnapshotProducerEntry) SetDefaults() { *m = ProducerSnapshotProducerEntry{} }
 
 func (m *ProducerSnapshot) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, m.Crc)
@@ -124,55 +176,3 @@ func (m *ProducerSnapshot) decode(d *codec.Decoder, b []byte, i int, version int
 	}
 	return i
 }
-
-// ProducerSnapshotProducerEntry is an element of
-// ProducerSnapshot.ProducerEntries.
-//
-//	field                  versions  wire type
-//	ProducerId             1+        int64
-//	Epoch                  1+        int16
-//	LastSequence           1+        int32
-//	LastOffset             1+        int64
-//	OffsetDelta            1+        int32
-//	Timestamp              1+        int64
-//	CoordinatorEpoch       1+        int32
-//	CurrentTxnFirstOffset  1+        int64
-type ProducerSnapshotProducerEntry struct {
-	// Producer ID that the entry is about (KIP-98).
-	ProducerId int64
-
-	// Latest epoch that the partition has seen of the producer.
-	Epoch int16
-
-	// Sequence number of the last record that the producer wrote; -1 when its
-	// state comes from a transaction marker alone.
-	LastSequence int32
-
-	// Offset of the last record that the producer wrote; -1 when it has none.
-	LastOffset int64
-
-	// Number of records in the last batch minus 1. LastSequence minus this
-	// value is the first sequence number of the batch.
-	OffsetDelta int32
-
-	// Largest timestamp of what the producer wrote last, in milliseconds since
-	// the Unix epoch.
-	Timestamp int64
-
-	// Epoch of the transaction coordinator that wrote the latest marker; -1
-	// when there was none. Markers of a lower epoch are rejected.
-	CoordinatorEpoch int32
-
-	// Offset at which the producer's open transaction starts; -1 when none is
-	// open.
-	CurrentTxnFirstOffset int64
-}
-
-// NewProducerSnapshotProducerEntry returns a ProducerSnapshotProducerEntry
-// with all fields set to their defaults.
-func NewProducerSnapshotProducerEntry() *ProducerSnapshotProducerEntry {
-	return new(ProducerSnapshotProducerEntry)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ProducerSnapshotProducerEntry) SetDefaults() { *m = ProducerSnapshotProducerEntry{} }

@@ -72,6 +72,59 @@ type RemoteLogSegmentMetadataRecord struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry is the type of
+// RemoteLogSegmentMetadataRecord.RemoteLogSegmentId.
+//
+//	field             versions  wire type
+//	TopicIdPartition  0+        TopicIdPartitionEntry
+//	Id                0+        uuid
+type RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry struct {
+	// Partition whose log the segment is a part of.
+	TopicIdPartition RemoteLogSegmentMetadataRecordTopicIdPartitionEntry
+
+	// UUID of the segment in remote storage, new for each attempt to copy one.
+	Id kwire.UUID
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// RemoteLogSegmentMetadataRecordTopicIdPartitionEntry is the type of
+// RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry.TopicIdPartition.
+//
+//	field      versions  wire type
+//	Name       0+        string
+//	Id         0+        uuid
+//	Partition  0+        int32
+type RemoteLogSegmentMetadataRecordTopicIdPartitionEntry struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	Id kwire.UUID
+
+	// Partition number within the topic, counted from 0.
+	Partition int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry is an element of
+// RemoteLogSegmentMetadataRecord.SegmentLeaderEpochs.
+//
+//	field        versions  wire type
+//	LeaderEpoch  0+        int32
+//	Offset       0+        int64
+type RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry struct {
+	// Leader epoch under which the records from Offset on were written.
+	LeaderEpoch int32
+
+	// First offset in the segment that belongs to LeaderEpoch.
+	Offset int64
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewRemoteLogSegmentMetadataRecord returns a RemoteLogSegmentMetadataRecord
 // with all fields set to their defaults.
 func NewRemoteLogSegmentMetadataRecord() *RemoteLogSegmentMetadataRecord {
@@ -95,7 +148,7 @@ func (m *RemoteLogSegmentMetadataRecord) SetDefaults() { *m = RemoteLogSegmentMe
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RemoteLogSegmentMetadataRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&remoteLogSegmentMetadataRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&remoteLogSegmentMetadataRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -110,10 +163,9 @@ func (m *RemoteLogSegmentMetadataRecord) EncodedSize(version int16) (int, error)
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *RemoteLogSegmentMetadataRecord) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&remoteLogSegmentMetadataRecordInfo, version) {
+	if m == nil || version != 0 {
 		return nil, codec.Unsupported(&remoteLogSegmentMetadataRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -128,13 +180,49 @@ func (m *RemoteLogSegmentMetadataRecord) Decode(src []byte, version int16) error
 
 // DecodeWith is like Decode but takes flags.
 func (m *RemoteLogSegmentMetadataRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&remoteLogSegmentMetadataRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&remoteLogSegmentMetadataRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &remoteLogSegmentMetadataRecordInfo, version)
+}
+
+// NewRemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry returns a
+// RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry with all fields set to
+// their defaults.
+func NewRemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry() *RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry {
+	return new(RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry) SetDefaults() {
+	*m = RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry{}
+}
+
+// NewRemoteLogSegmentMetadataRecordTopicIdPartitionEntry returns a
+// RemoteLogSegmentMetadataRecordTopicIdPartitionEntry with all fields set to
+// their defaults.
+func NewRemoteLogSegmentMetadataRecordTopicIdPartitionEntry() *RemoteLogSegmentMetadataRecordTopicIdPartitionEntry {
+	return new(RemoteLogSegmentMetadataRecordTopicIdPartitionEntry)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *RemoteLogSegmentMetadataRecordTopicIdPartitionEntry) SetDefaults() {
+	*m = RemoteLogSegmentMetadataRecordTopicIdPartitionEntry{}
+}
+
+// NewRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry returns a
+// RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry with all fields set to
+// their defaults.
+func NewRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry() *RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry {
+	return new(RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry) SetDefaults() {
+	*m = RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry{}
 }
 
 func (m *RemoteLogSegmentMetadataRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -244,34 +332,6 @@ func (m *RemoteLogSegmentMetadataRecord) decodeTags(d *codec.Decoder, b []byte, 
 	return t.End(d)
 }
 
-// RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry is the type of
-// RemoteLogSegmentMetadataRecord.RemoteLogSegmentId.
-//
-//	field             versions  wire type
-//	TopicIdPartition  0+        TopicIdPartitionEntry
-//	Id                0+        uuid
-type RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry struct {
-	// Partition whose log the segment is a part of.
-	TopicIdPartition RemoteLogSegmentMetadataRecordTopicIdPartitionEntry
-
-	// UUID of the segment in remote storage, new for each attempt to copy one.
-	Id kwire.UUID
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewRemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry returns a
-// RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry with all fields set to
-// their defaults.
-func NewRemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry() *RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry {
-	return new(RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry) SetDefaults() {
-	*m = RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry{}
-}
-
 func (m *RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.InField(m.TopicIdPartition.encode(e, b, version), "TopicIdPartition")
 	b = append(b, m.Id[:]...)
@@ -282,39 +342,6 @@ func (m *RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry) decode(d *codec.
 	i = d.InField(m.TopicIdPartition.decode(d, b, i, version), "TopicIdPartition")
 	m.Id, i = d.UUID(b, i, "Id")
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// RemoteLogSegmentMetadataRecordTopicIdPartitionEntry is the type of
-// RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry.TopicIdPartition.
-//
-//	field      versions  wire type
-//	Name       0+        string
-//	Id         0+        uuid
-//	Partition  0+        int32
-type RemoteLogSegmentMetadataRecordTopicIdPartitionEntry struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	Id kwire.UUID
-
-	// Partition number within the topic, counted from 0.
-	Partition int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewRemoteLogSegmentMetadataRecordTopicIdPartitionEntry returns a
-// RemoteLogSegmentMetadataRecordTopicIdPartitionEntry with all fields set to
-// their defaults.
-func NewRemoteLogSegmentMetadataRecordTopicIdPartitionEntry() *RemoteLogSegmentMetadataRecordTopicIdPartitionEntry {
-	return new(RemoteLogSegmentMetadataRecordTopicIdPartitionEntry)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *RemoteLogSegmentMetadataRecordTopicIdPartitionEntry) SetDefaults() {
-	*m = RemoteLogSegmentMetadataRecordTopicIdPartitionEntry{}
 }
 
 func (m *RemoteLogSegmentMetadataRecordTopicIdPartitionEntry) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -331,32 +358,4 @@ func (m *RemoteLogSegmentMetadataRecordTopicIdPartitionEntry) decode(d *codec.De
 	m.Id, i = d.UUID(b, i, "Id")
 	m.Partition, i = d.Int32(b, i, "Partition")
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry is an element of
-// RemoteLogSegmentMetadataRecord.SegmentLeaderEpochs.
-//
-//	field        versions  wire type
-//	LeaderEpoch  0+        int32
-//	Offset       0+        int64
-type RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry struct {
-	// Leader epoch under which the records from Offset on were written.
-	LeaderEpoch int32
-
-	// First offset in the segment that belongs to LeaderEpoch.
-	Offset int64
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry returns a
-// RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry with all fields set to
-// their defaults.
-func NewRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry() *RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry {
-	return new(RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry) SetDefaults() {
-	*m = RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry{}
 }

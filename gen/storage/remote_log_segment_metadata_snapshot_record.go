@@ -74,6 +74,22 @@ type RemoteLogSegmentMetadataSnapshotRecord struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry is an element
+// of RemoteLogSegmentMetadataSnapshotRecord.SegmentLeaderEpochs.
+//
+//	field        versions  wire type
+//	LeaderEpoch  0+        int32
+//	Offset       0+        int64
+type RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry struct {
+	// Leader epoch under which the records from Offset on were written.
+	LeaderEpoch int32
+
+	// First offset in the segment that belongs to LeaderEpoch.
+	Offset int64
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewRemoteLogSegmentMetadataSnapshotRecord returns a
 // RemoteLogSegmentMetadataSnapshotRecord with all fields set to their
 // defaults.
@@ -102,7 +118,7 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RemoteLogSegmentMetadataSnapshotRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&remoteLogSegmentMetadataSnapshotRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&remoteLogSegmentMetadataSnapshotRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -117,10 +133,9 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) EncodedSize(version int16) (int
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *RemoteLogSegmentMetadataSnapshotRecord) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&remoteLogSegmentMetadataSnapshotRecordInfo, version) {
+	if m == nil || version != 0 {
 		return nil, codec.Unsupported(&remoteLogSegmentMetadataSnapshotRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -135,13 +150,25 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) Decode(src []byte, version int1
 
 // DecodeWith is like Decode but takes flags.
 func (m *RemoteLogSegmentMetadataSnapshotRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&remoteLogSegmentMetadataSnapshotRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&remoteLogSegmentMetadataSnapshotRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &remoteLogSegmentMetadataSnapshotRecordInfo, version)
+}
+
+// NewRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry returns a
+// RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry with all
+// fields set to their defaults.
+func NewRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry() *RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry {
+	return new(RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry) SetDefaults() {
+	*m = RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry{}
 }
 
 func (m *RemoteLogSegmentMetadataSnapshotRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -246,32 +273,4 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) decodeTags(d *codec.Decoder, b 
 		m.TxnIndexEmpty = false
 	}
 	return t.End(d)
-}
-
-// RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry is an element
-// of RemoteLogSegmentMetadataSnapshotRecord.SegmentLeaderEpochs.
-//
-//	field        versions  wire type
-//	LeaderEpoch  0+        int32
-//	Offset       0+        int64
-type RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry struct {
-	// Leader epoch under which the records from Offset on were written.
-	LeaderEpoch int32
-
-	// First offset in the segment that belongs to LeaderEpoch.
-	Offset int64
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry returns a
-// RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry with all
-// fields set to their defaults.
-func NewRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry() *RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry {
-	return new(RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry) SetDefaults() {
-	*m = RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry{}
 }

@@ -45,6 +45,44 @@ type RemoteLogSegmentMetadataUpdateRecord struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry is the type of
+// RemoteLogSegmentMetadataUpdateRecord.RemoteLogSegmentId.
+//
+//	field             versions  wire type
+//	TopicIdPartition  0+        TopicIdPartitionEntry
+//	Id                0+        uuid
+type RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry struct {
+	// Partition whose log the segment is a part of.
+	TopicIdPartition RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry
+
+	// UUID of the segment, from the RemoteLogSegmentMetadataRecord that
+	// announced it.
+	Id kwire.UUID
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry is the type of
+// RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry.TopicIdPartition.
+//
+//	field      versions  wire type
+//	Name       0+        string
+//	Id         0+        uuid
+//	Partition  0+        int32
+type RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	Id kwire.UUID
+
+	// Partition number within the topic, counted from 0.
+	Partition int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewRemoteLogSegmentMetadataUpdateRecord returns a
 // RemoteLogSegmentMetadataUpdateRecord with all fields set to their defaults.
 func NewRemoteLogSegmentMetadataUpdateRecord() *RemoteLogSegmentMetadataUpdateRecord {
@@ -72,7 +110,7 @@ func (m *RemoteLogSegmentMetadataUpdateRecord) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RemoteLogSegmentMetadataUpdateRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&remoteLogSegmentMetadataUpdateRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&remoteLogSegmentMetadataUpdateRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -87,10 +125,9 @@ func (m *RemoteLogSegmentMetadataUpdateRecord) EncodedSize(version int16) (int, 
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *RemoteLogSegmentMetadataUpdateRecord) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&remoteLogSegmentMetadataUpdateRecordInfo, version) {
+	if m == nil || version != 0 {
 		return nil, codec.Unsupported(&remoteLogSegmentMetadataUpdateRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -105,13 +142,37 @@ func (m *RemoteLogSegmentMetadataUpdateRecord) Decode(src []byte, version int16)
 
 // DecodeWith is like Decode but takes flags.
 func (m *RemoteLogSegmentMetadataUpdateRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&remoteLogSegmentMetadataUpdateRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&remoteLogSegmentMetadataUpdateRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &remoteLogSegmentMetadataUpdateRecordInfo, version)
+}
+
+// NewRemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry returns a
+// RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry with all fields
+// set to their defaults.
+func NewRemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry() *RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry {
+	return new(RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry) SetDefaults() {
+	*m = RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry{}
+}
+
+// NewRemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry returns a
+// RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry with all fields
+// set to their defaults.
+func NewRemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry() *RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry {
+	return new(RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry) SetDefaults() {
+	*m = RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry{}
 }
 
 func (m *RemoteLogSegmentMetadataUpdateRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -134,35 +195,6 @@ func (m *RemoteLogSegmentMetadataUpdateRecord) decode(d *codec.Decoder, b []byte
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry is the type of
-// RemoteLogSegmentMetadataUpdateRecord.RemoteLogSegmentId.
-//
-//	field             versions  wire type
-//	TopicIdPartition  0+        TopicIdPartitionEntry
-//	Id                0+        uuid
-type RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry struct {
-	// Partition whose log the segment is a part of.
-	TopicIdPartition RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry
-
-	// UUID of the segment, from the RemoteLogSegmentMetadataRecord that
-	// announced it.
-	Id kwire.UUID
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewRemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry returns a
-// RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry with all fields
-// set to their defaults.
-func NewRemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry() *RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry {
-	return new(RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry) SetDefaults() {
-	*m = RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry{}
-}
-
 func (m *RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.InField(m.TopicIdPartition.encode(e, b, version), "TopicIdPartition")
 	b = append(b, m.Id[:]...)
@@ -173,39 +205,6 @@ func (m *RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry) decode(d *
 	i = d.InField(m.TopicIdPartition.decode(d, b, i, version), "TopicIdPartition")
 	m.Id, i = d.UUID(b, i, "Id")
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry is the type of
-// RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry.TopicIdPartition.
-//
-//	field      versions  wire type
-//	Name       0+        string
-//	Id         0+        uuid
-//	Partition  0+        int32
-type RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	Id kwire.UUID
-
-	// Partition number within the topic, counted from 0.
-	Partition int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewRemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry returns a
-// RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry with all fields
-// set to their defaults.
-func NewRemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry() *RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry {
-	return new(RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry) SetDefaults() {
-	*m = RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry{}
 }
 
 func (m *RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry) encode(e *codec.Encoder, b []byte, version int16) []byte {

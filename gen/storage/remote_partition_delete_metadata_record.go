@@ -38,6 +38,27 @@ type RemotePartitionDeleteMetadataRecord struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry is the type of
+// RemotePartitionDeleteMetadataRecord.TopicIdPartition.
+//
+//	field      versions  wire type
+//	Name       0+        string
+//	Id         0+        uuid
+//	Partition  0+        int32
+type RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// UUID of the topic; a topic that is deleted and created again gets a new
+	// one (KIP-516).
+	Id kwire.UUID
+
+	// Partition number within the topic, counted from 0.
+	Partition int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewRemotePartitionDeleteMetadataRecord returns a
 // RemotePartitionDeleteMetadataRecord with all fields set to their defaults.
 func NewRemotePartitionDeleteMetadataRecord() *RemotePartitionDeleteMetadataRecord {
@@ -65,7 +86,7 @@ func (m *RemotePartitionDeleteMetadataRecord) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RemotePartitionDeleteMetadataRecord) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&remotePartitionDeleteMetadataRecordInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&remotePartitionDeleteMetadataRecordInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -85,13 +106,25 @@ func (m *RemotePartitionDeleteMetadataRecord) Decode(src []byte, version int16) 
 
 // DecodeWith is like Decode but takes flags.
 func (m *RemotePartitionDeleteMetadataRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&remotePartitionDeleteMetadataRecordInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&remotePartitionDeleteMetadataRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &remotePartitionDeleteMetadataRecordInfo, version)
+}
+
+// NewRemotePartitionDeleteMetadataRecordTopicIdPartitionEntry returns a
+// RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry with all fields set
+// to their defaults.
+func NewRemotePartitionDeleteMetadataRecordTopicIdPartitionEntry() *RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry {
+	return new(RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry) SetDefaults() {
+	*m = RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry{}
 }
 
 func (m *RemotePartitionDeleteMetadataRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -110,39 +143,6 @@ func (m *RemotePartitionDeleteMetadataRecord) decode(d *codec.Decoder, b []byte,
 	m.EventTimestampMs, i = d.Int64(b, i, "EventTimestampMs")
 	m.RemotePartitionDeleteState, i = d.Int8(b, i, "RemotePartitionDeleteState")
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry is the type of
-// RemotePartitionDeleteMetadataRecord.TopicIdPartition.
-//
-//	field      versions  wire type
-//	Name       0+        string
-//	Id         0+        uuid
-//	Partition  0+        int32
-type RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// UUID of the topic; a topic that is deleted and created again gets a new
-	// one (KIP-516).
-	Id kwire.UUID
-
-	// Partition number within the topic, counted from 0.
-	Partition int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewRemotePartitionDeleteMetadataRecordTopicIdPartitionEntry returns a
-// RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry with all fields set
-// to their defaults.
-func NewRemotePartitionDeleteMetadataRecordTopicIdPartitionEntry() *RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry {
-	return new(RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry) SetDefaults() {
-	*m = RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry{}
 }
 
 func (m *RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry) encode(e *codec.Encoder, b []byte, version int16) []byte {

@@ -42,6 +42,9 @@ import (
 //
 // Version 11 adds clientTags for rack-aware standby tasks (KIP-708).
 //
+// The zero value differs from the defaults in LatestSupportedVersion; see
+// [NewSubscriptionInfoData].
+//
 //	field                   versions  wire type
 //	version                 1+        int32
 //	latestSupportedVersion  3+        int32
@@ -109,6 +112,102 @@ type SubscriptionInfoData struct {
 	ClientTags []SubscriptionInfoDataClientTag
 }
 
+// SubscriptionInfoDataTaskId is an element of SubscriptionInfoData.PrevTasks,
+// and an element of SubscriptionInfoData.StandbyTasks.
+//
+//	field         versions  wire type
+//	topicGroupId  1-6       int32
+//	partition     1-6       int32
+type SubscriptionInfoDataTaskId struct {
+	// Number of the subtopology that the task belongs to.
+	//
+	// Versions 1-6.
+	TopicGroupId int32
+
+	// Partition number of the input topics that the task reads.
+	//
+	// Versions 1-6.
+	Partition int32
+}
+
+// SubscriptionInfoDataTaskOffsetSum is an element of
+// SubscriptionInfoData.TaskOffsetSums.
+//
+// The zero value differs from the defaults in NamedTopology; see
+// [NewSubscriptionInfoDataTaskOffsetSum].
+//
+//	field                 versions  wire type
+//	topicGroupId          7+        int32
+//	partition             10+       int32
+//	offsetSum             10+       int64
+//	namedTopology         10+       string, nullable
+//	partitionToOffsetSum  7-9       []PartitionToOffsetSum
+type SubscriptionInfoDataTaskOffsetSum struct {
+	// Number of the subtopology that the entry is about.
+	//
+	// Versions 7+.
+	TopicGroupId int32
+
+	// Partition number of the input topics that the task reads.
+	//
+	// Versions 10+.
+	Partition int32
+
+	// Sum of the offsets in the changelogs of the task's state; -2 for a task
+	// that runs as active, -3 when the sum is unknown.
+	//
+	// Versions 10+.
+	OffsetSum int64
+
+	// Name of the topology that the task belongs to when an application runs
+	// several; null when topologies have no names.
+	//
+	// Versions 10+, can be null, default "".
+	NamedTopology kwire.NullString
+
+	// Sums for the tasks of this subtopology, one entry per partition.
+	//
+	// Versions 7-9.
+	PartitionToOffsetSum []SubscriptionInfoDataPartitionToOffsetSum
+}
+
+// SubscriptionInfoDataPartitionToOffsetSum is an element of
+// SubscriptionInfoDataTaskOffsetSum.PartitionToOffsetSum.
+//
+//	field      versions  wire type
+//	partition  7-9       int32
+//	offsetSum  7-9       int64
+type SubscriptionInfoDataPartitionToOffsetSum struct {
+	// Partition number of the input topics that the task reads.
+	//
+	// Versions 7-9.
+	Partition int32
+
+	// Sum of the offsets in the changelogs of the task's state; -2 for a task
+	// that runs as active, -3 when the sum is unknown.
+	//
+	// Versions 7-9.
+	OffsetSum int64
+}
+
+// SubscriptionInfoDataClientTag is an element of
+// SubscriptionInfoData.ClientTags.
+//
+//	field  versions  wire type
+//	key    11+       bytes
+//	value  11+       bytes
+type SubscriptionInfoDataClientTag struct {
+	// Tag name as UTF-8 text, for instance zone or cluster.
+	//
+	// Versions 11+.
+	Key []byte
+
+	// Value of the tag, as UTF-8 text.
+	//
+	// Versions 11+.
+	Value []byte
+}
+
 // NewSubscriptionInfoData returns a SubscriptionInfoData with all fields set
 // to their defaults.
 func NewSubscriptionInfoData() *SubscriptionInfoData {
@@ -138,7 +237,7 @@ func (m *SubscriptionInfoData) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *SubscriptionInfoData) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&subscriptionInfoDataInfo, version) {
+	if m == nil || version < 1 || version > 11 {
 		return dst, codec.Unsupported(&subscriptionInfoDataInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -153,10 +252,9 @@ func (m *SubscriptionInfoData) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *SubscriptionInfoData) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&subscriptionInfoDataInfo, version) {
+	if m == nil || version < 1 || version > 11 {
 		return nil, codec.Unsupported(&subscriptionInfoDataInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -171,7 +269,7 @@ func (m *SubscriptionInfoData) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *SubscriptionInfoData) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&subscriptionInfoDataInfo, version) {
+	if m == nil || version < 1 || version > 11 {
 		return codec.Unsupported(&subscriptionInfoDataInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -181,7 +279,52 @@ func (m *SubscriptionInfoData) DecodeWith(src []byte, version int16, flags kwire
 	return d.End(src, i, &subscriptionInfoDataInfo, version)
 }
 
-// subscriptionInfoDataSlabs allocates the slices inside array elements, many at once.
+// NewSubscriptionInfoDataTaskId returns a SubscriptionInfoDataTaskId with all
+// fields set to their defaults.
+func NewSubscriptionInfoDataTaskId() *SubscriptionInfoDataTaskId {
+	return new(SubscriptionInfoDataTaskId)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *SubscriptionInfoDataTaskId) SetDefaults() { *m = SubscriptionInfoDataTaskId{} }
+
+// NewSubscriptionInfoDataTaskOffsetSum returns a
+// SubscriptionInfoDataTaskOffsetSum with all fields set to their defaults.
+func NewSubscriptionInfoDataTaskOffsetSum() *SubscriptionInfoDataTaskOffsetSum {
+	m := new(SubscriptionInfoDataTaskOffsetSum)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *SubscriptionInfoDataTaskOffsetSum) SetDefaults() {
+	*m = SubscriptionInfoDataTaskOffsetSum{
+		NamedTopology: kwire.StringOf(""),
+	}
+}
+
+// NewSubscriptionInfoDataPartitionToOffsetSum returns a
+// SubscriptionInfoDataPartitionToOffsetSum with all fields set to their
+// defaults.
+func NewSubscriptionInfoDataPartitionToOffsetSum() *SubscriptionInfoDataPartitionToOffsetSum {
+	return new(SubscriptionInfoDataPartitionToOffsetSum)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *SubscriptionInfoDataPartitionToOffsetSum) SetDefaults() {
+	*m = SubscriptionInfoDataPartitionToOffsetSum{}
+}
+
+// NewSubscriptionInfoDataClientTag returns a SubscriptionInfoDataClientTag
+// with all fields set to their defaults.
+func NewSubscriptionInfoDataClientTag() *SubscriptionInfoDataClientTag {
+	return new(SubscriptionInfoDataClientTag)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *SubscriptionInfoDataClientTag) SetDefaults() { *m = SubscriptionInfoDataClientTag{} }
+
+// subscriptionInfoDataSlabs batches the allocations of nested slices.
 type subscriptionInfoDataSlabs struct {
 	subscriptionInfoDataPartitionToOffsetSumList codec.Slab[SubscriptionInfoDataPartitionToOffsetSum]
 }
@@ -306,6 +449,8 @@ func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 4, "taskOffsetSums")
 		if n > cap(m.TaskOffsetSums) || m.TaskOffsetSums == nil {
 			m.TaskOffsetSums = make([]SubscriptionInfoDataTaskOffsetSum, n)
+		} else if n > len(m.TaskOffsetSums) {
+			clear(m.TaskOffsetSums[len(m.TaskOffsetSums):n])
 		}
 		m.TaskOffsetSums = m.TaskOffsetSums[:n]
 		for j := range m.TaskOffsetSums {
@@ -346,33 +491,6 @@ func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version
 	return i
 }
 
-// SubscriptionInfoDataTaskId is an element of SubscriptionInfoData.PrevTasks,
-// and an element of SubscriptionInfoData.StandbyTasks.
-//
-//	field         versions  wire type
-//	topicGroupId  1-6       int32
-//	partition     1-6       int32
-type SubscriptionInfoDataTaskId struct {
-	// Number of the subtopology that the task belongs to.
-	//
-	// Versions 1-6.
-	TopicGroupId int32
-
-	// Partition number of the input topics that the task reads.
-	//
-	// Versions 1-6.
-	Partition int32
-}
-
-// NewSubscriptionInfoDataTaskId returns a SubscriptionInfoDataTaskId with all
-// fields set to their defaults.
-func NewSubscriptionInfoDataTaskId() *SubscriptionInfoDataTaskId {
-	return new(SubscriptionInfoDataTaskId)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *SubscriptionInfoDataTaskId) SetDefaults() { *m = SubscriptionInfoDataTaskId{} }
-
 func (m *SubscriptionInfoDataTaskId) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 8)
 	p := b[len(b)-8:]
@@ -392,59 +510,6 @@ func (m *SubscriptionInfoDataTaskId) decode(d *codec.Decoder, b []byte, i int, v
 	return i
 }
 
-// SubscriptionInfoDataTaskOffsetSum is an element of
-// SubscriptionInfoData.TaskOffsetSums.
-//
-//	field                 versions  wire type
-//	topicGroupId          7+        int32
-//	partition             10+       int32
-//	offsetSum             10+       int64
-//	namedTopology         10+       string, nullable
-//	partitionToOffsetSum  7-9       []PartitionToOffsetSum
-type SubscriptionInfoDataTaskOffsetSum struct {
-	// Number of the subtopology that the entry is about.
-	//
-	// Versions 7+.
-	TopicGroupId int32
-
-	// Partition number of the input topics that the task reads.
-	//
-	// Versions 10+.
-	Partition int32
-
-	// Sum of the offsets in the changelogs of the task's state; -2 for a task
-	// that runs as active, -3 when the sum is unknown.
-	//
-	// Versions 10+.
-	OffsetSum int64
-
-	// Name of the topology that the task belongs to when an application runs
-	// several; null when topologies have no names.
-	//
-	// Versions 10+, can be null, default "".
-	NamedTopology kwire.NullString
-
-	// Sums for the tasks of this subtopology, one entry per partition.
-	//
-	// Versions 7-9.
-	PartitionToOffsetSum []SubscriptionInfoDataPartitionToOffsetSum
-}
-
-// NewSubscriptionInfoDataTaskOffsetSum returns a
-// SubscriptionInfoDataTaskOffsetSum with all fields set to their defaults.
-func NewSubscriptionInfoDataTaskOffsetSum() *SubscriptionInfoDataTaskOffsetSum {
-	m := new(SubscriptionInfoDataTaskOffsetSum)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *SubscriptionInfoDataTaskOffsetSum) SetDefaults() {
-	*m = SubscriptionInfoDataTaskOffsetSum{
-		NamedTopology: kwire.StringOf(""),
-	}
-}
-
 func (m *SubscriptionInfoDataTaskOffsetSum) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TopicGroupId))
 	if version >= 10 {
@@ -452,7 +517,7 @@ func (m *SubscriptionInfoDataTaskOffsetSum) encode(e *codec.Encoder, b []byte, v
 		p := b[len(b)-12:]
 		binary.BigEndian.PutUint32(p, uint32(m.Partition))
 		binary.BigEndian.PutUint64(p[4:], uint64(m.OffsetSum))
-		b = append(e.ClassicStringLen(b, codec.NullStringLen(m.NamedTopology), "namedTopology"), m.NamedTopology.Value...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.NamedTopology), "namedTopology"), m.NamedTopology)
 		e.Absent(len(m.PartitionToOffsetSum) != 0, "partitionToOffsetSum")
 	} else {
 		e.Absent(m.Partition != 0, "partition")
@@ -512,61 +577,3 @@ func (m *SubscriptionInfoDataTaskOffsetSum) decode(d *codec.Decoder, b []byte, i
 	}
 	return i
 }
-
-// SubscriptionInfoDataPartitionToOffsetSum is an element of
-// SubscriptionInfoDataTaskOffsetSum.PartitionToOffsetSum.
-//
-//	field      versions  wire type
-//	partition  7-9       int32
-//	offsetSum  7-9       int64
-type SubscriptionInfoDataPartitionToOffsetSum struct {
-	// Partition number of the input topics that the task reads.
-	//
-	// Versions 7-9.
-	Partition int32
-
-	// Sum of the offsets in the changelogs of the task's state; -2 for a task
-	// that runs as active, -3 when the sum is unknown.
-	//
-	// Versions 7-9.
-	OffsetSum int64
-}
-
-// NewSubscriptionInfoDataPartitionToOffsetSum returns a
-// SubscriptionInfoDataPartitionToOffsetSum with all fields set to their
-// defaults.
-func NewSubscriptionInfoDataPartitionToOffsetSum() *SubscriptionInfoDataPartitionToOffsetSum {
-	return new(SubscriptionInfoDataPartitionToOffsetSum)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *SubscriptionInfoDataPartitionToOffsetSum) SetDefaults() {
-	*m = SubscriptionInfoDataPartitionToOffsetSum{}
-}
-
-// SubscriptionInfoDataClientTag is an element of
-// SubscriptionInfoData.ClientTags.
-//
-//	field  versions  wire type
-//	key    11+       bytes
-//	value  11+       bytes
-type SubscriptionInfoDataClientTag struct {
-	// Tag name as UTF-8 text, for instance zone or cluster.
-	//
-	// Versions 11+.
-	Key []byte
-
-	// Value of the tag, as UTF-8 text.
-	//
-	// Versions 11+.
-	Value []byte
-}
-
-// NewSubscriptionInfoDataClientTag returns a SubscriptionInfoDataClientTag
-// with all fields set to their defaults.
-func NewSubscriptionInfoDataClientTag() *SubscriptionInfoDataClientTag {
-	return new(SubscriptionInfoDataClientTag)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *SubscriptionInfoDataClientTag) SetDefaults() { *m = SubscriptionInfoDataClientTag{} }

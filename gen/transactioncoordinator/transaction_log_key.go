@@ -43,7 +43,7 @@ func (m *TransactionLogKey) SetDefaults() { *m = TransactionLogKey{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *TransactionLogKey) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&transactionLogKeyInfo, version) {
+	if m == nil || version != 0 {
 		return dst, codec.Unsupported(&transactionLogKeyInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -63,7 +63,7 @@ func (m *TransactionLogKey) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *TransactionLogKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&transactionLogKeyInfo, version) {
+	if m == nil || version != 0 {
 		return codec.Unsupported(&transactionLogKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -19,6 +19,10 @@ import (
 // transactions of version 2 (KIP-890). A broker that is downgraded cannot read
 // later versions; additions should therefore be tagged fields, which it skips.
 //
+// The zero value differs from the defaults in PreviousProducerId,
+// NextProducerId, NextProducerEpoch and TransactionPartitions; see
+// [NewTransactionLogValue].
+//
 //	field                             versions  wire type
 //	ProducerId                        0+        int64
 //	PreviousProducerId                1+        int64, tag 0
@@ -89,6 +93,22 @@ type TransactionLogValue struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// TransactionLogValuePartitionsSchema is an element of
+// TransactionLogValue.TransactionPartitions.
+//
+//	field         versions  wire type
+//	Topic         0+        string
+//	PartitionIds  0+        []int32
+type TransactionLogValuePartitionsSchema struct {
+	// Name of the topic that the transaction writes to.
+	Topic string
+
+	// Numbers of the partitions that get a marker when the transaction ends.
+	PartitionIds []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewTransactionLogValue returns a TransactionLogValue with all fields set to
 // their defaults.
 //
@@ -124,7 +144,7 @@ func (m *TransactionLogValue) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *TransactionLogValue) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&transactionLogValueInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&transactionLogValueInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -144,7 +164,7 @@ func (m *TransactionLogValue) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *TransactionLogValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&transactionLogValueInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&transactionLogValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -154,7 +174,18 @@ func (m *TransactionLogValue) DecodeWith(src []byte, version int16, flags kwire.
 	return d.End(src, i, &transactionLogValueInfo, version)
 }
 
-// transactionLogValueSlabs allocates the slices inside array elements, many at once.
+// NewTransactionLogValuePartitionsSchema returns a
+// TransactionLogValuePartitionsSchema with all fields set to their defaults.
+func NewTransactionLogValuePartitionsSchema() *TransactionLogValuePartitionsSchema {
+	return new(TransactionLogValuePartitionsSchema)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *TransactionLogValuePartitionsSchema) SetDefaults() {
+	*m = TransactionLogValuePartitionsSchema{}
+}
+
+// transactionLogValueSlabs batches the allocations of nested slices.
 type transactionLogValueSlabs struct {
 	int32s codec.Slab[int32]
 }
@@ -272,6 +303,8 @@ func (m *TransactionLogValue) decode(d *codec.Decoder, b []byte, i int, version 
 	} else {
 		if n > cap(m.TransactionPartitions) || m.TransactionPartitions == nil {
 			m.TransactionPartitions = make([]TransactionLogValuePartitionsSchema, n)
+		} else if n > len(m.TransactionPartitions) {
+			clear(m.TransactionPartitions[len(m.TransactionPartitions):n])
 		}
 		m.TransactionPartitions = m.TransactionPartitions[:n]
 	}
@@ -356,31 +389,4 @@ func (m *TransactionLogValue) decodeTags(d *codec.Decoder, b []byte, i int, vers
 		m.NextProducerEpoch = -1
 	}
 	return t.End(d)
-}
-
-// TransactionLogValuePartitionsSchema is an element of
-// TransactionLogValue.TransactionPartitions.
-//
-//	field         versions  wire type
-//	Topic         0+        string
-//	PartitionIds  0+        []int32
-type TransactionLogValuePartitionsSchema struct {
-	// Name of the topic that the transaction writes to.
-	Topic string
-
-	// Numbers of the partitions that get a marker when the transaction ends.
-	PartitionIds []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewTransactionLogValuePartitionsSchema returns a
-// TransactionLogValuePartitionsSchema with all fields set to their defaults.
-func NewTransactionLogValuePartitionsSchema() *TransactionLogValuePartitionsSchema {
-	return new(TransactionLogValuePartitionsSchema)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *TransactionLogValuePartitionsSchema) SetDefaults() {
-	*m = TransactionLogValuePartitionsSchema{}
 }

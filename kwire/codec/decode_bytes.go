@@ -2,8 +2,7 @@ package codec
 
 import "encoding/binary"
 
-// Bytes decodes a field of type bytes or records. The result shares memory with
-// b.
+// Bytes decodes a field of type bytes or records. The result aliases b.
 func (d *Decoder) Bytes(b []byte, i int, form Form, p *[]byte, name string) int {
 	if form&Compact != 0 {
 		return d.CompactBytes(b, i, form, p, name)
@@ -12,7 +11,7 @@ func (d *Decoder) Bytes(b []byte, i int, form Form, p *[]byte, name string) int 
 }
 
 // CompactBytes and ClassicBytes handle the common cases themselves, and call
-// otherBytes for null and errors.
+// bytesSlow for null and errors.
 
 // CompactBytes is like Bytes for compact forms.
 func (d *Decoder) CompactBytes(b []byte, i int, form Form, p *[]byte, name string) int {
@@ -24,7 +23,7 @@ func (d *Decoder) CompactBytes(b []byte, i int, form Form, p *[]byte, name strin
 		*p = b[start : start+n : start+n]
 		return start + n
 	}
-	return d.otherBytes(b, i, form, p, name)
+	return d.bytesSlow(b, i, form, p, name)
 }
 
 // ClassicBytes is like Bytes for classic forms.
@@ -33,7 +32,7 @@ func (d *Decoder) ClassicBytes(b []byte, i int, form Form, p *[]byte, name strin
 		*p = b[start : start+n : start+n]
 		return start + n
 	}
-	return d.otherBytes(b, i, form, p, name)
+	return d.bytesSlow(b, i, form, p, name)
 }
 
 // classicBytes returns the length at b[i] and the start of the content. The
@@ -82,9 +81,9 @@ func longBytes(b []byte, i int) (n, start int) {
 	return n, start
 }
 
-// otherBytes handles the cases that CompactBytes and ClassicBytes do not: null,
+// bytesSlow handles the cases that CompactBytes and ClassicBytes do not: null,
 // very long lengths and errors.
-func (d *Decoder) otherBytes(b []byte, i int, form Form, p *[]byte, name string) int {
+func (d *Decoder) bytesSlow(b []byte, i int, form Form, p *[]byte, name string) int {
 	if i < 0 {
 		return i
 	}

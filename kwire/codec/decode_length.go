@@ -67,6 +67,7 @@ func (d *Decoder) CompactArrayLen(b []byte, i int, form Form, size int, name str
 	if uint(i) < uint(len(b)) && b[i] < 0x80 {
 		n, next = int(b[i])-1, i+1
 		if (n >= 0 || form&Nullable != 0) && n*size <= len(b)-next {
+			d.longest = max(d.longest, n)
 			return n, next
 		}
 	}
@@ -77,7 +78,9 @@ func (d *Decoder) CompactArrayLen(b []byte, i int, form Form, size int, name str
 func (d *Decoder) ClassicArrayLen(b []byte, i int, form Form, size int, name string) (n, next int) {
 	if i >= 0 && len(b)-i >= 4 {
 		n, next = int(int32(binary.BigEndian.Uint32(b[i:]))), i+4
-		if n >= 0 && int64(n)*int64(size) <= int64(len(b)-next) {
+		allowed := n >= 0 || (n == -1 && form&Nullable != 0)
+		if allowed && int64(n)*int64(size) <= int64(len(b)-next) {
+			d.longest = max(d.longest, n)
 			return n, next
 		}
 	}
@@ -98,6 +101,7 @@ func (d *Decoder) arrayLen(b []byte, i int, form Form, size int, name string) (n
 	case n > 0 && n > (len(b)-next)/size:
 		err = tooMany(b, i, next, n, size)
 	default:
+		d.longest = max(d.longest, n)
 		return n, next
 	}
 	return 0, d.fail(i, err, name)
@@ -111,7 +115,7 @@ func tooMany(b []byte, i, next, n, size int) *kwire.Error {
 		plural(n, "element"), plural(size, "byte"), plural(len(b)-next, "byte"))
 }
 
-// Present decodes the byte in front of a nullable struct. It is -1 for null,
+// Present decodes the byte before a nullable struct. It is -1 for null,
 // and 1 if the struct follows.
 func (d *Decoder) Present(b []byte, i int, name string) (present bool, next int) {
 	if uint(i) >= uint(len(b)) {
@@ -124,7 +128,7 @@ func (d *Decoder) Present(b []byte, i int, name string) (present bool, next int)
 	return marker >= 0, i + 1
 }
 
-// TagPresent decodes the varint in front of a nullable struct in a tagged
+// TagPresent decodes the varint before a nullable struct in a tagged
 // field. It is 0 for null, and 1 if the struct follows.
 func (d *Decoder) TagPresent(b []byte, i int, name string) (present bool, next int) {
 	v, next, err := uvarint(b, i, d.lenient())

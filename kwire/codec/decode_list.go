@@ -176,7 +176,7 @@ func (d *Decoder) Strings(b []byte, i int, form Form, list *[]string, slab *Slab
 	return i
 }
 
-// ByteStrings decodes an array of bytes or records, which share memory with b.
+// ByteStrings decodes an array of bytes or records, which alias b.
 func (d *Decoder) ByteStrings(b []byte, i int, form Form, list *[][]byte, slab *Slab[[]byte], expected int, name string) int {
 	i = decodeCount(d, b, i, form, list, slab, expected, minLen(form, 4), name)
 	for j := range *list {

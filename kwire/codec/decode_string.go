@@ -7,10 +7,8 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// The methods below only handle common cases and call other functions for the
-// rest, to stay small and fast. If a field already has the decoded value, the
-// string is not copied again. So decoding similar messages into the same
-// variable needs few allocations.
+// The exported methods are the fast path. A field that already holds the decoded
+// value keeps its string, so decoding similar messages rarely allocates.
 
 // String decodes a string.
 func (d *Decoder) String(b []byte, i int, form Form, s *string, name string) int {
@@ -51,12 +49,11 @@ func (d *Decoder) CompactString(b []byte, i int, s *string, name string) int {
 			return start + n
 		}
 	}
-	return d.longString(b, i, s, name)
+	return d.compactStringSlow(b, i, s, name)
 }
 
-// longString handles the cases that CompactString does not: lengths of more
-// than one byte, null and errors.
-func (d *Decoder) longString(b []byte, i int, s *string, name string) int {
+// compactStringSlow handles multibyte lengths, null and errors.
+func (d *Decoder) compactStringSlow(b []byte, i int, s *string, name string) int {
 	if i < 0 {
 		return i
 	}
@@ -67,7 +64,7 @@ func (d *Decoder) longString(b []byte, i int, s *string, name string) int {
 	if err != nil {
 		return d.fail(i, err, name)
 	}
-	d.cut(b, start, n, s)
+	d.setString(b, start, n, s)
 	return start + n
 }
 
@@ -93,10 +90,10 @@ func (d *Decoder) CompactNullString(b []byte, i int, s *kwire.NullString, name s
 			return start + n
 		}
 	}
-	return d.longNullString(b, i, s, name)
+	return d.compactNullStringSlow(b, i, s, name)
 }
 
-func (d *Decoder) longNullString(b []byte, i int, s *kwire.NullString, name string) int {
+func (d *Decoder) compactNullStringSlow(b []byte, i int, s *kwire.NullString, name string) int {
 	if i < 0 {
 		return i
 	}
@@ -108,7 +105,7 @@ func (d *Decoder) longNullString(b []byte, i int, s *kwire.NullString, name stri
 		*s = kwire.NullString{}
 		return start
 	}
-	d.cut(b, start, n, &s.Value)
+	d.setString(b, start, n, &s.Value)
 	s.Valid = true
 	return start + n
 }
@@ -148,6 +145,10 @@ func (d *Decoder) badString(b []byte, i int, name string) int {
 // ClassicNullString decodes a string in classic form that can be null.
 func (d *Decoder) ClassicNullString(b []byte, i int, s *kwire.NullString, name string) int {
 	if uint(i) < uint(len(b)) && b[i] >= 0x80 { // negative
+		if len(b)-i >= 2 && b[i]&b[i+1] == 0xff {
+			*s = kwire.NullString{}
+			return i + 2
+		}
 		_, start, err := d.stringLen(b, i)
 		if err != nil {
 			return d.fail(i, err, name)
@@ -188,9 +189,9 @@ func (d *Decoder) compactStringLen(b []byte, i int) (n, next int, err *kwire.Err
 	return n, next, nil
 }
 
-// cut sets s to the n bytes at b[i], as a copy or sharing memory with the
+// setString sets s to the n bytes at b[i], copying them unless strings alias the
 // input.
-func (d *Decoder) cut(b []byte, i, n int, s *string) {
+func (d *Decoder) setString(b []byte, i, n int, s *string) {
 	switch {
 	case d.text != "":
 		*s = d.text[i : i+n]
@@ -201,8 +202,9 @@ func (d *Decoder) cut(b []byte, i, n int, s *string) {
 
 // These are the sizes of the chunks to which strings are copied, in bytes.
 const (
-	minTextChunk = 512
-	maxTextChunk = 4 << 10
+	smallTextChunk = 128
+	minTextChunk   = 512
+	maxTextChunk   = 4 << 10
 )
 
 // copyText sets s to a copy of the n bytes at b[i].
@@ -215,13 +217,27 @@ func (d *Decoder) copyText(b []byte, i, n int, s *string) {
 		*s = d.intoChunk(text)
 	case n > maxTextChunk/4:
 		*s = string(text)
+	case d.longest == 1 && !d.copied:
+		// This is typically the name of the only topic, and no strings follow.
+		d.copied = true
+		*s = string(text)
 	default:
-		// All further strings together cannot be longer than the rest of the
-		// input.
-		size := min(max(n, minTextChunk, 4*len(d.chunk)), maxTextChunk, len(b)-i)
-		d.chunk, d.used = make([]byte, size), 0
-		*s = d.intoChunk(text)
+		// The remaining strings cannot be longer than the rest of the input.
+		chunk := make([]byte, min(max(n, d.nextChunkSize()), len(b)-i))
+		copy(chunk, text)
+		d.chunk, d.used = chunk, n
+		*s = unsafe.String(unsafe.SliceData(chunk), n)
 	}
+}
+
+// nextChunkSize returns the preferred size of a new chunk. Only arrays of several
+// elements bring many strings, so chunks start small until there is one.
+func (d *Decoder) nextChunkSize() int {
+	least := minTextChunk
+	if d.longest <= 1 {
+		least = smallTextChunk
+	}
+	return min(max(least, 4*len(d.chunk)), maxTextChunk)
 }
 
 // hasRoom reports whether n bytes fit into the current chunk. For n = 0 it
@@ -229,7 +245,7 @@ func (d *Decoder) copyText(b []byte, i, n int, s *string) {
 func (d *Decoder) hasRoom(n int) bool { return uint(n-1) < uint(len(d.chunk)-d.used) }
 
 // intoChunk copies text to the current chunk, which must have room, and returns
-// it as a string. The string shares memory with the chunk. This is safe because
+// it as a string. The string aliases the chunk. This is safe because
 // that part of the chunk is not written again.
 func (d *Decoder) intoChunk(text []byte) string {
 	place := d.chunk[d.used:]

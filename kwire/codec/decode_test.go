@@ -230,7 +230,7 @@ func TestNullAtStart(t *testing.T) {
 	}
 }
 
-// TestMarkers tests the markers in front of nullable structs. Kafka and lenient
+// TestMarkers tests the markers before nullable structs. Kafka and lenient
 // decoding accept any value.
 func TestMarkers(t *testing.T) {
 	tests := []struct {

@@ -14,12 +14,14 @@ import (
 // field, and return the offset after the value. If there is an error, the
 // returned offset is negative.
 type Decoder struct {
-	// text is the input if strings share memory with it, and empty otherwise.
-	text  string
-	chunk []byte // strings are copied to this chunk
-	used  int    // number of bytes used in chunk
-	flags kwire.DecodeFlags
-	err   *kwire.Error // the first error
+	// text is the input if strings alias it, and empty otherwise.
+	text    string
+	chunk   []byte // strings are copied to this chunk
+	used    int    // number of bytes used in chunk
+	longest int    // length of the longest array so far; a hint for sizing chunks
+	copied  bool   // whether copyText has bet on a string being the only one
+	flags   kwire.DecodeFlags
+	err     *kwire.Error // the first error
 	// lists provides the memory for unknown tagged fields. It is nil until the
 	// first one.
 	lists *Slab[taglist.List]
@@ -29,12 +31,9 @@ type Decoder struct {
 func (d *Decoder) Begin(src []byte, flags kwire.DecodeFlags) {
 	d.flags = flags
 	if flags&kwire.AliasStrings != 0 {
-		d.alias(src)
+		d.text = unsafe.String(unsafe.SliceData(src), len(src))
 	}
 }
-
-//go:noinline
-func (d *Decoder) alias(src []byte) { d.text = unsafe.String(unsafe.SliceData(src), len(src)) }
 
 // End finishes decoding a message, where i is the offset after its last field.
 // It returns the error, if any, with the name and version of the message. In

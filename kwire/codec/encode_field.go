@@ -37,14 +37,20 @@ func BoolByte(v bool) byte {
 //
 //go:noinline
 func (e *Encoder) String(b []byte, form Form, s, name string) []byte {
-	return append(e.stringLen(b, form, len(s), name), s...)
+	if form&Compact != 0 {
+		return append(e.CompactStringLen(b, len(s), name), s...)
+	}
+	return append(e.ClassicStringLen(b, len(s), name), s...)
 }
 
 // NullString is like String for a string that can be null.
 //
 //go:noinline
 func (e *Encoder) NullString(b []byte, form Form, s kwire.NullString, name string) []byte {
-	return append(e.stringLen(b, form, NullStringLen(s), name), s.Value...)
+	if form&Compact != 0 {
+		return AppendValue(e.CompactStringLen(b, NullStringLen(s), name), s)
+	}
+	return AppendValue(e.ClassicStringLen(b, NullStringLen(s), name), s)
 }
 
 // ValidString is like String for a string that can only be null in other
@@ -53,14 +59,16 @@ func (e *Encoder) NullString(b []byte, form Form, s kwire.NullString, name strin
 //go:noinline
 func (e *Encoder) ValidString(b []byte, form Form, s kwire.NullString, name string) []byte {
 	e.Null(!s.Valid, name)
-	return append(e.stringLen(b, form, len(s.Value), name), s.Value...)
+	return e.String(b, form, s.Value, name)
 }
 
-func (e *Encoder) stringLen(b []byte, form Form, n int, name string) []byte {
-	if form&Compact != 0 {
-		return e.CompactStringLen(b, n, name)
+// AppendValue appends the bytes of s without a length. Most nullable strings are
+// null or empty, and append would call memmove even for those.
+func AppendValue(b []byte, s kwire.NullString) []byte {
+	if s.Value == "" {
+		return b
 	}
-	return e.ClassicStringLen(b, n, name)
+	return append(b, s.Value...)
 }
 
 // NullStringLen returns the length of s, or -1 for null. If s has a Value but
@@ -126,7 +134,10 @@ func AppendClassicLen(b []byte, n int) []byte {
 
 // AppendCompactLen is like AppendLen for the compact form.
 func AppendCompactLen(b []byte, n int) []byte {
-	return AppendUvarint(b, uint32(n)+1)
+	if n < 0x7f {
+		return append(b, byte(n+1))
+	}
+	return appendUvarint(b, uint32(n)+1)
 }
 
 // NullableLen returns the length of s, or -1 if s is nil.
@@ -150,9 +161,9 @@ func (e *Encoder) Bytes(b []byte, form Form, data []byte) []byte {
 // Content appends the content of a bytes field. If it is large, it may store a
 // reference instead of copying it; see [Encoder.BeginBuffers].
 func (e *Encoder) Content(b, data []byte) []byte {
-	if len(data) < vector.MinField || e.into == nil {
+	if len(data) < vector.MinField || e.active == nil {
 		return append(b, data...)
 	}
-	e.into.Refer(b, data)
+	e.active.Refer(b, data)
 	return b
 }

@@ -53,7 +53,7 @@ func AppendInts[T Integer](b []byte, form Form, list []T) []byte {
 }
 
 // AppendClassicInt32s appends an array of int32 in classic form. These arrays
-// contain node ids and partition numbers. They are the most frequent ones and
+// contain node IDs and partition numbers. They are the most frequent ones and
 // mostly short, so this function and AppendCompactInt32s are small enough to be
 // inlined.
 func AppendClassicInt32s(b []byte, list []int32) []byte {

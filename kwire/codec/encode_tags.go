@@ -25,14 +25,17 @@ func (e *Encoder) tagSection(b []byte, t kwire.Tags) []byte {
 
 // Tags calls UnknownTags for the compact form and NoTags for the classic form.
 func (e *Encoder) Tags(b []byte, form Form, t kwire.Tags) []byte {
-	if form == Compact && t.IsEmpty() {
+	switch {
+	case !t.IsEmpty():
+		return e.tagsSlow(b, form, t)
+	case form == Compact:
 		return append(b, 0)
 	}
-	return e.otherTags(b, form, t)
+	return b
 }
 
 //go:noinline
-func (e *Encoder) otherTags(b []byte, form Form, t kwire.Tags) []byte {
+func (e *Encoder) tagsSlow(b []byte, form Form, t kwire.Tags) []byte {
 	if form == Compact {
 		return e.tagSection(b, t)
 	}
@@ -85,7 +88,7 @@ func (e *Encoder) badTag(format string, args ...any) {
 // offset start; pass this offset to EndTag.
 func (e *Encoder) BeginTag(b []byte, number uint32) (buf []byte, start int) {
 	e.tagDepth++
-	e.into = nil
+	e.active = nil
 	b = AppendUvarint(b, number)
 	b = append(b, 0) // reserve one byte for the size
 	return b, len(b)
@@ -93,8 +96,9 @@ func (e *Encoder) BeginTag(b []byte, number uint32) (buf []byte, start int) {
 
 // EndTag sets the size of the tagged field whose content starts at start.
 func (e *Encoder) EndTag(b []byte, start int) []byte {
-	if e.tagDepth--; e.tagDepth == 0 {
-		e.into = e.vector
+	e.tagDepth--
+	if e.tagDepth == 0 {
+		e.active = e.vector
 	}
 	size := len(b) - start
 	if e.err != nil {

@@ -2,6 +2,7 @@ package codec
 
 import (
 	"fmt"
+	"math"
 	"sync"
 
 	"github.com/kgen-go/kgen/kwire"
@@ -13,15 +14,17 @@ import (
 // one for each message, on the stack.
 type Encoder struct {
 	err *kwire.Error
-	// vector stores references to large bytes fields. It is nil if all fields
-	// are copied. The field into is the same, but nil while a tagged field is
-	// encoded. The content of tagged fields must be copied, because their size
-	// comes first.
-	vector, into *vector.State
-	// tagDepth is the number of nested tagged fields that are being encoded.
-	tagDepth int
-	// pooled is set if vector belongs to the pool. The encoded message is then
-	// copied to a new slice.
+	// vector collects references to large bytes fields. If it is nil, they are copied.
+	vector *vector.State
+	// active is vector, or nil inside a tagged field, whose content must be copied
+	// because its size precedes it.
+	active *vector.State
+	// slow has all bits set if err or pooled is. End can then test both and the
+	// length in one comparison, which keeps it within the inlining budget.
+	slow uint
+	// tagDepth counts the tagged fields that enclose the current value.
+	tagDepth int32
+	// pooled is set if vector came from the pool, so the result must be copied.
 	pooled bool
 }
 
@@ -42,8 +45,9 @@ const minBuffer = 512
 
 //go:noinline
 func (e *Encoder) beginPooled() []byte {
-	e.vector, e.pooled = vectors.Get().(*vector.State), true
-	e.into = e.vector
+	e.vector = vectors.Get().(*vector.State)
+	e.pooled, e.slow = true, math.MaxUint
+	e.active = e.vector
 	if b := e.vector.Begin(); b != nil {
 		return b
 	}
@@ -53,11 +57,11 @@ func (e *Encoder) beginPooled() []byte {
 // End finishes encoding a message. The parameter b is dst with the message
 // appended. End returns the result of Encode: b, or a new slice if dst is nil.
 // After an error, it returns dst.
-func (e *Encoder) End(dst, b []byte, info *kwire.Info, version int16) ([]byte, error) {
-	if e.err == nil && !e.pooled && len(b) <= kwire.MaxLen {
-		return b, nil
+func (e *Encoder) End(dst, b []byte, info *kwire.Info, version int16) (_ []byte, err error) {
+	if uint(len(b))|e.slow > kwire.MaxLen {
+		b, err = e.end(dst, b, info, version)
 	}
-	return e.end(dst, b, info, version)
+	return b, err
 }
 
 //go:noinline
@@ -94,7 +98,7 @@ func (e *Encoder) release(b []byte) {
 // stores references to them.
 func (e *Encoder) BeginBuffers(v *kwire.Vector) []byte {
 	e.vector = v.State()
-	e.into = e.vector
+	e.active = e.vector
 	return e.vector.Begin()
 }
 
@@ -186,6 +190,7 @@ func (e *Encoder) NotInVersion(name string) []byte {
 func (e *Encoder) fail(name string, kind error, detail string) []byte {
 	if e.err == nil {
 		e.err = &kwire.Error{Path: name, Offset: -1, Err: kind, Detail: detail}
+		e.slow = math.MaxUint
 	}
 	return nil
 }

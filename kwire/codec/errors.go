@@ -8,7 +8,8 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// Supports reports whether the message has the version.
+// Supports reports whether the message has the version. Only code from earlier
+// releases of kgen calls it.
 func Supports(info *kwire.Info, version int16) bool {
 	return info.Lowest <= version && version <= info.Highest
 }

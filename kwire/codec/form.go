@@ -1,6 +1,6 @@
 package codec
 
-// A Form describes how the length in front of a field is encoded, and whether
+// A Form describes how the length prefix of a field is encoded, and whether
 // the field can be null. It is a combination of Compact and Nullable.
 type Form uint8
 

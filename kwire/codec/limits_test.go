@@ -10,11 +10,11 @@ import (
 	"github.com/kgen-go/kgen/kwire/codec"
 )
 
-// claim returns a slice with the length n, without allocating n bytes. Only the
+// fakeSlice returns a slice with the length n, without allocating n bytes. Only the
 // first few bytes may be accessed.
 //
 //go:nocheckptr
-func claim(t *testing.T, n int64) []byte {
+func fakeSlice(t *testing.T, n int64) []byte {
 	t.Helper()
 	if n > math.MaxInt {
 		t.Skip("slices cannot be that long on this platform")
@@ -29,27 +29,34 @@ func TestMessageLimit(t *testing.T) {
 	for n, fits := range map[int64]bool{most: true, most + 1: false} {
 		check := func(way string, failed bool, err error) {
 			t.Helper()
+			if fits {
+				if err != nil {
+					t.Errorf("%s, %d bytes: %v", way, n, err)
+				}
+				return
+			}
 			e, isOurs := ourError(err)
-			if fits && err != nil || !fits && (!failed || !isOurs || e.Err != kwire.ErrBadLength || e.Offset != -1) {
-				t.Errorf("%s, %d bytes: has failed: %v, error %v", way, n, failed, err)
+			tooLong := isOurs && e.Err == kwire.ErrBadLength && e.Offset == -1
+			if !failed || !tooLong {
+				t.Errorf("%s, %d bytes: failed = %v, error %v; want ErrBadLength", way, n, failed, err)
 			}
 		}
 		dst := []byte{9, 9}
 		var appended codec.Encoder
-		b, err := appended.End(dst, claim(t, 2+n), orders, 4)
+		b, err := appended.End(dst, fakeSlice(t, 2+n), orders, 4)
 		check("End", len(b) == len(dst), err)
 		if fits && int64(len(b)) != 2+n {
 			t.Errorf("End has returned %d bytes, want %d", len(b), 2+n)
 		}
 		var earlier codec.Encoder
 		earlier.Null(true, "A")
-		if _, err := earlier.End(dst, claim(t, 2+n), orders, 4); !errors.Is(err, kwire.ErrNullNotAllowed) {
+		if _, err := earlier.End(dst, fakeSlice(t, 2+n), orders, 4); !errors.Is(err, kwire.ErrNullNotAllowed) {
 			t.Errorf("after another error, %d bytes: got error %v", n, err)
 		}
 
 		var sized codec.Encoder
 		sized.Begin(nil)
-		size, err := sized.Size(claim(t, n), orders, 4)
+		size, err := sized.Size(fakeSlice(t, n), orders, 4)
 		check("Size", size == 0, err)
 		if fits && int64(size) != n {
 			t.Errorf("got size %d, want %d", size, n)
@@ -58,18 +65,18 @@ func TestMessageLimit(t *testing.T) {
 		// Four bytes for the length, and a field that is not copied.
 		var v kwire.Vector
 		var e codec.Encoder
-		b = e.Bytes(e.BeginBuffers(&v), codec.Classic, claim(t, n-4))
+		b = e.Bytes(e.BeginBuffers(&v), codec.Classic, fakeSlice(t, n-4))
 		buffers, err := e.EndBuffers(b, orders, 4)
 		check("EndBuffers", buffers == nil, err)
 
 		if !fits { // a valid message would be copied, which needs too much memory
 			var copied codec.Encoder
-			b, err = copied.End(nil, copied.Bytes(copied.Begin(nil), codec.Classic, claim(t, n-4)), orders, 4)
+			b, err = copied.End(nil, copied.Bytes(copied.Begin(nil), codec.Classic, fakeSlice(t, n-4)), orders, 4)
 			check("End of a field", b == nil, err)
 		}
 
 		var sum codec.Encoder
-		b = sum.Bytes(sum.Begin(nil), codec.Classic, claim(t, n-4))
+		b = sum.Bytes(sum.Begin(nil), codec.Classic, fakeSlice(t, n-4))
 		size, err = sum.Size(b, orders, 4)
 		check("Size of a field", size == 0, err)
 	}

@@ -7,8 +7,8 @@ import (
 	"github.com/kgen-go/kgen/kwire/internal/vector"
 )
 
-// EncodedSize returns the number of bytes that m.Encode appends. It encodes the
-// message to a temporary buffer, which is as fast as adding up the lengths.
+// EncodedSize returns the number of bytes that m.Encode appends. It encodes into
+// a pooled buffer, so it costs about as much as Encode.
 func EncodedSize(m interface {
 	Encode(dst []byte, version int16) ([]byte, error)
 }, version int16) (int, error) {

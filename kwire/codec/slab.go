@@ -11,47 +11,65 @@ const maxChunk = 16 << 10
 // from the input cannot overflow.
 const maxExpected = 1 << 22
 
-// A Slab allocates slices of one type that are inside array elements. It
-// allocates chunks for several slices at once, because most of the time for
-// decoding would otherwise be spent on allocations.
+// A Slab carves the slices inside array elements out of shared chunks.
+// Allocating each one separately would dominate the cost of decoding.
 type Slab[T any] struct {
 	chunk []T
 	used  int
 }
 
-// Make returns a slice of n elements. The parameter expected is the estimated
-// number of such slices that are still needed, including this one. It
-// determines the size of a new chunk. The parameter limit is the number of
-// elements that the rest of the input can contain.
+// Make returns a slice of n elements. A new chunk is sized for expected such
+// slices, including this one, but holds at most limit elements: as many as the
+// rest of the input can encode.
 func (s *Slab[T]) Make(n, expected, limit int) []T {
 	if n == 0 {
 		return []T{} // not nil, which would be null
 	}
-	if n > len(s.chunk)-s.used {
-		chunk := chunkLen(n, expected, limit, unsafe.Sizeof(*new(T)))
-		if chunk == 0 {
-			return make([]T, n) // the rest of the chunk remains available
+	chunk, start := s.chunk, s.used
+	if n > len(chunk)-start {
+		chunk, start = make([]T, chunkLen(n, expected, limit, unsafe.Sizeof(chunk[0]))), 0
+		if len(chunk) == n {
+			return chunk // the rest of the old chunk remains available
 		}
-		s.chunk, s.used = make([]T, chunk), 0
+		s.chunk = chunk
 	}
-	piece := s.chunk[s.used : s.used+n : s.used+n]
-	s.used += n
-	return piece
+	s.used = start + n
+	return chunk[start : start+n : start+n]
 }
 
 // New returns a single element from a slab. The parameters are those of
 // [Slab.Make].
 func New[T any](s *Slab[T], expected, limit int) *T { return &s.Make(1, expected, max(1, limit))[0] }
 
+// MakeOuter returns a slice of n elements whose own arrays come from inner. Most
+// messages are about one partition of one topic, so a single element shares its
+// allocation with the first inner one.
+//
+//go:noinline
+func MakeOuter[Outer, Inner any](n int, inner *Slab[Inner]) []Outer {
+	if n == 0 {
+		return []Outer{}
+	}
+	if n > 1 {
+		return make([]Outer, n)
+	}
+	both := new(struct {
+		outer [1]Outer
+		inner [1]Inner
+	})
+	inner.chunk, inner.used = both.inner[:], 0
+	return both.outer[:]
+}
+
 // chunkLen returns the number of elements for a new chunk from which a slice of
 // n elements is needed. If the slice is so large that it should be allocated
-// separately, it returns 0.
+// separately, it returns n.
 //
 //go:noinline
 func chunkLen(n, expected, limit int, size uintptr) int {
 	perChunk := maxChunk / max(1, int(size))
 	if n > perChunk/2 {
-		return 0
+		return n
 	}
 	// Both factors are at most 2^14, so the product cannot overflow.
 	return max(n, min(n*min(expected, maxChunk), perChunk, limit))
@@ -61,8 +79,5 @@ func chunkLen(n, expected, limit int, size uintptr) int {
 // returns the product of n, the length of the current array, and expected, the
 // number of such arrays.
 func Groups(expected, n int) int {
-	if expected > maxExpected/max(n, 1) {
-		return maxExpected
-	}
-	return expected * n
+	return int(min(int64(expected)*int64(n), maxExpected))
 }

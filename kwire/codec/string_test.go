@@ -263,7 +263,7 @@ func TestNullStringInVersion(t *testing.T) {
 }
 
 // TestStringChunks: strings that are copied to the same chunks must not
-// overwrite each other, and must not share memory with the input.
+// overwrite each other, and must not alias the input.
 func TestStringChunks(t *testing.T) {
 	letters := strings.Repeat("abcdefghijklmnopqrstuvwxyz", 80)
 	var want []string

@@ -136,8 +136,7 @@ func (t *TagReader) NotInVersion(name string) {
 		Detail: fmt.Sprintf("tagged field %d does not exist in this version", t.Number)}
 }
 
-// Keep adds the current field, which is unknown, to tags. Its content shares
-// memory with the input.
+// Keep adds the current, unknown field to tags. Its content aliases the input.
 func (t *TagReader) Keep(d *Decoder, tags *kwire.Tags) {
 	switch {
 	case t.size < 0:
@@ -158,7 +157,7 @@ func (t *TagReader) Keep(d *Decoder, tags *kwire.Tags) {
 	if d.lists == nil {
 		d.lists = new(Slab[taglist.List])
 	}
-	t.kept = New(d.lists, 4*len(d.lists.chunk), (len(t.b)-t.Start)/2)
+	t.kept = New(d.lists, max(2, 4*len(d.lists.chunk)), (len(t.b)-t.Start)/2)
 	t.kept.First(t.Number, data)
 	tags.SetList(t.kept)
 }
@@ -177,7 +176,7 @@ func (t *TagReader) End(d *Decoder) int {
 // UnknownTags decodes the tag section of a struct that only has unknown tagged
 // fields, and replaces the content of tags.
 func (d *Decoder) UnknownTags(b []byte, i int, tags *kwire.Tags) int {
-	if uint(i) < uint(len(b)) && b[i] == 0 && tags.IsEmpty() {
+	if NoTags(b, i) && tags.IsEmpty() {
 		return i + 1
 	}
 	return d.tagSection(b, i, tags)
@@ -197,11 +196,14 @@ func (d *Decoder) tagSection(b []byte, i int, tags *kwire.Tags) int {
 // Tags is like UnknownTags, but for the classic form, which has no tag section,
 // it only clears tags.
 func (d *Decoder) Tags(b []byte, i int, form Form, tags *kwire.Tags) int {
-	if form&Compact != 0 {
-		return d.UnknownTags(b, i, tags)
+	if form&Compact == 0 {
+		*tags = kwire.Tags{}
+		return i
 	}
-	*tags = kwire.Tags{}
-	return i
+	if NoTags(b, i) && tags.IsEmpty() {
+		return i + 1
+	}
+	return d.tagSection(b, i, tags)
 }
 
 // NoTags reports whether the tag section at b[i] is empty. An empty section has

@@ -73,7 +73,7 @@ func TestTagsEncoding(t *testing.T) {
 	refused("tagged field 2147483647: the limit is 2147483646", kwire.ErrTagOrder, func(e *codec.Encoder) { e.RestOfTags(nil, tags, 0) })
 }
 
-// TestTagSizes: a known tagged field must have the correct size in front of it.
+// TestTagSizes: a known tagged field must have the correct size before it.
 // The content is encoded before the size is known, and can need more than one
 // byte for the size.
 func TestTagSizes(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // docWidth is the maximum length of a comment line in bytes, without "// ".
@@ -21,11 +22,41 @@ func (g *messageGen) structDoc(s *model.Struct) string {
 	} else {
 		g.nestedDoc(&c, s)
 	}
+	c.paragraph(g.zeroValueNote(s))
 	c.line("") // gofmt removes this line if there is no table
 	for _, row := range fieldTable(g, s) {
 		c.line("\t" + row)
 	}
 	return c.String()
+}
+
+// zeroValueNote names the fields of s in which a struct literal does not get the
+// default. It returns "" if there are none.
+func (g *messageGen) zeroValueNote(s *model.Struct) string {
+	var names []string
+	for _, f := range liveFields(s) {
+		if !g.defaultOf(f).Zero {
+			names = append(names, fieldName(f.Name))
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("The zero value differs from the defaults in %s; see [New%s].", phrase.And(names), g.structNames[s])
+}
+
+// headerVersionsDoc spells out the result of [headerVersions].
+func headerVersionsDoc(m *model.Message) string {
+	if len(m.HeaderVersions) == 0 {
+		return ""
+	}
+	text := fmt.Sprintf("header v%d", m.HeaderVersion(m.Valid.Low))
+	for v := m.Valid.Low; v < m.Valid.High; v++ {
+		if next := m.HeaderVersion(v + 1); next != m.HeaderVersion(v) {
+			text += fmt.Sprintf(", then v%d from version %d", next, v+1)
+		}
+	}
+	return text
 }
 
 // messageDoc describes the message and the differences between its versions.
@@ -178,6 +209,9 @@ func (g *messageGen) fieldNote(f *model.Field) string {
 	if text := g.defaultText(f); text != "" {
 		notes = append(notes, "default "+text)
 	}
+	if enum := g.enumOf(f); enum != "" {
+		notes = append(notes, "see kenum."+enum+" for the values")
+	}
 	if f.MapKey {
 		notes = append(notes, "key of the element")
 	}
@@ -215,25 +249,33 @@ func (g *messageGen) defaultText(f *model.Field) string {
 // kafkaUUID formats a UUID like Kafka.
 func kafkaUUID(id [16]byte) string { return base64.RawURLEncoding.EncodeToString(id[:]) }
 
-// newDoc returns the doc comment of a constructor. It warns about arrays that
-// can be null but are empty by default, because that can make a difference: for
-// some requests, null means all topics and empty means none.
+// newDoc returns the doc comment of a constructor. It warns about defaults that
+// a broker misreads, and about nullable arrays that default to empty: in some
+// requests, null means all topics and empty means none.
 func (g *messageGen) newDoc(s *model.Struct) string {
 	var c commentText
 	name := g.structNames[s]
 	c.paragraph(fmt.Sprintf("New%s returns %s %s with all fields set to their defaults.", name, article(name), name))
-	var notNull []string
+	var notNull, mustSet []string
+	var advice string // the same for all fields of a struct
 	for _, f := range liveFields(s) {
-		if f.Type.Kind == model.Array && isNullable(f) && !f.Default.Null {
+		if text := g.adviceFor(f); text != "" {
+			mustSet = append(mustSet, fieldName(f.Name))
+			advice = text
+		} else if f.Type.Kind == model.Array && isNullable(f) && !f.Default.Null {
 			notNull = append(notNull, fieldName(f.Name))
 		}
+	}
+	if len(mustSet) > 0 {
+		c.paragraph(fmt.Sprintf("The caller must still set %s: %s.", phrase.And(mustSet), advice))
 	}
 	if len(notNull) > 0 {
 		are, them := "is an empty array", "it"
 		if len(notNull) > 1 {
 			are, them = "are empty arrays", "them"
 		}
-		c.paragraph(fmt.Sprintf("By default, %s %s. To send null, which can mean all instead of none, set %s to nil.", strings.Join(notNull, " and "), are, them))
+		c.paragraph(fmt.Sprintf("By default, %s %s. To send null, which can mean all instead of none, set %s to nil.",
+			strings.Join(notNull, " and "), are, them))
 	}
 	return c.String()
 }
@@ -272,10 +314,16 @@ func (c *commentText) paragraph(text string) {
 	if c.b.Len() != 0 {
 		c.line("")
 	}
+	// The go command reads a comment line that starts with this word as a build
+	// constraint, and gofmt moves it to the top of the file.
+	const constraint = "+build"
 	line := safeText(words[0])
+	if line == constraint {
+		line = strconv.Quote(line)
+	}
 	for _, word := range words[1:] {
 		word = safeText(word)
-		if len(line)+1+len(word) > docWidth-len(c.indent)*3 {
+		if len(line)+1+len(word) > docWidth-len(c.indent)*3 && word != constraint {
 			c.line(line)
 			line = word
 		} else {

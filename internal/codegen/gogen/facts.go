@@ -31,7 +31,7 @@ type factsMessage struct {
 	Finders  []findData
 }
 
-// factsFile renders facts.go. It contains the schema facts for package kreflect
+// factsFile renders facts.go. It contains the schema metadata for package kreflect
 // and other methods that only some programs need. All messages must have a
 // valid version.
 func (r renderer) factsFile(messages []*model.Message, pkg string) (File, error) {
@@ -67,7 +67,7 @@ func (r renderer) factsFile(messages []*model.Message, pkg string) (File, error)
 	return formatSource(factsFileName, b.Bytes())
 }
 
-// facts returns the schema facts of the message, in the format that package
+// facts returns the schema metadata of the message, in the format that package
 // kreflect documents. It never contains a backquote, so that it can be written
 // as a raw string literal.
 func (g *messageGen) facts() string {

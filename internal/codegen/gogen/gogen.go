@@ -37,12 +37,12 @@ type Options struct {
 // Generate returns the Go files for the messages of set: one for each message,
 // sorted by name, then registry.go and facts.go.
 //
-// If Go names clash, it returns findings and no files. An error means that a
+// If Go names clash, it returns diagnostics and no files. An error means that a
 // template in the overrides is wrong or, without overrides, that kgen has a
 // bug.
 func Generate(set *model.Set, opts Options) ([]File, []schema.Finding, error) {
-	if findings := CheckNames(set); len(findings) > 0 {
-		return nil, findings, nil
+	if diagnostics := CheckNames(set); len(diagnostics) > 0 {
+		return nil, diagnostics, nil
 	}
 	r, err := newRenderer(opts.Overrides)
 	if err != nil {

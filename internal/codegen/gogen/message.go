@@ -20,6 +20,7 @@ type messageData struct {
 	DeprecatedFrom, DeprecatedBelow int
 	Listeners                       string
 	HeaderVersions                  string
+	HeaderVersionsDoc               string
 
 	Encodes, Decodes bool // whether there is code for encoding and decoding
 	OmitAbsent       bool // see Options
@@ -99,7 +100,7 @@ func (g *messageGen) data() *messageData {
 	d := &messageData{
 		Name: m.Name, Go: messageName(m), InfoVar: infoName(m), Kind: kindNames[m.Type], APIKey: -1,
 		Lowest: m.Valid.Low, Highest: m.Valid.High, Unstable: m.Unstable, FirstFlexible: firstFlexible(m),
-		Listeners: strings.Join(m.Listeners, ","), HeaderVersions: headerVersions(m),
+		Listeners: strings.Join(m.Listeners, ","), HeaderVersions: headerVersions(m), HeaderVersionsDoc: headerVersionsDoc(m),
 		Encodes: g.encodes, Decodes: g.decodes, OmitAbsent: g.omitAbsent,
 		Vectored: g.vectored[m.Body] && g.encodes, IsHeader: m.Type == model.Header, SlabsType: slabsName(m),
 	}

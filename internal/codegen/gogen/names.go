@@ -75,14 +75,19 @@ func startsWord(s string) bool {
 
 // fileName returns the name of a message's Go file: the name of the message in
 // snake case. It adds a suffix to names that the go command treats differently,
-// such as x_test.go and x_linux.go.
+// such as x_test.go and x_linux.go, and to names that Windows reserves.
 func fileName(message string) string {
 	name := strcase.ToSnake(message)
-	if last := name[strings.LastIndexByte(name, '_')+1:]; last == "test" || slices.Contains(platforms, last) {
+	last := name[strings.LastIndexByte(name, '_')+1:]
+	if last == "test" || slices.Contains(platforms, last) || slices.Contains(windowsDevices, name) {
 		name += "_msg"
 	}
 	return name + ".go"
 }
+
+// windowsDevices lists the file names that Windows reserves and that modules
+// therefore cannot contain. COM1 and LPT1 become com_1 and lpt_1, which are safe.
+var windowsDevices = []string{"aux", "con", "nul", "prn"}
 
 // platforms lists the operating systems and architectures that have a special
 // meaning at the end of a file name.
@@ -137,7 +142,7 @@ func (n Names) File() string {
 	return name[:len(name)-len(".go")]
 }
 
-// CheckNames returns the findings of [Generate]: Go names that are declared
+// CheckNames returns the diagnostics of [Generate]: Go names that are declared
 // twice in the package, and files with the same name.
 func CheckNames(set *model.Set) []schema.Finding {
 	type declaration struct {
@@ -149,7 +154,7 @@ func CheckNames(set *model.Set) []schema.Finding {
 	for _, name := range registryNames {
 		first[name] = declaration{owner: "registry.go"}
 	}
-	var findings []schema.Finding
+	var diagnostics []schema.Finding
 	declare := func(name string, d declaration) (isNew bool) {
 		before, found := first[name]
 		if !found {
@@ -163,7 +168,7 @@ func CheckNames(set *model.Set) []schema.Finding {
 		if before.message != nil {
 			f.Also = &schema.Place{Path: before.message.Path, Pos: before.pos, Note: "declared"}
 		}
-		findings = append(findings, f)
+		diagnostics = append(diagnostics, f)
 		return false
 	}
 	// Each type has a constructor. If the type clashes, that is not reported
@@ -188,12 +193,12 @@ func CheckNames(set *model.Set) []schema.Finding {
 		}
 		file := strings.ToLower(fileName(m.Name))
 		if before, found := files[file]; found {
-			findings = append(findings, schema.Finding{
+			diagnostics = append(diagnostics, schema.Finding{
 				Path: m.Path, Pos: m.Pos, Rule: "go-file-clash",
 				Message: fmt.Sprintf("file %s of %s is already used by %s", file, d.owner, before.owner),
 			})
 		}
 		files[file] = d
 	}
-	return schema.SortFindings(findings)
+	return schema.SortFindings(diagnostics)
 }

@@ -56,7 +56,7 @@ func TestNameClashes(t *testing.T) {
 	}
 }
 
-// TestBadOverrides: mistakes in a user's template must be reported, and no
+// TestBadOverrides: errors in a user's template must be reported, and no
 // files must be generated.
 func TestBadOverrides(t *testing.T) {
 	set := buildSet(t, txtar.Parse([]byte(`-- A.json --
@@ -78,7 +78,7 @@ func TestBadOverrides(t *testing.T) {
 }
 
 // TestBrokenSource: the error for invalid source must show the lines around the
-// mistake.
+// error.
 func TestBrokenSource(t *testing.T) {
 	_, err := formatSource("a.go", []byte("package a\n\nvar b = 1\nvar c = 2\nvar d == 3\nvar e = 4\nvar f = 5\nvar g = 6\n"))
 	if err == nil {
@@ -126,6 +126,17 @@ func TestStructName(t *testing.T) {
 	} {
 		if got := StructName(test[0], test[1]); got != test[2] {
 			t.Errorf("struct %q of message %q: got %s, want %s", test[1], test[0], got, test[2])
+		}
+	}
+}
+
+func TestFileNamesAvoidWindowsDevices(t *testing.T) {
+	for message, want := range map[string]string{
+		"Aux": "aux_msg.go", "CON": "con_msg.go", "Nul": "nul_msg.go", "Prn": "prn_msg.go",
+		"Com1": "com_1.go", "LPT9": "lpt_9.go", "AuxRequest": "aux_request.go", "GopherCon": "gopher_con.go",
+	} {
+		if got := fileName(message); got != want {
+			t.Errorf("fileName(%q) = %q, want %q", message, got, want)
 		}
 	}
 }

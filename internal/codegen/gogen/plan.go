@@ -64,8 +64,8 @@ func addTo(blocks []*block, g guard, st *step) []*block {
 // of the layout, tagged, or missing.
 func (p *planner) field(f *model.Field) {
 	all := p.variant.versions
-	there := f.Versions.Intersect(all)
-	untagged := versionsBefore(there, f.Tagged)
+	present := f.Versions.Intersect(all)
+	untagged := versionsBefore(present, f.Tagged)
 	switch {
 	case untagged.Empty():
 	case width(f.Type.Kind) > 0:
@@ -77,14 +77,14 @@ func (p *planner) field(f *model.Field) {
 	// A missing field gets its default, unless the code for the tag section
 	// does that.
 	section := p.g.flexibleIn(p.variant)
-	reset := guardOutside(there, all)
+	reset := guardOutside(present, all)
 	if !f.Tagged.Intersect(all).Empty() && untagged.Intersect(section).Empty() {
-		reset = guardOutside(model.Versions{Low: min(there.Low, section.Low), High: all.High}, all)
+		reset = guardOutside(model.Versions{Low: min(present.Low, section.Low), High: all.High}, all)
 	}
 	if reset != nil {
 		p.addUnder(*reset, &step{Reset: p.g.reset(f, p.scope.X)})
 	}
-	if absent := guardOutside(there, all); absent != nil && !p.g.omits(f) {
+	if absent := guardOutside(present, all); absent != nil && !p.g.omits(f) {
 		p.addUnder(*absent, &step{Absent: &absentStep{p.scope, f.Name, p.g.differs(f, p.goField(f))}})
 		p.pending.Encoding = p.pending.Encoding || p.scope.Loop == ""
 	}
@@ -137,7 +137,8 @@ func (p *planner) variableWidth(f *model.Field, untagged model.Versions) {
 		nullChanges = model.None // one step handles null and other arrays
 	}
 	formChanges := f.Flexible
-	if f.Flexible.Intersect(untagged) == p.g.flexibleIn(p.variant).Intersect(untagged) {
+	followsMessage := f.Flexible.Intersect(untagged) == p.g.flexibleIn(p.variant).Intersect(untagged)
+	if followsMessage && p.scope.TopLevel {
 		formChanges = model.None // one step handles both forms
 	}
 	for _, v := range splitVersions(untagged, nullChanges, formChanges) {
@@ -156,7 +157,8 @@ func (p *planner) variableWidth(f *model.Field, untagged model.Versions) {
 func splitVersions(v model.Versions, ranges ...model.Versions) []model.Versions {
 	cuts := []int{int(v.Low), int(v.High) + 1}
 	for _, r := range ranges {
-		if r = r.Intersect(v); !r.Empty() {
+		r = r.Intersect(v)
+		if !r.Empty() {
 			cuts = append(cuts, int(r.Low), int(r.High)+1)
 		}
 	}
@@ -175,7 +177,7 @@ func (p *planner) variableStep(f *model.Field, v model.Versions, at field, layou
 	nullable := !f.Nullable.Intersect(v).Empty()
 	form := lengthForm{layout, nullable}
 	refuseNil := isNullable(f) && !nullable
-	p.pending.Encoding = p.pending.Encoding || refuseNil && p.scope.Loop == "" // in a loop, the code returns at once
+	p.pending.Encoding = p.pending.Encoding || (refuseNil && p.scope.Loop == "") // in a loop, the code returns at once
 	switch f.Type.Kind {
 	case model.String:
 		p.pending = pendingErrors{true, true}

@@ -50,15 +50,21 @@ func (p *planner) slab(elem *model.Type) slabUse {
 // array plans an array of structs.
 func (p *planner) array(f *model.Field, v model.Versions, at field, form lengthForm, refuseNil bool) *arrayStep {
 	s := f.Type.Elem.Struct
-	st := &arrayStep{field: at, Form: form, RefuseNil: refuseNil, GoElem: p.g.structNames[s], Slab: p.slab(f.Type.Elem), NullWidth: 4}
+	st := &arrayStep{
+		field: at, Form: form, RefuseNil: refuseNil, GoElem: p.g.structNames[s], Slab: p.slab(f.Type.Elem), NullWidth: 4,
+	}
 	if form.Compact() {
 		st.NullWidth = 1
 	}
 	if g := guardOutside(f.Nullable.Intersect(v), v); g != nil {
 		st.RefuseNilIf = *g
 	}
+	if p.s == p.g.m.Body && isHot(p.g.m) {
+		st.InnerSlab = p.g.innerSlab(s)
+	}
 	expected := ""
 	if p.g.usesSlabs[s] {
+		st.ClearSpare = true
 		if p.s == p.g.m.Body {
 			expected = fmt.Sprintf("len(%s)-j", at.X)
 		} else {
@@ -81,10 +87,27 @@ func (p *planner) array(f *model.Field, v model.Versions, at field, form lengthF
 	if !usesElemCount(st.Loops) {
 		st.ElemCount = nil
 	}
-	st.MinWidth = p.g.minElemWidth(f.Type.Elem, p.variant.limitedTo(v), form)
+	widthVersions := v
+	if !p.scope.TopLevel && p.variant.layout == varies {
+		// A hot message has a step for each layout. They share one bound, so that
+		// truncated input gives the same errors as in other messages.
+		widthVersions = versionsBefore(f.Versions, f.Tagged)
+	}
+	st.MinWidth = p.g.minElemWidth(f.Type.Elem, p.variant.limitedTo(widthVersions), form)
 	// The loops return if there is an error, including earlier ones.
 	p.pending = pendingErrors{p.pending.Encoding && v != p.variant.versions, true}
 	return st
+}
+
+// innerSlab returns the slab for the first array of structs in s, or "" if there
+// is none.
+func (g *messageGen) innerSlab(s *model.Struct) string {
+	for _, f := range liveFields(s) {
+		if f.Type.Kind == model.Array && f.Type.Elem.Kind == model.StructKind {
+			return g.slab(f.Type.Elem)
+		}
+	}
+	return ""
 }
 
 // usesElemCount reports whether decoding in the loops needs the number of
@@ -92,7 +115,7 @@ func (p *planner) array(f *model.Field, v model.Versions, at field, form lengthF
 func usesElemCount(loops []loop) bool {
 	return slices.ContainsFunc(loops, func(l loop) bool {
 		return l.Call != nil || anyStep(l.Body.Decode, func(st *step) bool {
-			return st.List != nil || st.Section != nil && st.Section.Known != nil
+			return st.List != nil || (st.Section != nil && st.Section.Known != nil)
 		})
 	})
 }
@@ -102,7 +125,8 @@ func usesElemCount(loops []loop) bool {
 func (p *planner) inlineLoops(s *model.Struct, v model.Versions, at field, expected string) []loop {
 	var loops []loop
 	for _, va := range layoutVariants(p.g.m) {
-		if va = va.limitedTo(v).limitedTo(s.Versions); va.versions.Empty() {
+		va = va.limitedTo(v).limitedTo(s.Versions)
+		if va.versions.Empty() {
 			continue
 		}
 		body := p.g.plan(s, va, scope{X: "elem", Loop: at.Loop, expected: expected})

@@ -57,7 +57,7 @@ func (g *messageGen) tagSection(s *model.Struct, va variant, at scope) *tagSecti
 		d.Tags[i].Ordinal = i
 		if st := d.Tags[i].Step; st != nil {
 			d.DeclareN = d.DeclareN || st.Array != nil
-			d.DeclarePresent = d.DeclarePresent || st.Struct != nil && st.Struct.Nullable
+			d.DeclarePresent = d.DeclarePresent || (st.Struct != nil && st.Struct.Nullable)
 		}
 	}
 	return d

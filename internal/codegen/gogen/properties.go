@@ -45,7 +45,7 @@ func newMessageGen(m *model.Message) *messageGen {
 	g.repeated = structSet{}
 	g.markRepeated(m.Body, false)
 	g.usesSlabs = g.structsWith(func(s *model.Struct, f *model.Field) bool {
-		return f.Type.Kind == model.Array && s != m.Body || isPointer(f) && g.repeated[s]
+		return (f.Type.Kind == model.Array && s != m.Body) || (isPointer(f) && g.repeated[s])
 	}, func(f *model.Field) bool { return f.Type.Kind == model.StructKind })
 	g.vectored = g.structsWith(func(_ *model.Struct, f *model.Field) bool {
 		return (f.Type.Kind == model.Bytes || f.Type.Kind == model.Records) && f.Tagged != f.Versions
@@ -82,7 +82,7 @@ func (g *messageGen) structsWith(property func(*model.Struct, *model.Field) bool
 				continue
 			}
 			if slices.ContainsFunc(liveFields(s), func(f *model.Field) bool {
-				return property(s, f) || set[f.Type.Inner()] && passes(f)
+				return property(s, f) || (set[f.Type.Inner()] && passes(f))
 			}) {
 				set[s], changed = true, true
 			}

@@ -20,7 +20,7 @@ const (
 // Both sides encode and decode everything except requests and responses.
 func (s Side) directions(t model.MessageType) (encodes, decodes bool) {
 	switch {
-	case s == BothSides || t != model.Request && t != model.Response:
+	case s == BothSides || (t != model.Request && t != model.Response):
 		return true, true
 	case t == model.Request:
 		return s == ClientSide, s == ServerSide

@@ -44,9 +44,9 @@ type scope struct {
 	// Loop is the name of the array that a loop iterates over, for errors. It
 	// is empty in a function.
 	Loop string
-	// TopLevel is set if the struct is not inside an array. Its steps run once
-	// per message, so they call functions where steps in a loop have inline
-	// code.
+	// TopLevel is set if the steps run once per message and call into package
+	// codec to keep the code small. Steps inside arrays and in the body of a hot
+	// message (see isHot) have inline code instead.
 	TopLevel bool
 	// expected is the Go expression for the number of such structs that are
 	// still to be decoded, this one included. It is empty if decoding the
@@ -72,7 +72,7 @@ type pendingErrors struct {
 	Encoding, Decoding bool
 }
 
-// A lengthForm is the [codec.Form] of the length in front of a field.
+// A lengthForm is the [codec.Form] of the length prefix of a field.
 type lengthForm struct {
 	layout   layout
 	Nullable bool
@@ -168,9 +168,16 @@ type arrayStep struct {
 	MinWidth    int   // smallest encoded size of an element
 	GoElem      string
 	Slab        slabUse
-	ElemCount   *elemCount // nil if decoding the elements does not need it
-	Loops       []loop     // one for each layout of the elements
-	Declare     bool       // decoding must declare the variable for the count
+	// InnerSlab is set for a top-level array of a hot message whose elements
+	// hold an array of structs, and names the slab of that array.
+	InnerSlab string
+	// ClearSpare is set if decoding writes through slices or pointers in the
+	// elements. Filtering a slice in place leaves copies of live elements beyond
+	// its length, so those must be cleared before they are reused.
+	ClearSpare bool
+	ElemCount  *elemCount // nil if decoding the elements does not need it
+	Loops      []loop     // one for each layout of the elements
+	Declare    bool       // decoding must declare the variable for the count
 }
 
 // RefusesNilInSome reports whether null is refused in some of the versions.
@@ -303,7 +310,7 @@ func anyStep(blocks []*block, property func(*step) bool) bool {
 }
 
 // Encodes reports whether the code for encoding uses the struct. If not, a loop
-// over such structs is left out.
+// over such structs is omitted.
 func (b *body) Encodes() bool {
 	return anyStep(b.Encode, func(s *step) bool { return s.Section == nil || s.Section.Encodes() })
 }

@@ -96,7 +96,8 @@ func (g *messageGen) getterReceiver(s *model.Struct) string {
 // function plans the functions of s for one variant. If the code for s is
 // inlined, s only gets functions for its tag section.
 func (g *messageGen) function(s *model.Struct, va variant) functionData {
-	at := scope{X: "m", TopLevel: !g.repeated[s], expected: "groups"}
+	inline := g.repeated[s] || (s == g.m.Body && isHot(g.m))
+	at := scope{X: "m", TopLevel: !inline, expected: "groups"}
 	d := functionData{Go: g.structNames[s], Suffix: va.Suffix, Encodes: g.encodes, Decodes: g.decodes}
 	switch {
 	case s == g.m.Body && len(g.slabs) > 0:
@@ -128,7 +129,8 @@ func (d *functionData) setDeclarations() {
 			return
 		}
 		// In a branch, := would also declare a new variable for the offset.
-		if d.DeclareN = anyStep([]*block{b}, counts); d.DeclareN {
+		if anyStep([]*block{b}, counts) {
+			d.DeclareN = true
 			return
 		}
 	}

@@ -59,7 +59,8 @@ func (va variant) limitedTo(v model.Versions) variant {
 func (g *messageGen) variants(s *model.Struct) []variant {
 	var list []variant
 	for _, va := range layoutVariants(g.m) {
-		if va = va.limitedTo(s.Versions); !va.versions.Empty() {
+		va = va.limitedTo(s.Versions)
+		if !va.versions.Empty() {
 			list = append(list, va)
 		}
 	}
@@ -78,12 +79,12 @@ func (g *messageGen) flexibleIn(va variant) model.Versions {
 
 // A guard is a condition on the version, such as "version >= 3".
 type guard struct {
-	Low, High       int16 // the versions that fulfil the condition
+	Low, High       int16 // the versions that satisfy the condition
 	HasLow, HasHigh bool  // whether the code compares the version with Low and High
-	Negated         bool  // the condition is fulfilled by all other versions instead
+	Negated         bool  // the condition is satisfied by all other versions instead
 }
 
-// Always reports whether all versions fulfil the condition.
+// Always reports whether all versions satisfy the condition.
 func (g guard) Always() bool { return !g.HasLow && !g.HasHigh }
 
 // guardOf returns the condition that the version is in v. The code is only

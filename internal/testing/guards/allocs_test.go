@@ -133,6 +133,21 @@ func TestDecodeAllocations(t *testing.T) {
 	})
 }
 
+// A small message takes one allocation for itself, one for its topic and partition,
+// and one for its strings. None of them grows with the records.
+func TestSmallDecodeAllocations(t *testing.T) {
+	forEachCase(t, func(t *testing.T, c workload.Case) {
+		if !c.Small {
+			return
+		}
+		decode := func() error { return c.New().Decode(c.Wire, c.Version) }
+		atMost(t, "Decode", 3, decode)
+		if used := memoryOf(decode); used > 512 {
+			t.Errorf("Decode allocates %d bytes, limit 512", used)
+		}
+	})
+}
+
 func TestRepeatedDecodeAllocations(t *testing.T) {
 	forEachCase(t, func(t *testing.T, c workload.Case) {
 		m := c.New()

@@ -8,11 +8,11 @@ import (
 	"testing"
 )
 
-// maxFactsSize limits the bytes that schema facts add to a program that does
+// maxFactsSize limits the bytes that SchemaFacts methods add to a program that does
 // not use them.
 const maxFactsSize = 1 << 10
 
-// Programs that do not use schema facts must not contain them. The test builds
+// Programs that do not use schema metadata must not contain it. The test builds
 // programs with and without the file that has the facts.
 func TestUnusedFactsCostNothing(t *testing.T) {
 	if testing.Short() {

@@ -72,7 +72,7 @@ func (l *List) With(number uint32, data []byte) *List {
 }
 
 // Complete returns a complete list with the fields of l. If several goroutines
-// call it at the same time, each may create the list.
+// call it concurrently, each may create the list.
 func (l *List) Complete() *List {
 	if l.added == nil {
 		return l

@@ -26,11 +26,13 @@ func (s *State) Begin() []byte {
 // Header returns an empty buffer for the header.
 func (s *State) Header() []byte { return s.scratch[:0] }
 
-// Keep stores a header, which Begin puts in front of the next message.
+// Keep stores a header, which Begin puts before the next message.
 func (s *State) Keep(b []byte) { s.scratch, s.kept = b, len(b) }
 
-// Refer adds a large field. The parameter b has everything that was encoded
-// before it.
+// Refer adds a large field; b holds everything encoded before it. Inlining Refer
+// would bloat every loop over a bytes field.
+//
+//go:noinline
 func (s *State) Refer(b, data []byte) {
 	s.flush(b)
 	s.buffers = append(s.buffers, data)
@@ -49,7 +51,7 @@ func (s *State) flush(b []byte) {
 // Kept returns the size of the header that was passed to Keep.
 func (s *State) Kept() int { return s.kept }
 
-// Fields returns the total size of the large fields.
+// Fields returns the number of bytes that are referenced instead of copied.
 func (s *State) Fields() int { return s.fields }
 
 // Len returns the size of the message that End has returned, including its
@@ -64,8 +66,8 @@ func (s *State) End(b []byte) [][]byte {
 	return s.buffers
 }
 
-// Fail discards a message after an error. The parameter b is its buffer, or nil
-// if that is not available.
+// Fail reclaims b as scratch space when its message is no longer needed, whether
+// or not encoding succeeded. b may be nil.
 func (s *State) Fail(b []byte) {
 	s.kept = 0
 	if b != nil {

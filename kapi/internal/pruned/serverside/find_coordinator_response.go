@@ -28,6 +28,9 @@ import (
 //
 // Version 6 may return coordinators of share-partitions (KIP-932).
 //
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewFindCoordinatorResponse].
+//
 //	field           versions  wire type
 //	ThrottleTimeMs  1+        int32
 //	ErrorCode       0-3       int16
@@ -79,107 +82,11 @@ type FindCoordinatorResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewFindCoordinatorResponse returns a FindCoordinatorResponse with all fields
-// set to their defaults.
-func NewFindCoordinatorResponse() *FindCoordinatorResponse {
-	m := new(FindCoordinatorResponse)
-	m.SetDefaults()
-	return m
-}
-
-var findCoordinatorResponseInfo = kwire.Info{
-	Name:           "FindCoordinatorResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         10,
-	Lowest:         0,
-	Highest:        6,
-	FirstFlexible:  3,
-	HeaderVersions: "\x00\x00\x00\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*FindCoordinatorResponse) Info() kwire.Info { return findCoordinatorResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *FindCoordinatorResponse) SetDefaults() {
-	*m = FindCoordinatorResponse{
-		ErrorMessage: kwire.StringOf(""),
-	}
-}
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *FindCoordinatorResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&findCoordinatorResponseInfo, version) {
-		return dst, codec.Unsupported(&findCoordinatorResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &findCoordinatorResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *FindCoordinatorResponse) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode returns an error, because this package was generated for the side that
-// only encodes the message.
-func (m *FindCoordinatorResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith returns an error, like Decode.
-func (m *FindCoordinatorResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	return codec.OtherSide(&findCoordinatorResponseInfo, version)
-}
-
-func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 3)
-	if version >= 1 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	}
-	if version <= 3 {
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	} else {
-		e.Absent(m.ErrorCode != 0, "ErrorCode")
-	}
-	if version >= 1 && version <= 3 {
-		b = e.NullString(b, form, m.ErrorMessage, "ErrorMessage")
-	}
-	if version <= 3 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
-		b = e.String(b, form, m.Host, "Host")
-		b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
-		e.Absent(len(m.Coordinators) != 0, "Coordinators")
-	} else {
-		e.Absent(m.NodeId != 0, "NodeId")
-		e.Absent(m.Host != "", "Host")
-		e.Absent(m.Port != 0, "Port")
-		b = codec.AppendCompactLen(b, len(m.Coordinators))
-		if e.Failed() {
-			return b
-		}
-		for j, list := 0, m.Coordinators; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.CompactStringLen(b, len(elem.Key), "Key"), elem.Key...)
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
-			b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
-			b = codec.Extend(b, 6)
-			p := b[len(b)-6:]
-			binary.BigEndian.PutUint32(p, uint32(elem.Port))
-			binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-			b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Coordinators", j)
-			}
-		}
-	}
-	return e.Tags(b, form, m.UnknownTags)
-}
-
 // FindCoordinatorResponseCoordinator is an element of
 // FindCoordinatorResponse.Coordinators.
+//
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewFindCoordinatorResponseCoordinator].
 //
 //	field         versions  wire type
 //	Key           4+        string
@@ -225,6 +132,60 @@ type FindCoordinatorResponseCoordinator struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// NewFindCoordinatorResponse returns a FindCoordinatorResponse with all fields
+// set to their defaults.
+func NewFindCoordinatorResponse() *FindCoordinatorResponse {
+	m := new(FindCoordinatorResponse)
+	m.SetDefaults()
+	return m
+}
+
+var findCoordinatorResponseInfo = kwire.Info{
+	Name:           "FindCoordinatorResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         10,
+	Lowest:         0,
+	Highest:        6,
+	FirstFlexible:  3,
+	HeaderVersions: "\x00\x00\x00\x01", // header v0, then v1 from version 3
+}
+
+// Info returns the name, API key and versions of the message.
+func (*FindCoordinatorResponse) Info() kwire.Info { return findCoordinatorResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *FindCoordinatorResponse) SetDefaults() {
+	*m = FindCoordinatorResponse{
+		ErrorMessage: kwire.StringOf(""),
+	}
+}
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *FindCoordinatorResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 0 || version > 6 {
+		return dst, codec.Unsupported(&findCoordinatorResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &findCoordinatorResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *FindCoordinatorResponse) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode returns an error, because this package was generated for the side that
+// only encodes the message.
+func (m *FindCoordinatorResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith returns an error, like Decode.
+func (m *FindCoordinatorResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return codec.OtherSide(&findCoordinatorResponseInfo, version)
+}
+
 // NewFindCoordinatorResponseCoordinator returns a
 // FindCoordinatorResponseCoordinator with all fields set to their defaults.
 func NewFindCoordinatorResponseCoordinator() *FindCoordinatorResponseCoordinator {
@@ -238,4 +199,49 @@ func (m *FindCoordinatorResponseCoordinator) SetDefaults() {
 	*m = FindCoordinatorResponseCoordinator{
 		ErrorMessage: kwire.StringOf(""),
 	}
+}
+
+func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	form := codec.FormOf(version >= 3)
+	if version >= 1 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	}
+	if version <= 3 {
+		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	} else {
+		e.Absent(m.ErrorCode != 0, "ErrorCode")
+	}
+	if version >= 1 && version <= 3 {
+		b = e.NullString(b, form, m.ErrorMessage, "ErrorMessage")
+	}
+	if version <= 3 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
+		b = e.String(b, form, m.Host, "Host")
+		b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
+		e.Absent(len(m.Coordinators) != 0, "Coordinators")
+	} else {
+		e.Absent(m.NodeId != 0, "NodeId")
+		e.Absent(m.Host != "", "Host")
+		e.Absent(m.Port != 0, "Port")
+		b = codec.AppendCompactLen(b, len(m.Coordinators))
+		if e.Failed() {
+			return b
+		}
+		for j, list := 0, m.Coordinators; j < len(list); j++ {
+			elem := &list[j]
+			b = append(e.CompactStringLen(b, len(elem.Key), "Key"), elem.Key...)
+			b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
+			b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
+			b = codec.Extend(b, 6)
+			p := b[len(b)-6:]
+			binary.BigEndian.PutUint32(p, uint32(elem.Port))
+			binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
+			b = e.UnknownTags(b, elem.UnknownTags)
+			if e.Failed() {
+				return e.InElement(b, "Coordinators", j)
+			}
+		}
+	}
+	return e.Tags(b, form, m.UnknownTags)
 }

@@ -68,6 +68,66 @@ type AddPartitionsToTxnRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// AddPartitionsToTxnRequestTransaction is an element of
+// AddPartitionsToTxnRequest.Transactions.
+//
+//	field            versions  wire type
+//	TransactionalId  4+        string
+//	ProducerId       4+        int64
+//	ProducerEpoch    4+        int16
+//	VerifyOnly       4+        bool
+//	Topics           4+        []AddPartitionsToTxnTopic
+type AddPartitionsToTxnRequestTransaction struct {
+	// Transactional ID of the producer (transactional.id), which names its
+	// transactions across restarts.
+	//
+	// Versions 4+, key of the element.
+	TransactionalId string
+
+	// Producer ID that the transactional ID currently uses.
+	//
+	// Versions 4+.
+	ProducerId int64
+
+	// Epoch of that producer ID; an epoch lower than the coordinator's comes
+	// from a producer that has been fenced.
+	//
+	// Versions 4+.
+	ProducerEpoch int16
+
+	// True to find out whether the partitions are already in the transaction;
+	// false to add them.
+	//
+	// Versions 4+.
+	VerifyOnly bool
+
+	// Partitions to add or check, grouped by topic.
+	//
+	// Versions 4+.
+	Topics []AddPartitionsToTxnRequestTopic
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// AddPartitionsToTxnRequestTopic is an element of
+// AddPartitionsToTxnRequest.V3AndBelowTopics, and an element of
+// AddPartitionsToTxnRequestTransaction.Topics.
+//
+//	field       versions  wire type
+//	Name        0+        string
+//	Partitions  0+        []int32
+type AddPartitionsToTxnRequestTopic struct {
+	// Name of the topic that this entry describes.
+	//
+	// Key of the element.
+	Name string
+
+	// Numbers of the selected partitions of this topic.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewAddPartitionsToTxnRequest returns an AddPartitionsToTxnRequest with all
 // fields set to their defaults.
 func NewAddPartitionsToTxnRequest() *AddPartitionsToTxnRequest { return new(AddPartitionsToTxnRequest) }
@@ -80,7 +140,7 @@ var addPartitionsToTxnRequestInfo = kwire.Info{
 	Highest:        5,
 	FirstFlexible:  3,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x02", // header v1, then v2 from version 3
 }
 
 // Info returns the name, API key and versions of the message.
@@ -91,7 +151,7 @@ func (m *AddPartitionsToTxnRequest) SetDefaults() { *m = AddPartitionsToTxnReque
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AddPartitionsToTxnRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&addPartitionsToTxnRequestInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return dst, codec.Unsupported(&addPartitionsToTxnRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -111,7 +171,7 @@ func (m *AddPartitionsToTxnRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *AddPartitionsToTxnRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&addPartitionsToTxnRequestInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&addPartitionsToTxnRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -121,7 +181,27 @@ func (m *AddPartitionsToTxnRequest) DecodeWith(src []byte, version int16, flags 
 	return d.End(src, i, &addPartitionsToTxnRequestInfo, version)
 }
 
-// addPartitionsToTxnRequestSlabs allocates the slices inside array elements, many at once.
+// NewAddPartitionsToTxnRequestTransaction returns an
+// AddPartitionsToTxnRequestTransaction with all fields set to their defaults.
+func NewAddPartitionsToTxnRequestTransaction() *AddPartitionsToTxnRequestTransaction {
+	return new(AddPartitionsToTxnRequestTransaction)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AddPartitionsToTxnRequestTransaction) SetDefaults() {
+	*m = AddPartitionsToTxnRequestTransaction{}
+}
+
+// NewAddPartitionsToTxnRequestTopic returns an AddPartitionsToTxnRequestTopic
+// with all fields set to their defaults.
+func NewAddPartitionsToTxnRequestTopic() *AddPartitionsToTxnRequestTopic {
+	return new(AddPartitionsToTxnRequestTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *AddPartitionsToTxnRequestTopic) SetDefaults() { *m = AddPartitionsToTxnRequestTopic{} }
+
+// addPartitionsToTxnRequestSlabs batches the allocations of nested slices.
 type addPartitionsToTxnRequestSlabs struct {
 	addPartitionsToTxnRequestTopicList codec.Slab[AddPartitionsToTxnRequestTopic]
 	int32s                             codec.Slab[int32]
@@ -175,6 +255,8 @@ func (m *AddPartitionsToTxnRequest) decode(d *codec.Decoder, b []byte, i int, ve
 		n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "Transactions")
 		if n > cap(m.Transactions) || m.Transactions == nil {
 			m.Transactions = make([]AddPartitionsToTxnRequestTransaction, n)
+		} else if n > len(m.Transactions) {
+			clear(m.Transactions[len(m.Transactions):n])
 		}
 		m.Transactions = m.Transactions[:n]
 		for j := range m.Transactions {
@@ -194,6 +276,8 @@ func (m *AddPartitionsToTxnRequest) decode(d *codec.Decoder, b []byte, i int, ve
 		n, i = d.ArrayLen(b, i, form, 3, "V3AndBelowTopics")
 		if n > cap(m.V3AndBelowTopics) || m.V3AndBelowTopics == nil {
 			m.V3AndBelowTopics = make([]AddPartitionsToTxnRequestTopic, n)
+		} else if n > len(m.V3AndBelowTopics) {
+			clear(m.V3AndBelowTopics[len(m.V3AndBelowTopics):n])
 		}
 		m.V3AndBelowTopics = m.V3AndBelowTopics[:n]
 		if version <= 2 {
@@ -211,58 +295,6 @@ func (m *AddPartitionsToTxnRequest) decode(d *codec.Decoder, b []byte, i int, ve
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// AddPartitionsToTxnRequestTransaction is an element of
-// AddPartitionsToTxnRequest.Transactions.
-//
-//	field            versions  wire type
-//	TransactionalId  4+        string
-//	ProducerId       4+        int64
-//	ProducerEpoch    4+        int16
-//	VerifyOnly       4+        bool
-//	Topics           4+        []AddPartitionsToTxnTopic
-type AddPartitionsToTxnRequestTransaction struct {
-	// Transactional ID of the producer (transactional.id), which names its
-	// transactions across restarts.
-	//
-	// Versions 4+, key of the element.
-	TransactionalId string
-
-	// Producer ID that the transactional ID currently uses.
-	//
-	// Versions 4+.
-	ProducerId int64
-
-	// Epoch of that producer ID; an epoch lower than the coordinator's comes
-	// from a producer that has been fenced.
-	//
-	// Versions 4+.
-	ProducerEpoch int16
-
-	// True to find out whether the partitions are already in the transaction;
-	// false to add them.
-	//
-	// Versions 4+.
-	VerifyOnly bool
-
-	// Partitions to add or check, grouped by topic.
-	//
-	// Versions 4+.
-	Topics []AddPartitionsToTxnRequestTopic
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAddPartitionsToTxnRequestTransaction returns an
-// AddPartitionsToTxnRequestTransaction with all fields set to their defaults.
-func NewAddPartitionsToTxnRequestTransaction() *AddPartitionsToTxnRequestTransaction {
-	return new(AddPartitionsToTxnRequestTransaction)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AddPartitionsToTxnRequestTransaction) SetDefaults() {
-	*m = AddPartitionsToTxnRequestTransaction{}
 }
 
 func (m *AddPartitionsToTxnRequestTransaction) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -297,6 +329,8 @@ func (m *AddPartitionsToTxnRequestTransaction) decode(d *codec.Decoder, b []byte
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.addPartitionsToTxnRequestTopicList.Make(n, groups, (len(b)-i)/3)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	topicsLeft := codec.Groups(groups, len(m.Topics))
@@ -307,34 +341,6 @@ func (m *AddPartitionsToTxnRequestTransaction) decode(d *codec.Decoder, b []byte
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// AddPartitionsToTxnRequestTopic is an element of
-// AddPartitionsToTxnRequest.V3AndBelowTopics, and an element of
-// AddPartitionsToTxnRequestTransaction.Topics.
-//
-//	field       versions  wire type
-//	Name        0+        string
-//	Partitions  0+        []int32
-type AddPartitionsToTxnRequestTopic struct {
-	// Name of the topic that this entry describes.
-	//
-	// Key of the element.
-	Name string
-
-	// Numbers of the selected partitions of this topic.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewAddPartitionsToTxnRequestTopic returns an AddPartitionsToTxnRequestTopic
-// with all fields set to their defaults.
-func NewAddPartitionsToTxnRequestTopic() *AddPartitionsToTxnRequestTopic {
-	return new(AddPartitionsToTxnRequestTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *AddPartitionsToTxnRequestTopic) SetDefaults() { *m = AddPartitionsToTxnRequestTopic{} }
 
 func (m *AddPartitionsToTxnRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)

@@ -32,6 +32,9 @@ import (
 // Version 7 keeps the layout; it asks for the topic ID in the response
 // (KIP-516).
 //
+// The zero value differs from the defaults in TimeoutMs; see
+// [NewCreateTopicsRequest].
+//
 //	field         versions  wire type
 //	Topics        2+        []CreatableTopic
 //	timeoutMs     2+        int32
@@ -49,122 +52,6 @@ type CreateTopicsRequest struct {
 	ValidateOnly bool
 
 	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewCreateTopicsRequest returns a CreateTopicsRequest with all fields set to
-// their defaults.
-func NewCreateTopicsRequest() *CreateTopicsRequest {
-	m := new(CreateTopicsRequest)
-	m.SetDefaults()
-	return m
-}
-
-var createTopicsRequestInfo = kwire.Info{
-	Name:           "CreateTopicsRequest",
-	Kind:           kwire.KindRequest,
-	APIKey:         19,
-	Lowest:         2,
-	Highest:        7,
-	FirstFlexible:  5,
-	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x02",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*CreateTopicsRequest) Info() kwire.Info { return createTopicsRequestInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *CreateTopicsRequest) SetDefaults() {
-	*m = CreateTopicsRequest{
-		TimeoutMs: 60000,
-	}
-}
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *CreateTopicsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&createTopicsRequestInfo, version) {
-		return dst, codec.Unsupported(&createTopicsRequestInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &createTopicsRequestInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *CreateTopicsRequest) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *CreateTopicsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *CreateTopicsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&createTopicsRequestInfo, version) {
-		return codec.Unsupported(&createTopicsRequestInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs createTopicsRequestSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &createTopicsRequestInfo, version)
-}
-
-// createTopicsRequestSlabs allocates the slices inside array elements, many at once.
-type createTopicsRequestSlabs struct {
-	createTopicsRequestCreatableReplicaAssignmentList codec.Slab[CreateTopicsRequestCreatableReplicaAssignment]
-	createTopicsRequestCreatableTopicConfigList       codec.Slab[CreateTopicsRequestCreatableTopicConfig]
-	int32s                                            codec.Slab[int32]
-}
-
-func (m *CreateTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 5)
-	b = codec.AppendLen(b, form, len(m.Topics))
-	if version <= 4 {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
-		}
-	} else {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
-		}
-	}
-	b = codec.Extend(b, 5)
-	p := b[len(b)-5:]
-	binary.BigEndian.PutUint32(p, uint32(m.TimeoutMs))
-	p[4] = codec.BoolByte(m.ValidateOnly)
-	return e.Tags(b, form, m.UnknownTags)
-}
-
-func (m *CreateTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsRequestSlabs) int {
-	form := codec.FormOf(version >= 5)
-	n, i := d.ArrayLen(b, i, form, 10, "Topics")
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]CreateTopicsRequestCreatableTopic, n)
-	}
-	m.Topics = m.Topics[:n]
-	if version <= 4 {
-		for j := range m.Topics {
-			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-				return d.InElement(i, "Topics", j)
-			}
-		}
-	} else {
-		for j := range m.Topics {
-			if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-				return d.InElement(i, "Topics", j)
-			}
-		}
-	}
-	m.TimeoutMs, i = d.Int32(b, i, "timeoutMs")
-	m.ValidateOnly, i = d.Bool(b, i, "validateOnly")
-	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
 // CreateTopicsRequestCreatableTopic is an element of
@@ -203,6 +90,108 @@ type CreateTopicsRequestCreatableTopic struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// CreateTopicsRequestCreatableReplicaAssignment is an element of
+// CreateTopicsRequestCreatableTopic.Assignments.
+//
+//	field           versions  wire type
+//	PartitionIndex  2+        int32
+//	BrokerIds       2+        []int32
+type CreateTopicsRequestCreatableReplicaAssignment struct {
+	// Partition number within the topic, counted from 0.
+	//
+	// Key of the element.
+	PartitionIndex int32
+
+	// Node IDs of the brokers that get a replica, preferred leader first.
+	BrokerIds []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// CreateTopicsRequestCreatableTopicConfig is an element of
+// CreateTopicsRequestCreatableTopic.Configs.
+//
+// The zero value differs from the defaults in Value; see
+// [NewCreateTopicsRequestCreatableTopicConfig].
+//
+//	field  versions  wire type
+//	Name   2+        string
+//	Value  2+        string, nullable
+type CreateTopicsRequestCreatableTopicConfig struct {
+	// Key of the setting, such as retention.ms.
+	//
+	// Key of the element.
+	Name string
+
+	// New value as text; null is not allowed.
+	//
+	// Can be null, default "".
+	Value kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewCreateTopicsRequest returns a CreateTopicsRequest with all fields set to
+// their defaults.
+func NewCreateTopicsRequest() *CreateTopicsRequest {
+	m := new(CreateTopicsRequest)
+	m.SetDefaults()
+	return m
+}
+
+var createTopicsRequestInfo = kwire.Info{
+	Name:           "CreateTopicsRequest",
+	Kind:           kwire.KindRequest,
+	APIKey:         19,
+	Lowest:         2,
+	Highest:        7,
+	FirstFlexible:  5,
+	Listeners:      "broker,controller",
+	HeaderVersions: "\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 5
+}
+
+// Info returns the name, API key and versions of the message.
+func (*CreateTopicsRequest) Info() kwire.Info { return createTopicsRequestInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *CreateTopicsRequest) SetDefaults() {
+	*m = CreateTopicsRequest{
+		TimeoutMs: 60000,
+	}
+}
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *CreateTopicsRequest) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 2 || version > 7 {
+		return dst, codec.Unsupported(&createTopicsRequestInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &createTopicsRequestInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *CreateTopicsRequest) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *CreateTopicsRequest) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *CreateTopicsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 2 || version > 7 {
+		return codec.Unsupported(&createTopicsRequestInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs createTopicsRequestSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &createTopicsRequestInfo, version)
+}
+
 // NewCreateTopicsRequestCreatableTopic returns a
 // CreateTopicsRequestCreatableTopic with all fields set to their defaults.
 func NewCreateTopicsRequestCreatableTopic() *CreateTopicsRequestCreatableTopic {
@@ -211,6 +200,91 @@ func NewCreateTopicsRequestCreatableTopic() *CreateTopicsRequestCreatableTopic {
 
 // SetDefaults sets all fields to their defaults.
 func (m *CreateTopicsRequestCreatableTopic) SetDefaults() { *m = CreateTopicsRequestCreatableTopic{} }
+
+// NewCreateTopicsRequestCreatableReplicaAssignment returns a
+// CreateTopicsRequestCreatableReplicaAssignment with all fields set to their
+// defaults.
+func NewCreateTopicsRequestCreatableReplicaAssignment() *CreateTopicsRequestCreatableReplicaAssignment {
+	return new(CreateTopicsRequestCreatableReplicaAssignment)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *CreateTopicsRequestCreatableReplicaAssignment) SetDefaults() {
+	*m = CreateTopicsRequestCreatableReplicaAssignment{}
+}
+
+// NewCreateTopicsRequestCreatableTopicConfig returns a
+// CreateTopicsRequestCreatableTopicConfig with all fields set to their
+// defaults.
+func NewCreateTopicsRequestCreatableTopicConfig() *CreateTopicsRequestCreatableTopicConfig {
+	m := new(CreateTopicsRequestCreatableTopicConfig)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *CreateTopicsRequestCreatableTopicConfig) SetDefaults() {
+	*m = CreateTopicsRequestCreatableTopicConfig{
+		Value: kwire.StringOf(""),
+	}
+}
+
+// createTopicsRequestSlabs batches the allocations of nested slices.
+type createTopicsRequestSlabs struct {
+	createTopicsRequestCreatableReplicaAssignmentList codec.Slab[CreateTopicsRequestCreatableReplicaAssignment]
+	createTopicsRequestCreatableTopicConfigList       codec.Slab[CreateTopicsRequestCreatableTopicConfig]
+	int32s                                            codec.Slab[int32]
+}
+
+func (m *CreateTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	form := codec.FormOf(version >= 5)
+	b = codec.AppendLen(b, form, len(m.Topics))
+	if version <= 4 {
+		for j := range m.Topics {
+			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
+				return e.InElement(b, "Topics", j)
+			}
+		}
+	} else {
+		for j := range m.Topics {
+			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+				return e.InElement(b, "Topics", j)
+			}
+		}
+	}
+	b = codec.Extend(b, 5)
+	p := b[len(b)-5:]
+	binary.BigEndian.PutUint32(p, uint32(m.TimeoutMs))
+	p[4] = codec.BoolByte(m.ValidateOnly)
+	return e.Tags(b, form, m.UnknownTags)
+}
+
+func (m *CreateTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsRequestSlabs) int {
+	form := codec.FormOf(version >= 5)
+	n, i := d.ArrayLen(b, i, form, 10, "Topics")
+	if n > cap(m.Topics) || m.Topics == nil {
+		m.Topics = make([]CreateTopicsRequestCreatableTopic, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
+	}
+	m.Topics = m.Topics[:n]
+	if version <= 4 {
+		for j := range m.Topics {
+			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+				return d.InElement(i, "Topics", j)
+			}
+		}
+	} else {
+		for j := range m.Topics {
+			if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+				return d.InElement(i, "Topics", j)
+			}
+		}
+	}
+	m.TimeoutMs, i = d.Int32(b, i, "timeoutMs")
+	m.ValidateOnly, i = d.Bool(b, i, "validateOnly")
+	return d.Tags(b, i, form, &m.UnknownTags)
+}
 
 func (m *CreateTopicsRequestCreatableTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -234,7 +308,7 @@ func (m *CreateTopicsRequestCreatableTopic) encodeClassic(e *codec.Encoder, b []
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
-		b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value.Value...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Configs", j)
 		}
@@ -258,6 +332,8 @@ func (m *CreateTopicsRequestCreatableTopic) decodeClassic(d *codec.Decoder, b []
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 8, "Assignments")
 	if n > cap(m.Assignments) || m.Assignments == nil {
 		m.Assignments = slabs.createTopicsRequestCreatableReplicaAssignmentList.Make(n, groups, (len(b)-i)/8)
+	} else if n > len(m.Assignments) {
+		clear(m.Assignments[len(m.Assignments):n])
 	}
 	m.Assignments = m.Assignments[:n]
 	assignmentsLeft := codec.Groups(groups, len(m.Assignments))
@@ -316,7 +392,7 @@ func (m *CreateTopicsRequestCreatableTopic) encodeFlexible(e *codec.Encoder, b [
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Configs", j)
@@ -337,6 +413,8 @@ func (m *CreateTopicsRequestCreatableTopic) decodeFlexible(d *codec.Decoder, b [
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Assignments")
 	if n > cap(m.Assignments) || m.Assignments == nil {
 		m.Assignments = slabs.createTopicsRequestCreatableReplicaAssignmentList.Make(n, groups, (len(b)-i)/6)
+	} else if n > len(m.Assignments) {
+		clear(m.Assignments[len(m.Assignments):n])
 	}
 	m.Assignments = m.Assignments[:n]
 	assignmentsLeft := codec.Groups(groups, len(m.Assignments))
@@ -370,70 +448,4 @@ func (m *CreateTopicsRequestCreatableTopic) decodeFlexible(d *codec.Decoder, b [
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// CreateTopicsRequestCreatableReplicaAssignment is an element of
-// CreateTopicsRequestCreatableTopic.Assignments.
-//
-//	field           versions  wire type
-//	PartitionIndex  2+        int32
-//	BrokerIds       2+        []int32
-type CreateTopicsRequestCreatableReplicaAssignment struct {
-	// Partition number within the topic, counted from 0.
-	//
-	// Key of the element.
-	PartitionIndex int32
-
-	// Node IDs of the brokers that get a replica, preferred leader first.
-	BrokerIds []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewCreateTopicsRequestCreatableReplicaAssignment returns a
-// CreateTopicsRequestCreatableReplicaAssignment with all fields set to their
-// defaults.
-func NewCreateTopicsRequestCreatableReplicaAssignment() *CreateTopicsRequestCreatableReplicaAssignment {
-	return new(CreateTopicsRequestCreatableReplicaAssignment)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *CreateTopicsRequestCreatableReplicaAssignment) SetDefaults() {
-	*m = CreateTopicsRequestCreatableReplicaAssignment{}
-}
-
-// CreateTopicsRequestCreatableTopicConfig is an element of
-// CreateTopicsRequestCreatableTopic.Configs.
-//
-//	field  versions  wire type
-//	Name   2+        string
-//	Value  2+        string, nullable
-type CreateTopicsRequestCreatableTopicConfig struct {
-	// Key of the setting, such as retention.ms.
-	//
-	// Key of the element.
-	Name string
-
-	// New value as text; null is not allowed.
-	//
-	// Can be null, default "".
-	Value kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewCreateTopicsRequestCreatableTopicConfig returns a
-// CreateTopicsRequestCreatableTopicConfig with all fields set to their
-// defaults.
-func NewCreateTopicsRequestCreatableTopicConfig() *CreateTopicsRequestCreatableTopicConfig {
-	m := new(CreateTopicsRequestCreatableTopicConfig)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *CreateTopicsRequestCreatableTopicConfig) SetDefaults() {
-	*m = CreateTopicsRequestCreatableTopicConfig{
-		Value: kwire.StringOf(""),
-	}
 }

@@ -48,6 +48,26 @@ type DeleteTopicsRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DeleteTopicsRequestDeleteTopicState is an element of
+// DeleteTopicsRequest.Topics.
+//
+//	field    versions  wire type
+//	Name     6+        string, nullable
+//	TopicId  6+        uuid
+type DeleteTopicsRequestDeleteTopicState struct {
+	// Name of the topic; null when TopicId identifies it.
+	//
+	// Versions 6+, can be null, default null.
+	Name kwire.NullString
+
+	// UUID of the topic (KIP-516); zero when Name identifies it.
+	//
+	// Versions 6+.
+	TopicId kwire.UUID
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDeleteTopicsRequest returns a DeleteTopicsRequest with all fields set to
 // their defaults.
 func NewDeleteTopicsRequest() *DeleteTopicsRequest { return new(DeleteTopicsRequest) }
@@ -60,7 +80,7 @@ var deleteTopicsRequestInfo = kwire.Info{
 	Highest:        6,
 	FirstFlexible:  4,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x01\x02", // header v1, then v2 from version 4
 }
 
 // Info returns the name, API key and versions of the message.
@@ -71,7 +91,7 @@ func (m *DeleteTopicsRequest) SetDefaults() { *m = DeleteTopicsRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteTopicsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&deleteTopicsRequestInfo, version) {
+	if m == nil || version < 1 || version > 6 {
 		return dst, codec.Unsupported(&deleteTopicsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -91,7 +111,7 @@ func (m *DeleteTopicsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DeleteTopicsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&deleteTopicsRequestInfo, version) {
+	if m == nil || version < 1 || version > 6 {
 		return codec.Unsupported(&deleteTopicsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -100,13 +120,24 @@ func (m *DeleteTopicsRequest) DecodeWith(src []byte, version int16, flags kwire.
 	return d.End(src, i, &deleteTopicsRequestInfo, version)
 }
 
+// NewDeleteTopicsRequestDeleteTopicState returns a
+// DeleteTopicsRequestDeleteTopicState with all fields set to their defaults.
+func NewDeleteTopicsRequestDeleteTopicState() *DeleteTopicsRequestDeleteTopicState {
+	return new(DeleteTopicsRequestDeleteTopicState)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DeleteTopicsRequestDeleteTopicState) SetDefaults() {
+	*m = DeleteTopicsRequestDeleteTopicState{}
+}
+
 func (m *DeleteTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	form := codec.FormOf(version >= 4)
 	if version >= 6 {
 		b = codec.AppendCompactLen(b, len(m.Topics))
 		for j, list := 0, m.Topics; j < len(list); j++ {
 			elem := &list[j]
-			b = append(e.CompactStringLen(b, codec.NullStringLen(elem.Name), "Name"), elem.Name.Value...)
+			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Name), "Name"), elem.Name)
 			b = append(b, elem.TopicId[:]...)
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {
@@ -151,35 +182,4 @@ func (m *DeleteTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version 
 	}
 	m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// DeleteTopicsRequestDeleteTopicState is an element of
-// DeleteTopicsRequest.Topics.
-//
-//	field    versions  wire type
-//	Name     6+        string, nullable
-//	TopicId  6+        uuid
-type DeleteTopicsRequestDeleteTopicState struct {
-	// Name of the topic; null when TopicId identifies it.
-	//
-	// Versions 6+, can be null, default null.
-	Name kwire.NullString
-
-	// UUID of the topic (KIP-516); zero when Name identifies it.
-	//
-	// Versions 6+.
-	TopicId kwire.UUID
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDeleteTopicsRequestDeleteTopicState returns a
-// DeleteTopicsRequestDeleteTopicState with all fields set to their defaults.
-func NewDeleteTopicsRequestDeleteTopicState() *DeleteTopicsRequestDeleteTopicState {
-	return new(DeleteTopicsRequestDeleteTopicState)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DeleteTopicsRequestDeleteTopicState) SetDefaults() {
-	*m = DeleteTopicsRequestDeleteTopicState{}
 }

@@ -42,6 +42,36 @@ type DescribeConfigsRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeConfigsRequestResource is an element of
+// DescribeConfigsRequest.Resources.
+//
+// The zero value differs from the defaults in ConfigurationKeys; see
+// [NewDescribeConfigsRequestResource].
+//
+//	field              versions  wire type
+//	ResourceType       1+        int8
+//	ResourceName       1+        string
+//	ConfigurationKeys  1+        []string, nullable
+type DescribeConfigsRequestResource struct {
+	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
+	// 32 group.
+	//
+	// See kenum.ConfigResourceType for the values.
+	ResourceType int8
+
+	// Name of the resource: of a topic, group or metrics subscription, or a
+	// node ID in decimal digits; empty for the cluster-wide default of brokers.
+	ResourceName string
+
+	// Names of the settings to return; null or an empty list returns all of
+	// them.
+	//
+	// Can be null, default empty.
+	ConfigurationKeys []string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDescribeConfigsRequest returns a DescribeConfigsRequest with all fields
 // set to their defaults.
 func NewDescribeConfigsRequest() *DescribeConfigsRequest { return new(DescribeConfigsRequest) }
@@ -54,7 +84,7 @@ var describeConfigsRequestInfo = kwire.Info{
 	Highest:        4,
 	FirstFlexible:  4,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x01\x02", // header v1, then v2 from version 4
 }
 
 // Info returns the name, API key and versions of the message.
@@ -65,7 +95,7 @@ func (m *DescribeConfigsRequest) SetDefaults() { *m = DescribeConfigsRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeConfigsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeConfigsRequestInfo, version) {
+	if m == nil || version < 1 || version > 4 {
 		return dst, codec.Unsupported(&describeConfigsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -85,7 +115,7 @@ func (m *DescribeConfigsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeConfigsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeConfigsRequestInfo, version) {
+	if m == nil || version < 1 || version > 4 {
 		return codec.Unsupported(&describeConfigsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -95,7 +125,25 @@ func (m *DescribeConfigsRequest) DecodeWith(src []byte, version int16, flags kwi
 	return d.End(src, i, &describeConfigsRequestInfo, version)
 }
 
-// describeConfigsRequestSlabs allocates the slices inside array elements, many at once.
+// NewDescribeConfigsRequestResource returns a DescribeConfigsRequestResource
+// with all fields set to their defaults.
+//
+// By default, ConfigurationKeys is an empty array. To send null, which can
+// mean all instead of none, set it to nil.
+func NewDescribeConfigsRequestResource() *DescribeConfigsRequestResource {
+	m := new(DescribeConfigsRequestResource)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeConfigsRequestResource) SetDefaults() {
+	*m = DescribeConfigsRequestResource{
+		ConfigurationKeys: []string{},
+	}
+}
+
+// describeConfigsRequestSlabs batches the allocations of nested slices.
 type describeConfigsRequestSlabs struct {
 	strings codec.Slab[string]
 }
@@ -142,6 +190,8 @@ func (m *DescribeConfigsRequest) decode(d *codec.Decoder, b []byte, i int, versi
 	n, i := d.ArrayLen(b, i, form, 4, "Resources")
 	if n > cap(m.Resources) || m.Resources == nil {
 		m.Resources = make([]DescribeConfigsRequestResource, n)
+	} else if n > len(m.Resources) {
+		clear(m.Resources[len(m.Resources):n])
 	}
 	m.Resources = m.Resources[:n]
 	if version <= 3 {
@@ -183,47 +233,4 @@ func (m *DescribeConfigsRequest) decode(d *codec.Decoder, b []byte, i int, versi
 		m.IncludeDocumentation = false
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// DescribeConfigsRequestResource is an element of
-// DescribeConfigsRequest.Resources.
-//
-//	field              versions  wire type
-//	ResourceType       1+        int8
-//	ResourceName       1+        string
-//	ConfigurationKeys  1+        []string, nullable
-type DescribeConfigsRequestResource struct {
-	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
-	// 32 group.
-	ResourceType int8
-
-	// Name of the resource: of a topic, group or metrics subscription, or a
-	// node ID in decimal digits; empty for the cluster-wide default of brokers.
-	ResourceName string
-
-	// Names of the settings to return; null or an empty list returns all of
-	// them.
-	//
-	// Can be null, default empty.
-	ConfigurationKeys []string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeConfigsRequestResource returns a DescribeConfigsRequestResource
-// with all fields set to their defaults.
-//
-// By default, ConfigurationKeys is an empty array. To send null, which can
-// mean all instead of none, set it to nil.
-func NewDescribeConfigsRequestResource() *DescribeConfigsRequestResource {
-	m := new(DescribeConfigsRequestResource)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeConfigsRequestResource) SetDefaults() {
-	*m = DescribeConfigsRequestResource{
-		ConfigurationKeys: []string{},
-	}
 }

@@ -41,6 +41,125 @@ type DescribeConfigsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// DescribeConfigsResponseResult is an element of
+// DescribeConfigsResponse.Results.
+//
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewDescribeConfigsResponseResult].
+//
+//	field         versions  wire type
+//	ErrorCode     1+        int16
+//	ErrorMessage  1+        string, nullable
+//	ResourceType  1+        int8
+//	ResourceName  1+        string
+//	Configs       1+        []DescribeConfigsResourceResult
+type DescribeConfigsResponseResult struct {
+	// Error code for this resource; 0 means that Configs is filled.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null or
+	// empty when there is none.
+	//
+	// Can be null, default "".
+	ErrorMessage kwire.NullString
+
+	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
+	// 32 group.
+	//
+	// See kenum.ConfigResourceType for the values.
+	ResourceType int8
+
+	// Resource name copied from the request.
+	ResourceName string
+
+	// Settings of the resource, one entry per key.
+	Configs []DescribeConfigsResponseResourceResult
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DescribeConfigsResponseResourceResult is an element of
+// DescribeConfigsResponseResult.Configs.
+//
+// The zero value differs from the defaults in Value, ConfigSource and
+// Documentation; see [NewDescribeConfigsResponseResourceResult].
+//
+//	field          versions  wire type
+//	Name           1+        string
+//	Value          1+        string, nullable
+//	ReadOnly       1+        bool
+//	ConfigSource   1+        int8
+//	IsSensitive    1+        bool
+//	Synonyms       1+        []DescribeConfigsSynonym
+//	ConfigType     3+        int8
+//	Documentation  3+        string, nullable
+type DescribeConfigsResponseResourceResult struct {
+	// Key of the setting, such as retention.ms.
+	Name string
+
+	// Current value as text; null when it is sensitive or unset.
+	//
+	// Can be null, default "".
+	Value kwire.NullString
+
+	// True when the setting cannot be changed while the broker runs.
+	ReadOnly bool
+
+	// Where the value comes from: 1 topic, 2 dynamic broker, 3 dynamic default
+	// of all brokers, 4 broker's file, 5 built-in default, 6 broker logger, 7
+	// client metrics, 8 group; 0 and -1 are unknown.
+	//
+	// Default -1, see kenum.ConfigSource for the values.
+	ConfigSource int8
+
+	// True for secrets such as passwords, whose value is never returned.
+	IsSensitive bool
+
+	// Places that can set this value, highest priority first (KIP-226); empty
+	// unless IncludeSynonyms was set.
+	Synonyms []DescribeConfigsResponseSynonym
+
+	// Data type of the value: 1 boolean, 2 string, 3 int, 4 short, 5 long, 6
+	// double, 7 list, 8 class, 9 password; 0 is unknown (KIP-569).
+	//
+	// Versions 3+ (omitted in others), see kenum.ConfigType for the values.
+	ConfigType int8
+
+	// Explanatory text for people; null unless IncludeDocumentation was set
+	// (KIP-569).
+	//
+	// Versions 3+ (omitted in others), can be null, default "".
+	Documentation kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// DescribeConfigsResponseSynonym is an element of
+// DescribeConfigsResponseResourceResult.Synonyms.
+//
+// The zero value differs from the defaults in Value; see
+// [NewDescribeConfigsResponseSynonym].
+//
+//	field   versions  wire type
+//	Name    1+        string
+//	Value   1+        string, nullable
+//	Source  1+        int8
+type DescribeConfigsResponseSynonym struct {
+	// Key under which this place sets the value, for instance log.retention.ms
+	// for a topic's retention.ms.
+	Name string
+
+	// Value in this place, as text; null when it is sensitive or unset.
+	//
+	// Can be null, default "".
+	Value kwire.NullString
+
+	// Kind of place, with the codes of ConfigSource.
+	Source int8
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewDescribeConfigsResponse returns a DescribeConfigsResponse with all fields
 // set to their defaults.
 func NewDescribeConfigsResponse() *DescribeConfigsResponse { return new(DescribeConfigsResponse) }
@@ -52,7 +171,7 @@ var describeConfigsResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        4,
 	FirstFlexible:  4,
-	HeaderVersions: "\x00\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x00\x01", // header v0, then v1 from version 4
 }
 
 // Info returns the name, API key and versions of the message.
@@ -63,7 +182,7 @@ func (m *DescribeConfigsResponse) SetDefaults() { *m = DescribeConfigsResponse{}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeConfigsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeConfigsResponseInfo, version) {
+	if m == nil || version < 1 || version > 4 {
 		return dst, codec.Unsupported(&describeConfigsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -83,7 +202,7 @@ func (m *DescribeConfigsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeConfigsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeConfigsResponseInfo, version) {
+	if m == nil || version < 1 || version > 4 {
 		return codec.Unsupported(&describeConfigsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -93,7 +212,54 @@ func (m *DescribeConfigsResponse) DecodeWith(src []byte, version int16, flags kw
 	return d.End(src, i, &describeConfigsResponseInfo, version)
 }
 
-// describeConfigsResponseSlabs allocates the slices inside array elements, many at once.
+// NewDescribeConfigsResponseResult returns a DescribeConfigsResponseResult
+// with all fields set to their defaults.
+func NewDescribeConfigsResponseResult() *DescribeConfigsResponseResult {
+	m := new(DescribeConfigsResponseResult)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeConfigsResponseResult) SetDefaults() {
+	*m = DescribeConfigsResponseResult{
+		ErrorMessage: kwire.StringOf(""),
+	}
+}
+
+// NewDescribeConfigsResponseResourceResult returns a
+// DescribeConfigsResponseResourceResult with all fields set to their defaults.
+func NewDescribeConfigsResponseResourceResult() *DescribeConfigsResponseResourceResult {
+	m := new(DescribeConfigsResponseResourceResult)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeConfigsResponseResourceResult) SetDefaults() {
+	*m = DescribeConfigsResponseResourceResult{
+		Value:         kwire.StringOf(""),
+		ConfigSource:  -1,
+		Documentation: kwire.StringOf(""),
+	}
+}
+
+// NewDescribeConfigsResponseSynonym returns a DescribeConfigsResponseSynonym
+// with all fields set to their defaults.
+func NewDescribeConfigsResponseSynonym() *DescribeConfigsResponseSynonym {
+	m := new(DescribeConfigsResponseSynonym)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeConfigsResponseSynonym) SetDefaults() {
+	*m = DescribeConfigsResponseSynonym{
+		Value: kwire.StringOf(""),
+	}
+}
+
+// describeConfigsResponseSlabs batches the allocations of nested slices.
 type describeConfigsResponseSlabs struct {
 	describeConfigsResponseResourceResultList codec.Slab[DescribeConfigsResponseResourceResult]
 	describeConfigsResponseSynonymList        codec.Slab[DescribeConfigsResponseSynonym]
@@ -125,6 +291,8 @@ func (m *DescribeConfigsResponse) decode(d *codec.Decoder, b []byte, i int, vers
 	n, i := d.ArrayLen(b, i, form, 7, "Results")
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = make([]DescribeConfigsResponseResult, n)
+	} else if n > len(m.Results) {
+		clear(m.Results[len(m.Results):n])
 	}
 	m.Results = m.Results[:n]
 	if version <= 3 {
@@ -143,56 +311,9 @@ func (m *DescribeConfigsResponse) decode(d *codec.Decoder, b []byte, i int, vers
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
-// DescribeConfigsResponseResult is an element of
-// DescribeConfigsResponse.Results.
-//
-//	field         versions  wire type
-//	ErrorCode     1+        int16
-//	ErrorMessage  1+        string, nullable
-//	ResourceType  1+        int8
-//	ResourceName  1+        string
-//	Configs       1+        []DescribeConfigsResourceResult
-type DescribeConfigsResponseResult struct {
-	// Error code for this resource; 0 means that Configs is filled.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null or
-	// empty when there is none.
-	//
-	// Can be null, default "".
-	ErrorMessage kwire.NullString
-
-	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
-	// 32 group.
-	ResourceType int8
-
-	// Resource name copied from the request.
-	ResourceName string
-
-	// Settings of the resource, one entry per key.
-	Configs []DescribeConfigsResponseResourceResult
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeConfigsResponseResult returns a DescribeConfigsResponseResult
-// with all fields set to their defaults.
-func NewDescribeConfigsResponseResult() *DescribeConfigsResponseResult {
-	m := new(DescribeConfigsResponseResult)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeConfigsResponseResult) SetDefaults() {
-	*m = DescribeConfigsResponseResult{
-		ErrorMessage: kwire.StringOf(""),
-	}
-}
-
 func (m *DescribeConfigsResponseResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = append(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
+	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	b = append(b, byte(m.ResourceType))
 	b = append(e.ClassicStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
 	b = codec.AppendClassicLen(b, len(m.Configs))
@@ -224,6 +345,8 @@ func (m *DescribeConfigsResponseResult) decodeClassic(d *codec.Decoder, b []byte
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 11, "Configs")
 	if n > cap(m.Configs) || m.Configs == nil {
 		m.Configs = slabs.describeConfigsResponseResourceResultList.Make(n, groups, (len(b)-i)/11)
+	} else if n > len(m.Configs) {
+		clear(m.Configs[len(m.Configs):n])
 	}
 	m.Configs = m.Configs[:n]
 	configsLeft := codec.Groups(groups, len(m.Configs))
@@ -238,7 +361,7 @@ func (m *DescribeConfigsResponseResult) decodeClassic(d *codec.Decoder, b []byte
 
 func (m *DescribeConfigsResponseResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	b = append(b, byte(m.ResourceType))
 	b = append(e.CompactStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
 	b = codec.AppendCompactLen(b, len(m.Configs))
@@ -269,6 +392,8 @@ func (m *DescribeConfigsResponseResult) decodeFlexible(d *codec.Decoder, b []byt
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Configs")
 	if n > cap(m.Configs) || m.Configs == nil {
 		m.Configs = slabs.describeConfigsResponseResourceResultList.Make(n, groups, (len(b)-i)/9)
+	} else if n > len(m.Configs) {
+		clear(m.Configs[len(m.Configs):n])
 	}
 	m.Configs = m.Configs[:n]
 	configsLeft := codec.Groups(groups, len(m.Configs))
@@ -280,79 +405,9 @@ func (m *DescribeConfigsResponseResult) decodeFlexible(d *codec.Decoder, b []byt
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// DescribeConfigsResponseResourceResult is an element of
-// DescribeConfigsResponseResult.Configs.
-//
-//	field          versions  wire type
-//	Name           1+        string
-//	Value          1+        string, nullable
-//	ReadOnly       1+        bool
-//	ConfigSource   1+        int8
-//	IsSensitive    1+        bool
-//	Synonyms       1+        []DescribeConfigsSynonym
-//	ConfigType     3+        int8
-//	Documentation  3+        string, nullable
-type DescribeConfigsResponseResourceResult struct {
-	// Key of the setting, such as retention.ms.
-	Name string
-
-	// Current value as text; null when it is sensitive or unset.
-	//
-	// Can be null, default "".
-	Value kwire.NullString
-
-	// True when the setting cannot be changed while the broker runs.
-	ReadOnly bool
-
-	// Where the value comes from: 1 topic, 2 dynamic broker, 3 dynamic default
-	// of all brokers, 4 broker's file, 5 built-in default, 6 broker logger, 7
-	// client metrics, 8 group; 0 and -1 are unknown.
-	//
-	// Default -1.
-	ConfigSource int8
-
-	// True for secrets such as passwords, whose value is never returned.
-	IsSensitive bool
-
-	// Places that can set this value, highest priority first (KIP-226); empty
-	// unless IncludeSynonyms was set.
-	Synonyms []DescribeConfigsResponseSynonym
-
-	// Data type of the value: 1 boolean, 2 string, 3 int, 4 short, 5 long, 6
-	// double, 7 list, 8 class, 9 password; 0 is unknown (KIP-569).
-	//
-	// Versions 3+ (omitted in others).
-	ConfigType int8
-
-	// Explanatory text for people; null unless IncludeDocumentation was set
-	// (KIP-569).
-	//
-	// Versions 3+ (omitted in others), can be null, default "".
-	Documentation kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeConfigsResponseResourceResult returns a
-// DescribeConfigsResponseResourceResult with all fields set to their defaults.
-func NewDescribeConfigsResponseResourceResult() *DescribeConfigsResponseResourceResult {
-	m := new(DescribeConfigsResponseResourceResult)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeConfigsResponseResourceResult) SetDefaults() {
-	*m = DescribeConfigsResponseResourceResult{
-		Value:         kwire.StringOf(""),
-		ConfigSource:  -1,
-		Documentation: kwire.StringOf(""),
-	}
-}
-
 func (m *DescribeConfigsResponseResourceResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = append(e.ClassicStringLen(b, codec.NullStringLen(m.Value), "Value"), m.Value.Value...)
+	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.Value), "Value"), m.Value)
 	b = codec.Extend(b, 3)
 	p := b[len(b)-3:]
 	p[0] = codec.BoolByte(m.ReadOnly)
@@ -365,7 +420,7 @@ func (m *DescribeConfigsResponseResourceResult) encodeClassic(e *codec.Encoder, 
 	for j, list := 0, m.Synonyms; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
-		b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value.Value...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
 		b = append(b, byte(elem.Source))
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Synonyms", j)
@@ -376,7 +431,7 @@ func (m *DescribeConfigsResponseResourceResult) encodeClassic(e *codec.Encoder, 
 	}
 	if version >= 3 {
 		b = append(b, byte(m.ConfigType))
-		b = append(e.ClassicStringLen(b, codec.NullStringLen(m.Documentation), "Documentation"), m.Documentation.Value...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.Documentation), "Documentation"), m.Documentation)
 	}
 	e.NoTags(m.UnknownTags)
 	return b
@@ -426,7 +481,7 @@ func (m *DescribeConfigsResponseResourceResult) decodeClassic(d *codec.Decoder, 
 
 func (m *DescribeConfigsResponseResourceResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.Value), "Value"), m.Value.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Value), "Value"), m.Value)
 	b = codec.Extend(b, 3)
 	p := b[len(b)-3:]
 	p[0] = codec.BoolByte(m.ReadOnly)
@@ -439,7 +494,7 @@ func (m *DescribeConfigsResponseResourceResult) encodeFlexible(e *codec.Encoder,
 	for j, list := 0, m.Synonyms; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
 		b = append(b, byte(elem.Source))
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -447,7 +502,7 @@ func (m *DescribeConfigsResponseResourceResult) encodeFlexible(e *codec.Encoder,
 		}
 	}
 	b = append(b, byte(m.ConfigType))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.Documentation), "Documentation"), m.Documentation.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Documentation), "Documentation"), m.Documentation)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -489,42 +544,4 @@ func (m *DescribeConfigsResponseResourceResult) decodeFlexible(d *codec.Decoder,
 	i++
 	i = d.CompactNullString(b, i, &m.Documentation, "Documentation")
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// DescribeConfigsResponseSynonym is an element of
-// DescribeConfigsResponseResourceResult.Synonyms.
-//
-//	field   versions  wire type
-//	Name    1+        string
-//	Value   1+        string, nullable
-//	Source  1+        int8
-type DescribeConfigsResponseSynonym struct {
-	// Key under which this place sets the value, for instance log.retention.ms
-	// for a topic's retention.ms.
-	Name string
-
-	// Value in this place, as text; null when it is sensitive or unset.
-	//
-	// Can be null, default "".
-	Value kwire.NullString
-
-	// Kind of place, with the codes of ConfigSource.
-	Source int8
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewDescribeConfigsResponseSynonym returns a DescribeConfigsResponseSynonym
-// with all fields set to their defaults.
-func NewDescribeConfigsResponseSynonym() *DescribeConfigsResponseSynonym {
-	m := new(DescribeConfigsResponseSynonym)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeConfigsResponseSynonym) SetDefaults() {
-	*m = DescribeConfigsResponseSynonym{
-		Value: kwire.StringOf(""),
-	}
 }

@@ -51,7 +51,7 @@ var describeGroupsRequestInfo = kwire.Info{
 	Highest:        6,
 	FirstFlexible:  5,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 5
 }
 
 // Info returns the name, API key and versions of the message.
@@ -62,7 +62,7 @@ func (m *DescribeGroupsRequest) SetDefaults() { *m = DescribeGroupsRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeGroupsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeGroupsRequestInfo, version) {
+	if m == nil || version < 0 || version > 6 {
 		return dst, codec.Unsupported(&describeGroupsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -82,7 +82,7 @@ func (m *DescribeGroupsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeGroupsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeGroupsRequestInfo, version) {
+	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&describeGroupsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

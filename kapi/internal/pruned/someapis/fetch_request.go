@@ -61,6 +61,9 @@ import (
 // Version 18 adds HighWatermark, with which a KRaft replica reports its own
 // high watermark (KIP-1166).
 //
+// The zero value differs from the defaults in ReplicaId, MaxBytes and
+// SessionEpoch; see [NewFetchRequest].
+//
 //	field                versions  wire type
 //	ClusterId            12+       string, nullable, tag 0
 //	ReplicaId            4-14      int32
@@ -109,6 +112,8 @@ type FetchRequest struct {
 	// 0 (read uncommitted) returns all records; 1 (read committed) returns
 	// records below the last stable offset only and lists aborted transactions,
 	// whose records the client must skip.
+	//
+	// See kenum.IsolationLevel for the values.
 	IsolationLevel int8
 
 	// ID of the fetch session that this request continues; 0 outside a session
@@ -143,6 +148,141 @@ type FetchRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// FetchRequestReplicaState is the type of FetchRequest.ReplicaState.
+//
+// The zero value differs from the defaults in ReplicaId and ReplicaEpoch; see
+// [NewFetchRequestReplicaState].
+//
+//	field         versions  wire type
+//	ReplicaId     15+       int32
+//	ReplicaEpoch  15+       int64
+type FetchRequestReplicaState struct {
+	// Node ID of the follower; -1 for a consumer.
+	//
+	// Versions 15+, default -1.
+	ReplicaId int32
+
+	// Broker epoch from the follower's registration, with which the leader
+	// detects that the broker has restarted; -1 when not given (KIP-903).
+	//
+	// Versions 15+, default -1.
+	ReplicaEpoch int64
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// FetchRequestTopic is an element of FetchRequest.Topics.
+//
+//	field       versions  wire type
+//	Topic       4-12      string
+//	TopicId     13+       uuid
+//	Partitions  4+        []FetchPartition
+type FetchRequestTopic struct {
+	// Name of the topic that this entry describes; later versions send TopicId
+	// instead.
+	//
+	// Versions 4-12 (omitted in others).
+	Topic string
+
+	// UUID of the topic, sent in place of its name; a topic that is deleted and
+	// created again gets a new one (KIP-516).
+	//
+	// Versions 13+ (omitted in others).
+	TopicId kwire.UUID
+
+	// Partitions of this topic to read and where to start in each.
+	Partitions []FetchRequestPartition
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// FetchRequestPartition is an element of FetchRequestTopic.Partitions.
+//
+// The zero value differs from the defaults in CurrentLeaderEpoch,
+// LastFetchedEpoch, LogStartOffset and HighWatermark; see
+// [NewFetchRequestPartition].
+//
+//	field               versions  wire type
+//	Partition           4+        int32
+//	CurrentLeaderEpoch  9+        int32
+//	FetchOffset         4+        int64
+//	LastFetchedEpoch    12+       int32
+//	LogStartOffset      5+        int64
+//	PartitionMaxBytes   4+        int32
+//	ReplicaDirectoryId  17+       uuid, tag 0
+//	HighWatermark       18+       int64, tag 1
+type FetchRequestPartition struct {
+	// Partition number within the topic, counted from 0.
+	Partition int32
+
+	// Leader epoch that the client has for the partition, compared with the
+	// broker's (KIP-320); -1 skips the check.
+	//
+	// Versions 9+ (omitted in others), default -1.
+	CurrentLeaderEpoch int32
+
+	// Offset of the first record to return.
+	FetchOffset int64
+
+	// Leader epoch of the record before FetchOffset, with which the leader
+	// checks whether the logs have diverged (KIP-595); -1 when there is no such
+	// record, or to skip the check.
+	//
+	// Versions 12+, default -1.
+	LastFetchedEpoch int32
+
+	// First offset in the follower's own log (KIP-107); -1 from a consumer.
+	//
+	// Versions 5+ (omitted in others), default -1.
+	LogStartOffset int64
+
+	// Maximum size in bytes of this partition's share of the response; as with
+	// MaxBytes, one larger batch can exceed it (KIP-74).
+	PartitionMaxBytes int32
+
+	// UUID of the log directory in which the fetching KRaft replica keeps the
+	// partition; zero when not given (KIP-853).
+	//
+	// Versions 17+ (omitted in others).
+	ReplicaDirectoryId kwire.UUID
+
+	// High watermark that the fetching KRaft replica knows; -1 when it knows
+	// none, 9223372036854775807 when it does not report one (KIP-1166).
+	//
+	// Versions 18+ (omitted in others), default 9223372036854775807.
+	HighWatermark int64
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// FetchRequestForgottenTopic is an element of
+// FetchRequest.ForgottenTopicsData.
+//
+//	field       versions  wire type
+//	Topic       7-12      string
+//	TopicId     13+       uuid
+//	Partitions  7+        []int32
+type FetchRequestForgottenTopic struct {
+	// Name of the topic that this entry describes; later versions send TopicId
+	// instead.
+	//
+	// Versions 7-12 (omitted in others).
+	Topic string
+
+	// UUID of the topic, sent in place of its name; a topic that is deleted and
+	// created again gets a new one (KIP-516).
+	//
+	// Versions 13+ (omitted in others).
+	TopicId kwire.UUID
+
+	// Numbers of the partitions that the session no longer includes.
+	//
+	// Versions 7+.
+	Partitions []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewFetchRequest returns a FetchRequest with all fields set to their
 // defaults.
 func NewFetchRequest() *FetchRequest {
@@ -159,7 +299,7 @@ var fetchRequestInfo = kwire.Info{
 	Highest:        18,
 	FirstFlexible:  12,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 12
 }
 
 // Info returns the name, API key and versions of the message.
@@ -185,7 +325,7 @@ func (m *FetchRequest) GetReplicaState() (s FetchRequestReplicaState) {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *FetchRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&fetchRequestInfo, version) {
+	if m == nil || version < 4 || version > 18 {
 		return dst, codec.Unsupported(&fetchRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -201,7 +341,7 @@ func (m *FetchRequest) Decode(src []byte, version int16) error { return m.Decode
 
 // DecodeWith is like Decode but takes flags.
 func (m *FetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&fetchRequestInfo, version) {
+	if m == nil || version < 4 || version > 18 {
 		return codec.Unsupported(&fetchRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -211,14 +351,63 @@ func (m *FetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeF
 	return d.End(src, i, &fetchRequestInfo, version)
 }
 
-// fetchRequestSlabs allocates the slices inside array elements, many at once.
+// NewFetchRequestReplicaState returns a FetchRequestReplicaState with all
+// fields set to their defaults.
+func NewFetchRequestReplicaState() *FetchRequestReplicaState {
+	m := new(FetchRequestReplicaState)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchRequestReplicaState) SetDefaults() {
+	*m = FetchRequestReplicaState{
+		ReplicaId:    -1,
+		ReplicaEpoch: -1,
+	}
+}
+
+// NewFetchRequestTopic returns a FetchRequestTopic with all fields set to
+// their defaults.
+func NewFetchRequestTopic() *FetchRequestTopic { return new(FetchRequestTopic) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchRequestTopic) SetDefaults() { *m = FetchRequestTopic{} }
+
+// NewFetchRequestPartition returns a FetchRequestPartition with all fields set
+// to their defaults.
+func NewFetchRequestPartition() *FetchRequestPartition {
+	m := new(FetchRequestPartition)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchRequestPartition) SetDefaults() {
+	*m = FetchRequestPartition{
+		CurrentLeaderEpoch: -1,
+		LastFetchedEpoch:   -1,
+		LogStartOffset:     -1,
+		HighWatermark:      9223372036854775807,
+	}
+}
+
+// NewFetchRequestForgottenTopic returns a FetchRequestForgottenTopic with all
+// fields set to their defaults.
+func NewFetchRequestForgottenTopic() *FetchRequestForgottenTopic {
+	return new(FetchRequestForgottenTopic)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchRequestForgottenTopic) SetDefaults() { *m = FetchRequestForgottenTopic{} }
+
+// fetchRequestSlabs batches the allocations of nested slices.
 type fetchRequestSlabs struct {
 	fetchRequestPartitionList codec.Slab[FetchRequestPartition]
 	int32s                    codec.Slab[int32]
 }
 
 func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 12)
 	if version <= 14 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
 		e.Absent(m.ReplicaState != nil && !m.ReplicaState.isDefault(), "ReplicaState")
@@ -237,57 +426,71 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 		binary.BigEndian.PutUint32(p, uint32(m.SessionId))
 		binary.BigEndian.PutUint32(p[4:], uint32(m.SessionEpoch))
 	}
-	b = codec.AppendLen(b, form, len(m.Topics))
-	if e.Failed() {
-		return b
-	}
 	if version <= 11 {
+		b = codec.AppendClassicLen(b, len(m.Topics))
+		if e.Failed() {
+			return b
+		}
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
 	} else {
+		b = codec.AppendCompactLen(b, len(m.Topics))
+		if e.Failed() {
+			return b
+		}
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
 	}
-	if version >= 7 {
-		b = codec.AppendLen(b, form, len(m.ForgottenTopicsData))
-		if version <= 11 {
-			for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
-				elem := &list[j]
-				b = append(e.ClassicStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
-				b = codec.AppendClassicInt32s(b, elem.Partitions)
-				if !elem.UnknownTags.IsEmpty() {
-					return e.InElement(e.NotFlexible(), "ForgottenTopicsData", j)
-				}
-				if e.Failed() {
-					return e.InElement(b, "ForgottenTopicsData", j)
-				}
+	if version >= 7 && version <= 11 {
+		b = codec.AppendClassicLen(b, len(m.ForgottenTopicsData))
+		if e.Failed() {
+			return b
+		}
+		for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
+			elem := &list[j]
+			b = append(e.ClassicStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
+			b = codec.AppendClassicInt32s(b, elem.Partitions)
+			if !elem.UnknownTags.IsEmpty() {
+				return e.InElement(e.NotFlexible(), "ForgottenTopicsData", j)
 			}
-		} else {
-			for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
-				elem := &list[j]
-				if version <= 12 {
-					b = append(e.CompactStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
-				} else {
-					b = append(b, elem.TopicId[:]...)
-				}
-				b = codec.AppendCompactInt32s(b, elem.Partitions)
-				b = e.UnknownTags(b, elem.UnknownTags)
-				if e.Failed() {
-					return e.InElement(b, "ForgottenTopicsData", j)
-				}
+			if e.Failed() {
+				return e.InElement(b, "ForgottenTopicsData", j)
 			}
 		}
-	} else {
+	}
+	if version >= 12 {
+		b = codec.AppendCompactLen(b, len(m.ForgottenTopicsData))
+		if e.Failed() {
+			return b
+		}
+		for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
+			elem := &list[j]
+			if version <= 12 {
+				b = append(e.CompactStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
+			} else {
+				b = append(b, elem.TopicId[:]...)
+			}
+			b = codec.AppendCompactInt32s(b, elem.Partitions)
+			b = e.UnknownTags(b, elem.UnknownTags)
+			if e.Failed() {
+				return e.InElement(b, "ForgottenTopicsData", j)
+			}
+		}
+	}
+	if version <= 6 {
 		e.Absent(len(m.ForgottenTopicsData) != 0, "ForgottenTopicsData")
 	}
-	if version >= 11 {
-		b = e.String(b, form, m.RackId, "RackId")
+	if version == 11 {
+		b = append(e.ClassicStringLen(b, len(m.RackId), "RackId"), m.RackId...)
+	}
+	if version >= 12 {
+		b = append(e.CompactStringLen(b, len(m.RackId), "RackId"), m.RackId...)
 	}
 	if version <= 11 {
 		e.NoTags(m.UnknownTags)
@@ -325,92 +528,128 @@ func (m *FetchRequest) encodeTags(e *codec.Encoder, b []byte, version int16) []b
 }
 
 func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchRequestSlabs) int {
-	form := codec.FormOf(version >= 12)
+	var n int
 	if version <= 11 {
 		m.ClusterId = kwire.NullString{}
 	}
 	if version <= 14 {
-		m.ReplicaId, i = d.Int32(b, i, "ReplicaId")
+		if len(b)-i < 4 {
+			return d.ShortRun(b, i, "ReplicaId:4")
+		}
+		m.ReplicaId = int32(binary.BigEndian.Uint32(b[i:]))
+		i += 4
 	} else {
 		m.ReplicaId = -1
 	}
 	if version <= 11 {
 		m.ReplicaState = nil
 	}
-	m.MaxWaitMs, i = d.Int32(b, i, "MaxWaitMs")
-	m.MinBytes, i = d.Int32(b, i, "MinBytes")
-	m.MaxBytes, i = d.Int32(b, i, "MaxBytes")
-	m.IsolationLevel, i = d.Int8(b, i, "IsolationLevel")
+	if len(b)-i < 13 {
+		return d.ShortRun(b, i, "MaxWaitMs:4 MinBytes:4 MaxBytes:4 IsolationLevel:1")
+	}
+	p := b[i : i+13]
+	m.MaxWaitMs = int32(binary.BigEndian.Uint32(p))
+	m.MinBytes = int32(binary.BigEndian.Uint32(p[4:]))
+	m.MaxBytes = int32(binary.BigEndian.Uint32(p[8:]))
+	m.IsolationLevel = int8(p[12])
+	i += 13
 	if version >= 7 {
-		m.SessionId, i = d.Int32(b, i, "SessionId")
-		m.SessionEpoch, i = d.Int32(b, i, "SessionEpoch")
+		if len(b)-i < 8 {
+			return d.ShortRun(b, i, "SessionId:4 SessionEpoch:4")
+		}
+		p = b[i : i+8]
+		m.SessionId = int32(binary.BigEndian.Uint32(p))
+		m.SessionEpoch = int32(binary.BigEndian.Uint32(p[4:]))
+		i += 8
 	} else {
 		m.SessionId = 0
 		m.SessionEpoch = -1
 	}
-	n, i := d.ArrayLen(b, i, form, 2, "Topics")
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]FetchRequestTopic, n)
-	}
-	m.Topics = m.Topics[:n]
 	if version <= 11 {
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
+		if n > cap(m.Topics) || m.Topics == nil {
+			m.Topics = codec.MakeOuter[FetchRequestTopic](n, &slabs.fetchRequestPartitionList)
+		} else if n > len(m.Topics) {
+			clear(m.Topics[len(m.Topics):n])
+		}
+		m.Topics = m.Topics[:n]
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
 			}
 		}
 	} else {
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
+		if n > cap(m.Topics) || m.Topics == nil {
+			m.Topics = codec.MakeOuter[FetchRequestTopic](n, &slabs.fetchRequestPartitionList)
+		} else if n > len(m.Topics) {
+			clear(m.Topics[len(m.Topics):n])
+		}
+		m.Topics = m.Topics[:n]
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
 			}
 		}
 	}
-	if version >= 7 {
-		n, i = d.ArrayLen(b, i, form, 2, "ForgottenTopicsData")
+	if version >= 7 && version <= 11 {
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "ForgottenTopicsData")
 		if n > cap(m.ForgottenTopicsData) || m.ForgottenTopicsData == nil {
 			m.ForgottenTopicsData = make([]FetchRequestForgottenTopic, n)
+		} else if n > len(m.ForgottenTopicsData) {
+			clear(m.ForgottenTopicsData[len(m.ForgottenTopicsData):n])
 		}
 		m.ForgottenTopicsData = m.ForgottenTopicsData[:n]
-		if version <= 11 {
-			for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
-				elem := &list[j]
-				i = d.ClassicString(b, i, &elem.Topic, "Topic")
-				elem.TopicId = kwire.UUID{}
-				i = d.ClassicInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.ForgottenTopicsData)-j, "Partitions")
-				elem.UnknownTags = kwire.Tags{}
-				if i < 0 {
-					return d.InElement(i, "ForgottenTopicsData", j)
-				}
-			}
-		} else {
-			for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
-				elem := &list[j]
-				if version <= 12 {
-					i = d.CompactString(b, i, &elem.Topic, "Topic")
-					elem.TopicId = kwire.UUID{}
-				} else {
-					elem.Topic = ""
-					if i < 0 || len(b)-i < 16 {
-						return d.InElement(d.ShortRun(b, i, "TopicId:16"), "ForgottenTopicsData", j)
-					}
-					elem.TopicId = kwire.UUID(b[i:])
-					i += 16
-				}
-				i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.ForgottenTopicsData)-j, "Partitions")
-				if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-					i++
-				} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
-					return d.InElement(i, "ForgottenTopicsData", j)
-				}
+		for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
+			elem := &list[j]
+			i = d.ClassicString(b, i, &elem.Topic, "Topic")
+			elem.TopicId = kwire.UUID{}
+			i = d.ClassicInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.ForgottenTopicsData)-j, "Partitions")
+			elem.UnknownTags = kwire.Tags{}
+			if i < 0 {
+				return d.InElement(i, "ForgottenTopicsData", j)
 			}
 		}
-	} else {
+	}
+	if version >= 12 {
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "ForgottenTopicsData")
+		if n > cap(m.ForgottenTopicsData) || m.ForgottenTopicsData == nil {
+			m.ForgottenTopicsData = make([]FetchRequestForgottenTopic, n)
+		} else if n > len(m.ForgottenTopicsData) {
+			clear(m.ForgottenTopicsData[len(m.ForgottenTopicsData):n])
+		}
+		m.ForgottenTopicsData = m.ForgottenTopicsData[:n]
+		for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
+			elem := &list[j]
+			if version <= 12 {
+				i = d.CompactString(b, i, &elem.Topic, "Topic")
+				elem.TopicId = kwire.UUID{}
+			} else {
+				elem.Topic = ""
+				if i < 0 || len(b)-i < 16 {
+					return d.InElement(d.ShortRun(b, i, "TopicId:16"), "ForgottenTopicsData", j)
+				}
+				elem.TopicId = kwire.UUID(b[i:])
+				i += 16
+			}
+			i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.ForgottenTopicsData)-j, "Partitions")
+			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+				i++
+			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
+				return d.InElement(i, "ForgottenTopicsData", j)
+			}
+		}
+	}
+	if version <= 6 {
 		m.ForgottenTopicsData = nil
 	}
-	if version >= 11 {
-		i = d.String(b, i, form, &m.RackId, "RackId")
-	} else {
+	if version == 11 {
+		i = d.ClassicString(b, i, &m.RackId, "RackId")
+	}
+	if version >= 12 {
+		i = d.CompactString(b, i, &m.RackId, "RackId")
+	}
+	if version <= 10 {
 		m.RackId = ""
 	}
 	if version <= 11 {
@@ -460,47 +699,11 @@ func (m *FetchRequest) decodeTags(d *codec.Decoder, b []byte, i int, version int
 	return t.End(d)
 }
 
-// FetchRequestReplicaState is the type of FetchRequest.ReplicaState.
-//
-//	field         versions  wire type
-//	ReplicaId     15+       int32
-//	ReplicaEpoch  15+       int64
-type FetchRequestReplicaState struct {
-	// Node ID of the follower; -1 for a consumer.
-	//
-	// Versions 15+, default -1.
-	ReplicaId int32
-
-	// Broker epoch from the follower's registration, with which the leader
-	// detects that the broker has restarted; -1 when not given (KIP-903).
-	//
-	// Versions 15+, default -1.
-	ReplicaEpoch int64
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFetchRequestReplicaState returns a FetchRequestReplicaState with all
-// fields set to their defaults.
-func NewFetchRequestReplicaState() *FetchRequestReplicaState {
-	m := new(FetchRequestReplicaState)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchRequestReplicaState) SetDefaults() {
-	*m = FetchRequestReplicaState{
-		ReplicaId:    -1,
-		ReplicaEpoch: -1,
-	}
-}
-
 // isDefault reports whether all fields have their defaults.
 func (m *FetchRequestReplicaState) isDefault() bool {
-	return !(m.ReplicaId != -1 ||
-		m.ReplicaEpoch != -1 ||
-		!m.UnknownTags.IsEmpty())
+	return m.ReplicaId == -1 &&
+		m.ReplicaEpoch == -1 &&
+		m.UnknownTags.IsEmpty()
 }
 
 func (m *FetchRequestReplicaState) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -516,38 +719,6 @@ func (m *FetchRequestReplicaState) decode(d *codec.Decoder, b []byte, i int, ver
 	m.ReplicaEpoch, i = d.Int64(b, i, "ReplicaEpoch")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// FetchRequestTopic is an element of FetchRequest.Topics.
-//
-//	field       versions  wire type
-//	Topic       4-12      string
-//	TopicId     13+       uuid
-//	Partitions  4+        []FetchPartition
-type FetchRequestTopic struct {
-	// Name of the topic that this entry describes; later versions send TopicId
-	// instead.
-	//
-	// Versions 4-12 (omitted in others).
-	Topic string
-
-	// UUID of the topic, sent in place of its name; a topic that is deleted and
-	// created again gets a new one (KIP-516).
-	//
-	// Versions 13+ (omitted in others).
-	TopicId kwire.UUID
-
-	// Partitions of this topic to read and where to start in each.
-	Partitions []FetchRequestPartition
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFetchRequestTopic returns a FetchRequestTopic with all fields set to
-// their defaults.
-func NewFetchRequestTopic() *FetchRequestTopic { return new(FetchRequestTopic) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchRequestTopic) SetDefaults() { *m = FetchRequestTopic{} }
 
 func (m *FetchRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Topic), "Topic"), m.Topic...)
@@ -702,79 +873,6 @@ func (m *FetchRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, ve
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// FetchRequestPartition is an element of FetchRequestTopic.Partitions.
-//
-//	field               versions  wire type
-//	Partition           4+        int32
-//	CurrentLeaderEpoch  9+        int32
-//	FetchOffset         4+        int64
-//	LastFetchedEpoch    12+       int32
-//	LogStartOffset      5+        int64
-//	PartitionMaxBytes   4+        int32
-//	ReplicaDirectoryId  17+       uuid, tag 0
-//	HighWatermark       18+       int64, tag 1
-type FetchRequestPartition struct {
-	// Partition number within the topic, counted from 0.
-	Partition int32
-
-	// Leader epoch that the client has for the partition, compared with the
-	// broker's (KIP-320); -1 skips the check.
-	//
-	// Versions 9+ (omitted in others), default -1.
-	CurrentLeaderEpoch int32
-
-	// Offset of the first record to return.
-	FetchOffset int64
-
-	// Leader epoch of the record before FetchOffset, with which the leader
-	// checks whether the logs have diverged (KIP-595); -1 when there is no such
-	// record, or to skip the check.
-	//
-	// Versions 12+, default -1.
-	LastFetchedEpoch int32
-
-	// First offset in the follower's own log (KIP-107); -1 from a consumer.
-	//
-	// Versions 5+ (omitted in others), default -1.
-	LogStartOffset int64
-
-	// Maximum size in bytes of this partition's share of the response; as with
-	// MaxBytes, one larger batch can exceed it (KIP-74).
-	PartitionMaxBytes int32
-
-	// UUID of the log directory in which the fetching KRaft replica keeps the
-	// partition; zero when not given (KIP-853).
-	//
-	// Versions 17+ (omitted in others).
-	ReplicaDirectoryId kwire.UUID
-
-	// High watermark that the fetching KRaft replica knows; -1 when it knows
-	// none, 9223372036854775807 when it does not report one (KIP-1166).
-	//
-	// Versions 18+ (omitted in others), default 9223372036854775807.
-	HighWatermark int64
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFetchRequestPartition returns a FetchRequestPartition with all fields set
-// to their defaults.
-func NewFetchRequestPartition() *FetchRequestPartition {
-	m := new(FetchRequestPartition)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchRequestPartition) SetDefaults() {
-	*m = FetchRequestPartition{
-		CurrentLeaderEpoch: -1,
-		LastFetchedEpoch:   -1,
-		LogStartOffset:     -1,
-		HighWatermark:      9223372036854775807,
-	}
-}
-
 func (m *FetchRequestPartition) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if version >= 17 && m.ReplicaDirectoryId != (kwire.UUID{}) {
@@ -833,40 +931,3 @@ func (m *FetchRequestPartition) decodeTags(d *codec.Decoder, b []byte, i int, ve
 	}
 	return t.End(d)
 }
-
-// FetchRequestForgottenTopic is an element of
-// FetchRequest.ForgottenTopicsData.
-//
-//	field       versions  wire type
-//	Topic       7-12      string
-//	TopicId     13+       uuid
-//	Partitions  7+        []int32
-type FetchRequestForgottenTopic struct {
-	// Name of the topic that this entry describes; later versions send TopicId
-	// instead.
-	//
-	// Versions 7-12 (omitted in others).
-	Topic string
-
-	// UUID of the topic, sent in place of its name; a topic that is deleted and
-	// created again gets a new one (KIP-516).
-	//
-	// Versions 13+ (omitted in others).
-	TopicId kwire.UUID
-
-	// Numbers of the partitions that the session no longer includes.
-	//
-	// Versions 7+.
-	Partitions []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFetchRequestForgottenTopic returns a FetchRequestForgottenTopic with all
-// fields set to their defaults.
-func NewFetchRequestForgottenTopic() *FetchRequestForgottenTopic {
-	return new(FetchRequestForgottenTopic)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchRequestForgottenTopic) SetDefaults() { *m = FetchRequestForgottenTopic{} }

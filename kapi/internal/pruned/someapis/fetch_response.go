@@ -90,219 +90,6 @@ type FetchResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewFetchResponse returns a FetchResponse with all fields set to their
-// defaults.
-func NewFetchResponse() *FetchResponse { return new(FetchResponse) }
-
-var fetchResponseInfo = kwire.Info{
-	Name:           "FetchResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         1,
-	Lowest:         4,
-	Highest:        18,
-	FirstFlexible:  12,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*FetchResponse) Info() kwire.Info { return fetchResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchResponse) SetDefaults() { *m = FetchResponse{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-func (m *FetchResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&fetchResponseInfo, version) {
-		return dst, codec.Unsupported(&fetchResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &fetchResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *FetchResponse) EncodedSize(version int16) (int, error) {
-	return codec.VectoredSize(m, version)
-}
-
-// EncodeBuffers encodes m without copying its large bytes fields. The returned
-// buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
-func (m *FetchResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&fetchResponseInfo, version) {
-		return nil, codec.Unsupported(&fetchResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.BeginBuffers(v), version)
-	return e.EndBuffers(b, &fetchResponseInfo, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *FetchResponse) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
-
-// DecodeWith is like Decode but takes flags.
-func (m *FetchResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&fetchResponseInfo, version) {
-		return codec.Unsupported(&fetchResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs fetchResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &fetchResponseInfo, version)
-}
-
-// fetchResponseSlabs allocates the slices inside array elements, many at once.
-type fetchResponseSlabs struct {
-	fetchResponseAbortedTransactionList codec.Slab[FetchResponseAbortedTransaction]
-	fetchResponseEpochEndOffsetList     codec.Slab[FetchResponseEpochEndOffset]
-	fetchResponseLeaderIdAndEpochList   codec.Slab[FetchResponseLeaderIdAndEpoch]
-	fetchResponsePartitionDataList      codec.Slab[FetchResponsePartitionData]
-	fetchResponseSnapshotIdList         codec.Slab[FetchResponseSnapshotId]
-}
-
-func (m *FetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 12)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	if version >= 7 {
-		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
-		binary.BigEndian.PutUint32(p[2:], uint32(m.SessionId))
-	} else {
-		e.Absent(m.SessionId != 0, "SessionId")
-	}
-	b = codec.AppendLen(b, form, len(m.Responses))
-	if e.Failed() {
-		return b
-	}
-	if version <= 11 {
-		for j := range m.Responses {
-			if b = m.Responses[j].encodeClassic(e, b, version); e.Failed() {
-				return e.InElement(b, "Responses", j)
-			}
-		}
-	} else {
-		for j := range m.Responses {
-			if b = m.Responses[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Responses", j)
-			}
-		}
-	}
-	if version <= 15 {
-		e.Absent(len(m.NodeEndpoints) != 0, "NodeEndpoints")
-	}
-	if version <= 11 {
-		e.NoTags(m.UnknownTags)
-		return b
-	}
-	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
-		return m.encodeTags(e, b, version)
-	}
-	return append(b, 0)
-}
-
-func (m *FetchResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
-	count := m.UnknownTags.Len()
-	if version >= 16 && len(m.NodeEndpoints) != 0 {
-		count++
-	}
-	b = codec.AppendUvarint(b, uint32(count))
-	var start int
-	if version >= 16 && len(m.NodeEndpoints) != 0 {
-		b, start = e.BeginTag(b, 0)
-		b = codec.AppendCompactLen(b, len(m.NodeEndpoints))
-		if e.Failed() {
-			return b
-		}
-		for j := range m.NodeEndpoints {
-			if b = m.NodeEndpoints[j].encode(e, b, version); e.Failed() {
-				return e.InElement(b, "NodeEndpoints", j)
-			}
-		}
-		b = e.EndTag(b, start)
-	}
-	return e.RestOfTags(b, m.UnknownTags, 1)
-}
-
-func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs) int {
-	form := codec.FormOf(version >= 12)
-	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	if version >= 7 {
-		m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-		m.SessionId, i = d.Int32(b, i, "SessionId")
-	} else {
-		m.ErrorCode = 0
-		m.SessionId = 0
-	}
-	n, i := d.ArrayLen(b, i, form, 2, "Responses")
-	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = make([]FetchResponseFetchableTopicResponse, n)
-	}
-	m.Responses = m.Responses[:n]
-	if version <= 11 {
-		for j := range m.Responses {
-			if i = m.Responses[j].decodeClassic(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
-				return d.InElement(i, "Responses", j)
-			}
-		}
-	} else {
-		for j := range m.Responses {
-			if i = m.Responses[j].decodeFlexible(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
-				return d.InElement(i, "Responses", j)
-			}
-		}
-	}
-	if version <= 11 {
-		m.NodeEndpoints = nil
-	}
-	if version <= 11 {
-		m.UnknownTags = kwire.Tags{}
-		return i
-	}
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.NodeEndpoints = nil
-		return i + 1
-	}
-	return m.decodeTags(d, b, i, version, slabs)
-}
-
-func (m *FetchResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs) int {
-	var found [1]bool
-	var n int
-	m.UnknownTags = kwire.Tags{}
-	var t codec.TagReader
-	t.Begin(d, b, i)
-	for t.Next() {
-		switch t.Number {
-		case 0:
-			if version <= 15 {
-				t.NotInVersion("NodeEndpoints")
-				continue
-			}
-			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 11, "NodeEndpoints")
-			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
-				m.NodeEndpoints = make([]FetchResponseNodeEndpoint, n)
-			}
-			m.NodeEndpoints = m.NodeEndpoints[:n]
-			for j := range m.NodeEndpoints {
-				if i = m.NodeEndpoints[j].decode(d, t.Bytes, i, version); i < 0 {
-					return d.InElement(i, "NodeEndpoints", j)
-				}
-			}
-			t.Done(i, "NodeEndpoints")
-		default:
-			t.Keep(d, &m.UnknownTags)
-		}
-	}
-	if !found[0] {
-		m.NodeEndpoints = nil
-	}
-	return t.End(d)
-}
-
 // FetchResponseFetchableTopicResponse is an element of
 // FetchResponse.Responses.
 //
@@ -329,96 +116,12 @@ type FetchResponseFetchableTopicResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
-// NewFetchResponseFetchableTopicResponse returns a
-// FetchResponseFetchableTopicResponse with all fields set to their defaults.
-func NewFetchResponseFetchableTopicResponse() *FetchResponseFetchableTopicResponse {
-	return new(FetchResponseFetchableTopicResponse)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchResponseFetchableTopicResponse) SetDefaults() {
-	*m = FetchResponseFetchableTopicResponse{}
-}
-
-func (m *FetchResponseFetchableTopicResponse) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(e.ClassicStringLen(b, len(m.Topic), "Topic"), m.Topic...)
-	b = codec.AppendClassicLen(b, len(m.Partitions))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encodeClassic(e, b, version); e.Failed() {
-			return e.InElement(b, "Partitions", j)
-		}
-	}
-	e.NoTags(m.UnknownTags)
-	return b
-}
-
-func (m *FetchResponseFetchableTopicResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, groups int) int {
-	i = d.ClassicString(b, i, &m.Topic, "Topic")
-	m.TopicId = kwire.UUID{}
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 30, "Partitions")
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.fetchResponsePartitionDataList.Make(n, groups, (len(b)-i)/30)
-	}
-	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decodeClassic(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
-			return d.InElement(i, "Partitions", j)
-		}
-	}
-	m.UnknownTags = kwire.Tags{}
-	return i
-}
-
-func (m *FetchResponseFetchableTopicResponse) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 12 {
-		b = append(e.CompactStringLen(b, len(m.Topic), "Topic"), m.Topic...)
-	} else {
-		b = append(b, m.TopicId[:]...)
-	}
-	b = codec.AppendCompactLen(b, len(m.Partitions))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encodeFlexible(e, b, version); e.Failed() {
-			return e.InElement(b, "Partitions", j)
-		}
-	}
-	return e.UnknownTags(b, m.UnknownTags)
-}
-
-func (m *FetchResponseFetchableTopicResponse) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, groups int) int {
-	if version <= 12 {
-		i = d.CompactString(b, i, &m.Topic, "Topic")
-		m.TopicId = kwire.UUID{}
-	} else {
-		m.Topic = ""
-		if i < 0 || len(b)-i < 16 {
-			return d.ShortRun(b, i, "TopicId:16")
-		}
-		m.TopicId = kwire.UUID(b[i:])
-		i += 16
-	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "Partitions")
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.fetchResponsePartitionDataList.Make(n, groups, (len(b)-i)/37)
-	}
-	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decodeFlexible(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
-			return d.InElement(i, "Partitions", j)
-		}
-	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
 // FetchResponsePartitionData is an element of
 // FetchResponseFetchableTopicResponse.Partitions.
+//
+// The zero value differs from the defaults in LastStableOffset,
+// LogStartOffset, AbortedTransactions and PreferredReadReplica; see
+// [NewFetchResponsePartitionData].
 //
 //	field                 versions  wire type
 //	PartitionIndex        4+        int32
@@ -495,6 +198,203 @@ type FetchResponsePartitionData struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// FetchResponseEpochEndOffset is the type of
+// FetchResponsePartitionData.DivergingEpoch.
+//
+// The zero value differs from the defaults in Epoch and EndOffset; see
+// [NewFetchResponseEpochEndOffset].
+//
+//	field      versions  wire type
+//	Epoch      12+       int32
+//	EndOffset  12+       int64
+type FetchResponseEpochEndOffset struct {
+	// Largest epoch that the leader's log has at or below LastFetchedEpoch; -1
+	// when there is no divergence.
+	//
+	// Versions 12+, default -1.
+	Epoch int32
+
+	// Offset at which that epoch ends in the leader's log; -1 when there is no
+	// divergence.
+	//
+	// Versions 12+, default -1.
+	EndOffset int64
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// FetchResponseLeaderIdAndEpoch is the type of
+// FetchResponsePartitionData.CurrentLeader.
+//
+// The zero value differs from the defaults in LeaderId and LeaderEpoch; see
+// [NewFetchResponseLeaderIdAndEpoch].
+//
+//	field        versions  wire type
+//	LeaderId     12+       int32
+//	LeaderEpoch  12+       int32
+type FetchResponseLeaderIdAndEpoch struct {
+	// Node ID of the broker that leads the partition now; -1 when it is
+	// unknown.
+	//
+	// Versions 12+, default -1.
+	LeaderId int32
+
+	// Epoch of that leadership, raised at every change of leader; -1 when it is
+	// unknown.
+	//
+	// Versions 12+, default -1.
+	LeaderEpoch int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// FetchResponseSnapshotId is the type of
+// FetchResponsePartitionData.SnapshotId.
+//
+// The zero value differs from the defaults in EndOffset and Epoch; see
+// [NewFetchResponseSnapshotId].
+//
+//	field      versions  wire type
+//	EndOffset  12+       int64
+//	Epoch      12+       int32
+type FetchResponseSnapshotId struct {
+	// Offset that follows the last record covered by the snapshot; -1 when
+	// there is no snapshot.
+	//
+	// Versions 12+, default -1.
+	EndOffset int64
+
+	// Leader epoch of the last record covered by the snapshot; -1 when there is
+	// no snapshot.
+	//
+	// Versions 12+, default -1.
+	Epoch int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// FetchResponseAbortedTransaction is an element of
+// FetchResponsePartitionData.AbortedTransactions.
+//
+//	field        versions  wire type
+//	ProducerId   4+        int64
+//	FirstOffset  4+        int64
+type FetchResponseAbortedTransaction struct {
+	// Producer ID whose transaction was aborted.
+	ProducerId int64
+
+	// Offset at which the aborted transaction starts; its records reach up to
+	// the abort marker of the same producer.
+	FirstOffset int64
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// FetchResponseNodeEndpoint is an element of FetchResponse.NodeEndpoints.
+//
+//	field   versions  wire type
+//	NodeId  16+       int32
+//	Host    16+       string
+//	Port    16+       int32
+//	Rack    16+       string, nullable
+type FetchResponseNodeEndpoint struct {
+	// Node ID of the broker, the node.id of its configuration.
+	//
+	// Versions 16+, key of the element.
+	NodeId int32
+
+	// Host name or IP address at which clients reach the node.
+	//
+	// Versions 16+.
+	Host string
+
+	// TCP port that clients connect to on that host.
+	//
+	// Versions 16+.
+	Port int32
+
+	// Rack or availability zone of the node (broker.rack); null when it has
+	// none.
+	//
+	// Versions 16+, can be null, default null.
+	Rack kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// NewFetchResponse returns a FetchResponse with all fields set to their
+// defaults.
+func NewFetchResponse() *FetchResponse { return new(FetchResponse) }
+
+var fetchResponseInfo = kwire.Info{
+	Name:           "FetchResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         1,
+	Lowest:         4,
+	Highest:        18,
+	FirstFlexible:  12,
+	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 12
+}
+
+// Info returns the name, API key and versions of the message.
+func (*FetchResponse) Info() kwire.Info { return fetchResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchResponse) SetDefaults() { *m = FetchResponse{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+func (m *FetchResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 4 || version > 18 {
+		return dst, codec.Unsupported(&fetchResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &fetchResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *FetchResponse) EncodedSize(version int16) (int, error) {
+	return codec.VectoredSize(m, version)
+}
+
+// EncodeBuffers encodes m without copying its large bytes fields. The returned
+// buffers together are the encoded message, and can be written as net.Buffers.
+// They alias those fields and v, and are valid until the next use of v.
+func (m *FetchResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
+	if m == nil || version < 4 || version > 18 {
+		return nil, codec.Unsupported(&fetchResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.BeginBuffers(v), version)
+	return e.EndBuffers(b, &fetchResponseInfo, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *FetchResponse) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+
+// DecodeWith is like Decode but takes flags.
+func (m *FetchResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 4 || version > 18 {
+		return codec.Unsupported(&fetchResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs fetchResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &fetchResponseInfo, version)
+}
+
+// NewFetchResponseFetchableTopicResponse returns a
+// FetchResponseFetchableTopicResponse with all fields set to their defaults.
+func NewFetchResponseFetchableTopicResponse() *FetchResponseFetchableTopicResponse {
+	return new(FetchResponseFetchableTopicResponse)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchResponseFetchableTopicResponse) SetDefaults() {
+	*m = FetchResponseFetchableTopicResponse{}
+}
+
 // NewFetchResponsePartitionData returns a FetchResponsePartitionData with all
 // fields set to their defaults.
 //
@@ -541,6 +441,320 @@ func (m *FetchResponsePartitionData) GetSnapshotId() (s FetchResponseSnapshotId)
 	}
 	s.SetDefaults()
 	return s
+}
+
+// NewFetchResponseEpochEndOffset returns a FetchResponseEpochEndOffset with
+// all fields set to their defaults.
+func NewFetchResponseEpochEndOffset() *FetchResponseEpochEndOffset {
+	m := new(FetchResponseEpochEndOffset)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchResponseEpochEndOffset) SetDefaults() {
+	*m = FetchResponseEpochEndOffset{
+		Epoch:     -1,
+		EndOffset: -1,
+	}
+}
+
+// NewFetchResponseLeaderIdAndEpoch returns a FetchResponseLeaderIdAndEpoch
+// with all fields set to their defaults.
+func NewFetchResponseLeaderIdAndEpoch() *FetchResponseLeaderIdAndEpoch {
+	m := new(FetchResponseLeaderIdAndEpoch)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchResponseLeaderIdAndEpoch) SetDefaults() {
+	*m = FetchResponseLeaderIdAndEpoch{
+		LeaderId:    -1,
+		LeaderEpoch: -1,
+	}
+}
+
+// NewFetchResponseSnapshotId returns a FetchResponseSnapshotId with all fields
+// set to their defaults.
+func NewFetchResponseSnapshotId() *FetchResponseSnapshotId {
+	m := new(FetchResponseSnapshotId)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchResponseSnapshotId) SetDefaults() {
+	*m = FetchResponseSnapshotId{
+		EndOffset: -1,
+		Epoch:     -1,
+	}
+}
+
+// NewFetchResponseAbortedTransaction returns a FetchResponseAbortedTransaction
+// with all fields set to their defaults.
+func NewFetchResponseAbortedTransaction() *FetchResponseAbortedTransaction {
+	return new(FetchResponseAbortedTransaction)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchResponseAbortedTransaction) SetDefaults() { *m = FetchResponseAbortedTransaction{} }
+
+// NewFetchResponseNodeEndpoint returns a FetchResponseNodeEndpoint with all
+// fields set to their defaults.
+func NewFetchResponseNodeEndpoint() *FetchResponseNodeEndpoint { return new(FetchResponseNodeEndpoint) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchResponseNodeEndpoint) SetDefaults() { *m = FetchResponseNodeEndpoint{} }
+
+// fetchResponseSlabs batches the allocations of nested slices.
+type fetchResponseSlabs struct {
+	fetchResponseAbortedTransactionList codec.Slab[FetchResponseAbortedTransaction]
+	fetchResponseEpochEndOffsetList     codec.Slab[FetchResponseEpochEndOffset]
+	fetchResponseLeaderIdAndEpochList   codec.Slab[FetchResponseLeaderIdAndEpoch]
+	fetchResponsePartitionDataList      codec.Slab[FetchResponsePartitionData]
+	fetchResponseSnapshotIdList         codec.Slab[FetchResponseSnapshotId]
+}
+
+func (m *FetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	if version >= 7 {
+		b = codec.Extend(b, 6)
+		p := b[len(b)-6:]
+		binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
+		binary.BigEndian.PutUint32(p[2:], uint32(m.SessionId))
+	} else {
+		e.Absent(m.SessionId != 0, "SessionId")
+	}
+	if version <= 11 {
+		b = codec.AppendClassicLen(b, len(m.Responses))
+		if e.Failed() {
+			return b
+		}
+		for j := range m.Responses {
+			if b = m.Responses[j].encodeClassic(e, b, version); e.Failed() {
+				return e.InElement(b, "Responses", j)
+			}
+		}
+	} else {
+		b = codec.AppendCompactLen(b, len(m.Responses))
+		if e.Failed() {
+			return b
+		}
+		for j := range m.Responses {
+			if b = m.Responses[j].encodeFlexible(e, b, version); e.Failed() {
+				return e.InElement(b, "Responses", j)
+			}
+		}
+	}
+	if version <= 15 {
+		e.Absent(len(m.NodeEndpoints) != 0, "NodeEndpoints")
+	}
+	if version <= 11 {
+		e.NoTags(m.UnknownTags)
+		return b
+	}
+	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
+		return m.encodeTags(e, b, version)
+	}
+	return append(b, 0)
+}
+
+func (m *FetchResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
+	count := m.UnknownTags.Len()
+	if version >= 16 && len(m.NodeEndpoints) != 0 {
+		count++
+	}
+	b = codec.AppendUvarint(b, uint32(count))
+	var start int
+	if version >= 16 && len(m.NodeEndpoints) != 0 {
+		b, start = e.BeginTag(b, 0)
+		b = codec.AppendCompactLen(b, len(m.NodeEndpoints))
+		if e.Failed() {
+			return b
+		}
+		for j := range m.NodeEndpoints {
+			if b = m.NodeEndpoints[j].encode(e, b, version); e.Failed() {
+				return e.InElement(b, "NodeEndpoints", j)
+			}
+		}
+		b = e.EndTag(b, start)
+	}
+	return e.RestOfTags(b, m.UnknownTags, 1)
+}
+
+func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs) int {
+	var n int
+	if len(b)-i < 4 {
+		return d.ShortRun(b, i, "ThrottleTimeMs:4")
+	}
+	m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
+	i += 4
+	if version >= 7 {
+		if len(b)-i < 6 {
+			return d.ShortRun(b, i, "ErrorCode:2 SessionId:4")
+		}
+		p := b[i : i+6]
+		m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p))
+		m.SessionId = int32(binary.BigEndian.Uint32(p[2:]))
+		i += 6
+	} else {
+		m.ErrorCode = 0
+		m.SessionId = 0
+	}
+	if version <= 11 {
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Responses")
+		if n > cap(m.Responses) || m.Responses == nil {
+			m.Responses = codec.MakeOuter[FetchResponseFetchableTopicResponse](n, &slabs.fetchResponsePartitionDataList)
+		} else if n > len(m.Responses) {
+			clear(m.Responses[len(m.Responses):n])
+		}
+		m.Responses = m.Responses[:n]
+		for j := range m.Responses {
+			if i = m.Responses[j].decodeClassic(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
+				return d.InElement(i, "Responses", j)
+			}
+		}
+		m.NodeEndpoints = nil
+	} else {
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Responses")
+		if n > cap(m.Responses) || m.Responses == nil {
+			m.Responses = codec.MakeOuter[FetchResponseFetchableTopicResponse](n, &slabs.fetchResponsePartitionDataList)
+		} else if n > len(m.Responses) {
+			clear(m.Responses[len(m.Responses):n])
+		}
+		m.Responses = m.Responses[:n]
+		for j := range m.Responses {
+			if i = m.Responses[j].decodeFlexible(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
+				return d.InElement(i, "Responses", j)
+			}
+		}
+	}
+	if version <= 11 {
+		m.UnknownTags = kwire.Tags{}
+		return i
+	}
+	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
+		m.NodeEndpoints = nil
+		return i + 1
+	}
+	return m.decodeTags(d, b, i, version, slabs)
+}
+
+func (m *FetchResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs) int {
+	var found [1]bool
+	var n int
+	m.UnknownTags = kwire.Tags{}
+	var t codec.TagReader
+	t.Begin(d, b, i)
+	for t.Next() {
+		switch t.Number {
+		case 0:
+			if version <= 15 {
+				t.NotInVersion("NodeEndpoints")
+				continue
+			}
+			found[0], i = true, t.Start
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 11, "NodeEndpoints")
+			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
+				m.NodeEndpoints = make([]FetchResponseNodeEndpoint, n)
+			}
+			m.NodeEndpoints = m.NodeEndpoints[:n]
+			for j := range m.NodeEndpoints {
+				if i = m.NodeEndpoints[j].decode(d, t.Bytes, i, version); i < 0 {
+					return d.InElement(i, "NodeEndpoints", j)
+				}
+			}
+			t.Done(i, "NodeEndpoints")
+		default:
+			t.Keep(d, &m.UnknownTags)
+		}
+	}
+	if !found[0] {
+		m.NodeEndpoints = nil
+	}
+	return t.End(d)
+}
+
+func (m *FetchResponseFetchableTopicResponse) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
+	b = append(e.ClassicStringLen(b, len(m.Topic), "Topic"), m.Topic...)
+	b = codec.AppendClassicLen(b, len(m.Partitions))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Partitions {
+		if b = m.Partitions[j].encodeClassic(e, b, version); e.Failed() {
+			return e.InElement(b, "Partitions", j)
+		}
+	}
+	e.NoTags(m.UnknownTags)
+	return b
+}
+
+func (m *FetchResponseFetchableTopicResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, groups int) int {
+	i = d.ClassicString(b, i, &m.Topic, "Topic")
+	m.TopicId = kwire.UUID{}
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 30, "Partitions")
+	if n > cap(m.Partitions) || m.Partitions == nil {
+		m.Partitions = slabs.fetchResponsePartitionDataList.Make(n, groups, (len(b)-i)/30)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
+	}
+	m.Partitions = m.Partitions[:n]
+	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	for j := range m.Partitions {
+		if i = m.Partitions[j].decodeClassic(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+	}
+	m.UnknownTags = kwire.Tags{}
+	return i
+}
+
+func (m *FetchResponseFetchableTopicResponse) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
+	if version <= 12 {
+		b = append(e.CompactStringLen(b, len(m.Topic), "Topic"), m.Topic...)
+	} else {
+		b = append(b, m.TopicId[:]...)
+	}
+	b = codec.AppendCompactLen(b, len(m.Partitions))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Partitions {
+		if b = m.Partitions[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Partitions", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
+}
+
+func (m *FetchResponseFetchableTopicResponse) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, groups int) int {
+	if version <= 12 {
+		i = d.CompactString(b, i, &m.Topic, "Topic")
+		m.TopicId = kwire.UUID{}
+	} else {
+		m.Topic = ""
+		if i < 0 || len(b)-i < 16 {
+			return d.ShortRun(b, i, "TopicId:16")
+		}
+		m.TopicId = kwire.UUID(b[i:])
+		i += 16
+	}
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "Partitions")
+	if n > cap(m.Partitions) || m.Partitions == nil {
+		m.Partitions = slabs.fetchResponsePartitionDataList.Make(n, groups, (len(b)-i)/37)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
+	}
+	m.Partitions = m.Partitions[:n]
+	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	for j := range m.Partitions {
+		if i = m.Partitions[j].decodeFlexible(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+	}
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *FetchResponsePartitionData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
@@ -798,49 +1012,11 @@ func (m *FetchResponsePartitionData) decodeTags(d *codec.Decoder, b []byte, i in
 	return t.End(d)
 }
 
-// FetchResponseEpochEndOffset is the type of
-// FetchResponsePartitionData.DivergingEpoch.
-//
-//	field      versions  wire type
-//	Epoch      12+       int32
-//	EndOffset  12+       int64
-type FetchResponseEpochEndOffset struct {
-	// Largest epoch that the leader's log has at or below LastFetchedEpoch; -1
-	// when there is no divergence.
-	//
-	// Versions 12+, default -1.
-	Epoch int32
-
-	// Offset at which that epoch ends in the leader's log; -1 when there is no
-	// divergence.
-	//
-	// Versions 12+, default -1.
-	EndOffset int64
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFetchResponseEpochEndOffset returns a FetchResponseEpochEndOffset with
-// all fields set to their defaults.
-func NewFetchResponseEpochEndOffset() *FetchResponseEpochEndOffset {
-	m := new(FetchResponseEpochEndOffset)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchResponseEpochEndOffset) SetDefaults() {
-	*m = FetchResponseEpochEndOffset{
-		Epoch:     -1,
-		EndOffset: -1,
-	}
-}
-
 // isDefault reports whether all fields have their defaults.
 func (m *FetchResponseEpochEndOffset) isDefault() bool {
-	return !(m.Epoch != -1 ||
-		m.EndOffset != -1 ||
-		!m.UnknownTags.IsEmpty())
+	return m.Epoch == -1 &&
+		m.EndOffset == -1 &&
+		m.UnknownTags.IsEmpty()
 }
 
 func (m *FetchResponseEpochEndOffset) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -862,49 +1038,11 @@ func (m *FetchResponseEpochEndOffset) decode(d *codec.Decoder, b []byte, i int, 
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// FetchResponseLeaderIdAndEpoch is the type of
-// FetchResponsePartitionData.CurrentLeader.
-//
-//	field        versions  wire type
-//	LeaderId     12+       int32
-//	LeaderEpoch  12+       int32
-type FetchResponseLeaderIdAndEpoch struct {
-	// Node ID of the broker that leads the partition now; -1 when it is
-	// unknown.
-	//
-	// Versions 12+, default -1.
-	LeaderId int32
-
-	// Epoch of that leadership, raised at every change of leader; -1 when it is
-	// unknown.
-	//
-	// Versions 12+, default -1.
-	LeaderEpoch int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFetchResponseLeaderIdAndEpoch returns a FetchResponseLeaderIdAndEpoch
-// with all fields set to their defaults.
-func NewFetchResponseLeaderIdAndEpoch() *FetchResponseLeaderIdAndEpoch {
-	m := new(FetchResponseLeaderIdAndEpoch)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchResponseLeaderIdAndEpoch) SetDefaults() {
-	*m = FetchResponseLeaderIdAndEpoch{
-		LeaderId:    -1,
-		LeaderEpoch: -1,
-	}
-}
-
 // isDefault reports whether all fields have their defaults.
 func (m *FetchResponseLeaderIdAndEpoch) isDefault() bool {
-	return !(m.LeaderId != -1 ||
-		m.LeaderEpoch != -1 ||
-		!m.UnknownTags.IsEmpty())
+	return m.LeaderId == -1 &&
+		m.LeaderEpoch == -1 &&
+		m.UnknownTags.IsEmpty()
 }
 
 func (m *FetchResponseLeaderIdAndEpoch) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -926,49 +1064,11 @@ func (m *FetchResponseLeaderIdAndEpoch) decode(d *codec.Decoder, b []byte, i int
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// FetchResponseSnapshotId is the type of
-// FetchResponsePartitionData.SnapshotId.
-//
-//	field      versions  wire type
-//	EndOffset  12+       int64
-//	Epoch      12+       int32
-type FetchResponseSnapshotId struct {
-	// Offset that follows the last record covered by the snapshot; -1 when
-	// there is no snapshot.
-	//
-	// Versions 12+, default -1.
-	EndOffset int64
-
-	// Leader epoch of the last record covered by the snapshot; -1 when there is
-	// no snapshot.
-	//
-	// Versions 12+, default -1.
-	Epoch int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFetchResponseSnapshotId returns a FetchResponseSnapshotId with all fields
-// set to their defaults.
-func NewFetchResponseSnapshotId() *FetchResponseSnapshotId {
-	m := new(FetchResponseSnapshotId)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchResponseSnapshotId) SetDefaults() {
-	*m = FetchResponseSnapshotId{
-		EndOffset: -1,
-		Epoch:     -1,
-	}
-}
-
 // isDefault reports whether all fields have their defaults.
 func (m *FetchResponseSnapshotId) isDefault() bool {
-	return !(m.EndOffset != -1 ||
-		m.Epoch != -1 ||
-		!m.UnknownTags.IsEmpty())
+	return m.EndOffset == -1 &&
+		m.Epoch == -1 &&
+		m.UnknownTags.IsEmpty()
 }
 
 func (m *FetchResponseSnapshotId) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -990,76 +1090,11 @@ func (m *FetchResponseSnapshotId) decode(d *codec.Decoder, b []byte, i int, vers
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// FetchResponseAbortedTransaction is an element of
-// FetchResponsePartitionData.AbortedTransactions.
-//
-//	field        versions  wire type
-//	ProducerId   4+        int64
-//	FirstOffset  4+        int64
-type FetchResponseAbortedTransaction struct {
-	// Producer ID whose transaction was aborted.
-	ProducerId int64
-
-	// Offset at which the aborted transaction starts; its records reach up to
-	// the abort marker of the same producer.
-	FirstOffset int64
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFetchResponseAbortedTransaction returns a FetchResponseAbortedTransaction
-// with all fields set to their defaults.
-func NewFetchResponseAbortedTransaction() *FetchResponseAbortedTransaction {
-	return new(FetchResponseAbortedTransaction)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchResponseAbortedTransaction) SetDefaults() { *m = FetchResponseAbortedTransaction{} }
-
-// FetchResponseNodeEndpoint is an element of FetchResponse.NodeEndpoints.
-//
-//	field   versions  wire type
-//	NodeId  16+       int32
-//	Host    16+       string
-//	Port    16+       int32
-//	Rack    16+       string, nullable
-type FetchResponseNodeEndpoint struct {
-	// Node ID of the broker, the node.id of its configuration.
-	//
-	// Versions 16+, key of the element.
-	NodeId int32
-
-	// Host name or IP address at which clients reach the node.
-	//
-	// Versions 16+.
-	Host string
-
-	// TCP port that clients connect to on that host.
-	//
-	// Versions 16+.
-	Port int32
-
-	// Rack or availability zone of the node (broker.rack); null when it has
-	// none.
-	//
-	// Versions 16+, can be null, default null.
-	Rack kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFetchResponseNodeEndpoint returns a FetchResponseNodeEndpoint with all
-// fields set to their defaults.
-func NewFetchResponseNodeEndpoint() *FetchResponseNodeEndpoint { return new(FetchResponseNodeEndpoint) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchResponseNodeEndpoint) SetDefaults() { *m = FetchResponseNodeEndpoint{} }
-
 func (m *FetchResponseNodeEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
 	b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
-	b = append(e.CompactStringLen(b, codec.NullStringLen(m.Rack), "Rack"), m.Rack.Value...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Rack), "Rack"), m.Rack)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

@@ -54,7 +54,7 @@ var listGroupsRequestInfo = kwire.Info{
 	Highest:        5,
 	FirstFlexible:  3,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x02", // header v1, then v2 from version 3
 }
 
 // Info returns the name, API key and versions of the message.
@@ -65,7 +65,7 @@ func (m *ListGroupsRequest) SetDefaults() { *m = ListGroupsRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ListGroupsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&listGroupsRequestInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return dst, codec.Unsupported(&listGroupsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -85,7 +85,7 @@ func (m *ListGroupsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ListGroupsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&listGroupsRequestInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&listGroupsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

@@ -47,6 +47,36 @@ type ListGroupsResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// ListGroupsResponseListedGroup is an element of ListGroupsResponse.Groups.
+//
+//	field         versions  wire type
+//	GroupId       0+        string
+//	ProtocolType  0+        string
+//	GroupState    4+        string
+//	GroupType     5+        string
+type ListGroupsResponseListedGroup struct {
+	// Name by which the group is known to its members and to administrators.
+	GroupId string
+
+	// Kind of group, such as consumer or connect; empty for a group that only
+	// stores offsets, without members.
+	ProtocolType string
+
+	// Name of the state that the group is in, such as Stable, Empty or Dead
+	// (KIP-518).
+	//
+	// Versions 4+ (omitted in others), see kenum.GroupState for the values.
+	GroupState string
+
+	// Name of the protocol that the group follows, such as classic, consumer,
+	// share or streams (KIP-848).
+	//
+	// Versions 5+ (omitted in others).
+	GroupType string
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewListGroupsResponse returns a ListGroupsResponse with all fields set to
 // their defaults.
 func NewListGroupsResponse() *ListGroupsResponse { return new(ListGroupsResponse) }
@@ -58,7 +88,7 @@ var listGroupsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        5,
 	FirstFlexible:  3,
-	HeaderVersions: "\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x01", // header v0, then v1 from version 3
 }
 
 // Info returns the name, API key and versions of the message.
@@ -69,7 +99,7 @@ func (m *ListGroupsResponse) SetDefaults() { *m = ListGroupsResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ListGroupsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&listGroupsResponseInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return dst, codec.Unsupported(&listGroupsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -89,7 +119,7 @@ func (m *ListGroupsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ListGroupsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&listGroupsResponseInfo, version) {
+	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&listGroupsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -97,6 +127,15 @@ func (m *ListGroupsResponse) DecodeWith(src []byte, version int16, flags kwire.D
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &listGroupsResponseInfo, version)
 }
+
+// NewListGroupsResponseListedGroup returns a ListGroupsResponseListedGroup
+// with all fields set to their defaults.
+func NewListGroupsResponseListedGroup() *ListGroupsResponseListedGroup {
+	return new(ListGroupsResponseListedGroup)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ListGroupsResponseListedGroup) SetDefaults() { *m = ListGroupsResponseListedGroup{} }
 
 func (m *ListGroupsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	form := codec.FormOf(version >= 3)
@@ -186,42 +225,3 @@ func (m *ListGroupsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
-
-// ListGroupsResponseListedGroup is an element of ListGroupsResponse.Groups.
-//
-//	field         versions  wire type
-//	GroupId       0+        string
-//	ProtocolType  0+        string
-//	GroupState    4+        string
-//	GroupType     5+        string
-type ListGroupsResponseListedGroup struct {
-	// Name by which the group is known to its members and to administrators.
-	GroupId string
-
-	// Kind of group, such as consumer or connect; empty for a group that only
-	// stores offsets, without members.
-	ProtocolType string
-
-	// Name of the state that the group is in, such as Stable, Empty or Dead
-	// (KIP-518).
-	//
-	// Versions 4+ (omitted in others).
-	GroupState string
-
-	// Name of the protocol that the group follows, such as classic, consumer,
-	// share or streams (KIP-848).
-	//
-	// Versions 5+ (omitted in others).
-	GroupType string
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewListGroupsResponseListedGroup returns a ListGroupsResponseListedGroup
-// with all fields set to their defaults.
-func NewListGroupsResponseListedGroup() *ListGroupsResponseListedGroup {
-	return new(ListGroupsResponseListedGroup)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ListGroupsResponseListedGroup) SetDefaults() { *m = ListGroupsResponseListedGroup{} }

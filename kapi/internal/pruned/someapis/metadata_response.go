@@ -48,6 +48,9 @@ import (
 // Version 13 adds an error code for the whole response. With it, a broker
 // tells a client to bootstrap again (KIP-1102).
 //
+// The zero value differs from the defaults in ControllerId and
+// ClusterAuthorizedOperations; see [NewMetadataResponse].
+//
 //	field                        versions  wire type
 //	ThrottleTimeMs               3+        int32
 //	Brokers                      0+        []MetadataResponseBroker
@@ -98,6 +101,130 @@ type MetadataResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// MetadataResponseBroker is an element of MetadataResponse.Brokers.
+//
+//	field   versions  wire type
+//	NodeId  0+        int32
+//	Host    0+        string
+//	Port    0+        int32
+//	Rack    1+        string, nullable
+type MetadataResponseBroker struct {
+	// Node ID of the broker, the node.id of its configuration.
+	//
+	// Key of the element.
+	NodeId int32
+
+	// Host name or IP address at which clients reach the node.
+	Host string
+
+	// TCP port that clients connect to on that host.
+	Port int32
+
+	// Rack or availability zone of the node (broker.rack); null when it has
+	// none.
+	//
+	// Versions 1+ (omitted in others), can be null, default null.
+	Rack kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// MetadataResponseTopic is an element of MetadataResponse.Topics.
+//
+// The zero value differs from the defaults in Name and
+// TopicAuthorizedOperations; see [NewMetadataResponseTopic].
+//
+//	field                      versions  wire type
+//	ErrorCode                  0+        int16
+//	Name                       0+        string, nullable 12+
+//	TopicId                    10+       uuid
+//	IsInternal                 1+        bool
+//	Partitions                 0+        []MetadataResponsePartition
+//	TopicAuthorizedOperations  8+        int32
+type MetadataResponseTopic struct {
+	// Error code that applies to the whole topic; 0 means success.
+	ErrorCode kerror.Code
+
+	// Topic name; null only with an error, when the topic was requested by an
+	// ID that is unknown or that the client may not describe. At least one of
+	// Name and TopicId is set.
+	//
+	// Can be null in versions 12+, default "", key of the element.
+	Name kwire.NullString
+
+	// UUID of the topic (KIP-516); zero only with an error, when the topic was
+	// requested by a name that is unknown or that the client may not describe.
+	//
+	// Versions 10+ (omitted in others).
+	TopicId kwire.UUID
+
+	// True for topics that Kafka keeps for its own use, such as
+	// __consumer_offsets.
+	//
+	// Versions 1+ (omitted in others).
+	IsInternal bool
+
+	// State of the topic's partitions; an empty list when the topic has an
+	// error.
+	Partitions []MetadataResponsePartition
+
+	// Operations that the client may perform on the topic: bit n is set for the
+	// ACL operation with code n (KIP-430). -2147483648 when not requested.
+	//
+	// Versions 8+, default -2147483648.
+	TopicAuthorizedOperations int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// MetadataResponsePartition is an element of MetadataResponseTopic.Partitions.
+//
+// The zero value differs from the defaults in LeaderEpoch; see
+// [NewMetadataResponsePartition].
+//
+//	field            versions  wire type
+//	ErrorCode        0+        int16
+//	PartitionIndex   0+        int32
+//	LeaderId         0+        int32
+//	LeaderEpoch      7+        int32
+//	ReplicaNodes     0+        []int32
+//	IsrNodes         0+        []int32
+//	OfflineReplicas  5+        []int32
+type MetadataResponsePartition struct {
+	// Error code for this partition, for instance LEADER_NOT_AVAILABLE; 0 means
+	// success.
+	ErrorCode kerror.Code
+
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Node ID of the broker to produce to and fetch from; -1 while the
+	// partition has no leader.
+	LeaderId int32
+
+	// Epoch of that leadership, raised at every change of leader (KIP-320); -1
+	// when it is unknown.
+	//
+	// Versions 7+ (omitted in others), default -1.
+	LeaderEpoch int32
+
+	// Node IDs of all brokers that are assigned a replica, preferred leader
+	// first.
+	ReplicaNodes []int32
+
+	// Node IDs of the in-sync replicas (ISR), the brokers from which a new
+	// leader may be chosen without loss.
+	IsrNodes []int32
+
+	// Node IDs of the replicas that are not available, because the broker is
+	// down or its log directory has failed (KIP-112).
+	//
+	// Versions 5+ (omitted in others).
+	OfflineReplicas []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewMetadataResponse returns a MetadataResponse with all fields set to their
 // defaults.
 func NewMetadataResponse() *MetadataResponse {
@@ -113,7 +240,7 @@ var metadataResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        13,
 	FirstFlexible:  9,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 9
 }
 
 // Info returns the name, API key and versions of the message.
@@ -129,7 +256,7 @@ func (m *MetadataResponse) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *MetadataResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&metadataResponseInfo, version) {
+	if m == nil || version < 0 || version > 13 {
 		return dst, codec.Unsupported(&metadataResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -149,7 +276,7 @@ func (m *MetadataResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *MetadataResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&metadataResponseInfo, version) {
+	if m == nil || version < 0 || version > 13 {
 		return codec.Unsupported(&metadataResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -159,7 +286,45 @@ func (m *MetadataResponse) DecodeWith(src []byte, version int16, flags kwire.Dec
 	return d.End(src, i, &metadataResponseInfo, version)
 }
 
-// metadataResponseSlabs allocates the slices inside array elements, many at once.
+// NewMetadataResponseBroker returns a MetadataResponseBroker with all fields
+// set to their defaults.
+func NewMetadataResponseBroker() *MetadataResponseBroker { return new(MetadataResponseBroker) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *MetadataResponseBroker) SetDefaults() { *m = MetadataResponseBroker{} }
+
+// NewMetadataResponseTopic returns a MetadataResponseTopic with all fields set
+// to their defaults.
+func NewMetadataResponseTopic() *MetadataResponseTopic {
+	m := new(MetadataResponseTopic)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *MetadataResponseTopic) SetDefaults() {
+	*m = MetadataResponseTopic{
+		Name:                      kwire.StringOf(""),
+		TopicAuthorizedOperations: -2147483648,
+	}
+}
+
+// NewMetadataResponsePartition returns a MetadataResponsePartition with all
+// fields set to their defaults.
+func NewMetadataResponsePartition() *MetadataResponsePartition {
+	m := new(MetadataResponsePartition)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *MetadataResponsePartition) SetDefaults() {
+	*m = MetadataResponsePartition{
+		LeaderEpoch: -1,
+	}
+}
+
+// metadataResponseSlabs batches the allocations of nested slices.
 type metadataResponseSlabs struct {
 	int32s                        codec.Slab[int32]
 	metadataResponsePartitionList codec.Slab[MetadataResponsePartition]
@@ -178,7 +343,7 @@ func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 			b = append(e.ClassicStringLen(b, len(elem.Host), "Host"), elem.Host...)
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
 			if version >= 1 {
-				b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.Rack), "Rack"), elem.Rack.Value...)
+				b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Rack), "Rack"), elem.Rack)
 			}
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "Brokers", j)
@@ -193,7 +358,7 @@ func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
 			b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
-			b = append(e.CompactStringLen(b, codec.NullStringLen(elem.Rack), "Rack"), elem.Rack.Value...)
+			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Rack), "Rack"), elem.Rack)
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {
 				return e.InElement(b, "Brokers", j)
@@ -305,6 +470,8 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 	n, i = d.ArrayLen(b, i, form, 8, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]MetadataResponseTopic, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	if version <= 8 {
@@ -331,102 +498,6 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 		m.ErrorCode = 0
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// MetadataResponseBroker is an element of MetadataResponse.Brokers.
-//
-//	field   versions  wire type
-//	NodeId  0+        int32
-//	Host    0+        string
-//	Port    0+        int32
-//	Rack    1+        string, nullable
-type MetadataResponseBroker struct {
-	// Node ID of the broker, the node.id of its configuration.
-	//
-	// Key of the element.
-	NodeId int32
-
-	// Host name or IP address at which clients reach the node.
-	Host string
-
-	// TCP port that clients connect to on that host.
-	Port int32
-
-	// Rack or availability zone of the node (broker.rack); null when it has
-	// none.
-	//
-	// Versions 1+ (omitted in others), can be null, default null.
-	Rack kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewMetadataResponseBroker returns a MetadataResponseBroker with all fields
-// set to their defaults.
-func NewMetadataResponseBroker() *MetadataResponseBroker { return new(MetadataResponseBroker) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *MetadataResponseBroker) SetDefaults() { *m = MetadataResponseBroker{} }
-
-// MetadataResponseTopic is an element of MetadataResponse.Topics.
-//
-//	field                      versions  wire type
-//	ErrorCode                  0+        int16
-//	Name                       0+        string, nullable 12+
-//	TopicId                    10+       uuid
-//	IsInternal                 1+        bool
-//	Partitions                 0+        []MetadataResponsePartition
-//	TopicAuthorizedOperations  8+        int32
-type MetadataResponseTopic struct {
-	// Error code that applies to the whole topic; 0 means success.
-	ErrorCode kerror.Code
-
-	// Topic name; null only with an error, when the topic was requested by an
-	// ID that is unknown or that the client may not describe. At least one of
-	// Name and TopicId is set.
-	//
-	// Can be null in versions 12+, default "", key of the element.
-	Name kwire.NullString
-
-	// UUID of the topic (KIP-516); zero only with an error, when the topic was
-	// requested by a name that is unknown or that the client may not describe.
-	//
-	// Versions 10+ (omitted in others).
-	TopicId kwire.UUID
-
-	// True for topics that Kafka keeps for its own use, such as
-	// __consumer_offsets.
-	//
-	// Versions 1+ (omitted in others).
-	IsInternal bool
-
-	// State of the topic's partitions; an empty list when the topic has an
-	// error.
-	Partitions []MetadataResponsePartition
-
-	// Operations that the client may perform on the topic: bit n is set for the
-	// ACL operation with code n (KIP-430). -2147483648 when not requested.
-	//
-	// Versions 8+, default -2147483648.
-	TopicAuthorizedOperations int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewMetadataResponseTopic returns a MetadataResponseTopic with all fields set
-// to their defaults.
-func NewMetadataResponseTopic() *MetadataResponseTopic {
-	m := new(MetadataResponseTopic)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *MetadataResponseTopic) SetDefaults() {
-	*m = MetadataResponseTopic{
-		Name:                      kwire.StringOf(""),
-		TopicAuthorizedOperations: -2147483648,
-	}
 }
 
 func (m *MetadataResponseTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
@@ -491,6 +562,8 @@ func (m *MetadataResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int,
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 18, "Partitions")
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.metadataResponsePartitionList.Make(n, groups, (len(b)-i)/18)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
 	}
 	m.Partitions = m.Partitions[:n]
 	partitionsLeft := codec.Groups(groups, len(m.Partitions))
@@ -546,7 +619,7 @@ func (m *MetadataResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, versi
 		}
 		b = append(e.CompactStringLen(b, len(m.Name.Value), "Name"), m.Name.Value...)
 	} else {
-		b = append(e.CompactStringLen(b, codec.NullStringLen(m.Name), "Name"), m.Name.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Name), "Name"), m.Name)
 	}
 	if version >= 10 {
 		b = append(b, m.TopicId[:]...)
@@ -606,6 +679,8 @@ func (m *MetadataResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Partitions")
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.metadataResponsePartitionList.Make(n, groups, (len(b)-i)/18)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
 	}
 	m.Partitions = m.Partitions[:n]
 	partitionsLeft := codec.Groups(groups, len(m.Partitions))
@@ -635,64 +710,4 @@ func (m *MetadataResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int
 	m.TopicAuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// MetadataResponsePartition is an element of MetadataResponseTopic.Partitions.
-//
-//	field            versions  wire type
-//	ErrorCode        0+        int16
-//	PartitionIndex   0+        int32
-//	LeaderId         0+        int32
-//	LeaderEpoch      7+        int32
-//	ReplicaNodes     0+        []int32
-//	IsrNodes         0+        []int32
-//	OfflineReplicas  5+        []int32
-type MetadataResponsePartition struct {
-	// Error code for this partition, for instance LEADER_NOT_AVAILABLE; 0 means
-	// success.
-	ErrorCode kerror.Code
-
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Node ID of the broker to produce to and fetch from; -1 while the
-	// partition has no leader.
-	LeaderId int32
-
-	// Epoch of that leadership, raised at every change of leader (KIP-320); -1
-	// when it is unknown.
-	//
-	// Versions 7+ (omitted in others), default -1.
-	LeaderEpoch int32
-
-	// Node IDs of all brokers that are assigned a replica, preferred leader
-	// first.
-	ReplicaNodes []int32
-
-	// Node IDs of the in-sync replicas (ISR), the brokers from which a new
-	// leader may be chosen without loss.
-	IsrNodes []int32
-
-	// Node IDs of the replicas that are not available, because the broker is
-	// down or its log directory has failed (KIP-112).
-	//
-	// Versions 5+ (omitted in others).
-	OfflineReplicas []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewMetadataResponsePartition returns a MetadataResponsePartition with all
-// fields set to their defaults.
-func NewMetadataResponsePartition() *MetadataResponsePartition {
-	m := new(MetadataResponsePartition)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *MetadataResponsePartition) SetDefaults() {
-	*m = MetadataResponsePartition{
-		LeaderEpoch: -1,
-	}
 }

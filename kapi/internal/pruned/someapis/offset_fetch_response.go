@@ -72,6 +72,166 @@ type OffsetFetchResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// OffsetFetchResponseTopic is an element of OffsetFetchResponse.Topics.
+//
+//	field       versions  wire type
+//	Name        1-7       string
+//	Partitions  1-7       []OffsetFetchResponsePartition
+type OffsetFetchResponseTopic struct {
+	// Name of the topic that this entry describes.
+	//
+	// Versions 1-7.
+	Name string
+
+	// Offsets committed for each partition of this topic.
+	//
+	// Versions 1-7.
+	Partitions []OffsetFetchResponsePartition
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// OffsetFetchResponsePartition is an element of
+// OffsetFetchResponseTopic.Partitions.
+//
+// The zero value differs from the defaults in CommittedLeaderEpoch and
+// Metadata; see [NewOffsetFetchResponsePartition].
+//
+//	field                 versions  wire type
+//	PartitionIndex        1-7       int32
+//	CommittedOffset       1-7       int64
+//	CommittedLeaderEpoch  5-7       int32
+//	Metadata              1-7       string, nullable
+//	ErrorCode             1-7       int16
+type OffsetFetchResponsePartition struct {
+	// Partition number within the topic, counted from 0.
+	//
+	// Versions 1-7.
+	PartitionIndex int32
+
+	// Offset that the group has committed, at which it continues; -1 when it
+	// has committed none.
+	//
+	// Versions 1-7.
+	CommittedOffset int64
+
+	// Leader epoch of the last record processed, as committed with the offset
+	// (KIP-320); -1 when it is unknown.
+	//
+	// Versions 5-7 (omitted in others), default -1.
+	CommittedLeaderEpoch int32
+
+	// Text that the client stored with the offset for its own use; it can be
+	// null.
+	//
+	// Versions 1-7, can be null, default "".
+	Metadata kwire.NullString
+
+	// Error code for this partition only; 0 means success.
+	//
+	// Versions 1-7.
+	ErrorCode kerror.Code
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// OffsetFetchResponseGroup is an element of OffsetFetchResponse.Groups.
+//
+//	field      versions  wire type
+//	GroupId    8+        string
+//	Topics     8+        []OffsetFetchResponseTopics
+//	ErrorCode  8+        int16
+type OffsetFetchResponseGroup struct {
+	// Group ID, copied from the request.
+	//
+	// Versions 8+.
+	GroupId string
+
+	// Offsets that this group has committed, by topic.
+	//
+	// Versions 8+.
+	Topics []OffsetFetchResponseTopics
+
+	// Error code that applies to this group as a whole; 0 means success.
+	//
+	// Versions 8+.
+	ErrorCode kerror.Code
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// OffsetFetchResponseTopics is an element of OffsetFetchResponseGroup.Topics.
+//
+//	field       versions  wire type
+//	Name        8-9       string
+//	TopicId     10+       uuid
+//	Partitions  8+        []OffsetFetchResponsePartitions
+type OffsetFetchResponseTopics struct {
+	// Name of the topic that this entry describes; later versions send TopicId
+	// instead.
+	//
+	// Versions 8-9 (omitted in others).
+	Name string
+
+	// UUID of the topic, sent in place of its name; a topic that is deleted and
+	// created again gets a new one (KIP-516).
+	//
+	// Versions 10+ (omitted in others).
+	TopicId kwire.UUID
+
+	// Offsets committed for each partition of this topic.
+	//
+	// Versions 8+.
+	Partitions []OffsetFetchResponsePartitions
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// OffsetFetchResponsePartitions is an element of
+// OffsetFetchResponseTopics.Partitions.
+//
+// The zero value differs from the defaults in CommittedLeaderEpoch and
+// Metadata; see [NewOffsetFetchResponsePartitions].
+//
+//	field                 versions  wire type
+//	PartitionIndex        8+        int32
+//	CommittedOffset       8+        int64
+//	CommittedLeaderEpoch  8+        int32
+//	Metadata              8+        string, nullable
+//	ErrorCode             8+        int16
+type OffsetFetchResponsePartitions struct {
+	// Partition number within the topic, counted from 0.
+	//
+	// Versions 8+.
+	PartitionIndex int32
+
+	// Offset that the group has committed, at which it continues; -1 when it
+	// has committed none.
+	//
+	// Versions 8+.
+	CommittedOffset int64
+
+	// Leader epoch of the last record processed, as committed with the offset
+	// (KIP-320); -1 when it is unknown.
+	//
+	// Versions 8+ (omitted in others), default -1.
+	CommittedLeaderEpoch int32
+
+	// Text that the client stored with the offset for its own use; it can be
+	// null.
+	//
+	// Versions 8+, can be null, default "".
+	Metadata kwire.NullString
+
+	// Error code for this partition, for instance UNSTABLE_OFFSET_COMMIT; 0
+	// means success.
+	//
+	// Versions 8+.
+	ErrorCode kerror.Code
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewOffsetFetchResponse returns an OffsetFetchResponse with all fields set to
 // their defaults.
 func NewOffsetFetchResponse() *OffsetFetchResponse { return new(OffsetFetchResponse) }
@@ -83,7 +243,7 @@ var offsetFetchResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        10,
 	FirstFlexible:  6,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 6
 }
 
 // Info returns the name, API key and versions of the message.
@@ -94,7 +254,7 @@ func (m *OffsetFetchResponse) SetDefaults() { *m = OffsetFetchResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *OffsetFetchResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&offsetFetchResponseInfo, version) {
+	if m == nil || version < 1 || version > 10 {
 		return dst, codec.Unsupported(&offsetFetchResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -114,7 +274,7 @@ func (m *OffsetFetchResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *OffsetFetchResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&offsetFetchResponseInfo, version) {
+	if m == nil || version < 1 || version > 10 {
 		return codec.Unsupported(&offsetFetchResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -124,7 +284,60 @@ func (m *OffsetFetchResponse) DecodeWith(src []byte, version int16, flags kwire.
 	return d.End(src, i, &offsetFetchResponseInfo, version)
 }
 
-// offsetFetchResponseSlabs allocates the slices inside array elements, many at once.
+// NewOffsetFetchResponseTopic returns an OffsetFetchResponseTopic with all
+// fields set to their defaults.
+func NewOffsetFetchResponseTopic() *OffsetFetchResponseTopic { return new(OffsetFetchResponseTopic) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetFetchResponseTopic) SetDefaults() { *m = OffsetFetchResponseTopic{} }
+
+// NewOffsetFetchResponsePartition returns an OffsetFetchResponsePartition with
+// all fields set to their defaults.
+func NewOffsetFetchResponsePartition() *OffsetFetchResponsePartition {
+	m := new(OffsetFetchResponsePartition)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetFetchResponsePartition) SetDefaults() {
+	*m = OffsetFetchResponsePartition{
+		CommittedLeaderEpoch: -1,
+		Metadata:             kwire.StringOf(""),
+	}
+}
+
+// NewOffsetFetchResponseGroup returns an OffsetFetchResponseGroup with all
+// fields set to their defaults.
+func NewOffsetFetchResponseGroup() *OffsetFetchResponseGroup { return new(OffsetFetchResponseGroup) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetFetchResponseGroup) SetDefaults() { *m = OffsetFetchResponseGroup{} }
+
+// NewOffsetFetchResponseTopics returns an OffsetFetchResponseTopics with all
+// fields set to their defaults.
+func NewOffsetFetchResponseTopics() *OffsetFetchResponseTopics { return new(OffsetFetchResponseTopics) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetFetchResponseTopics) SetDefaults() { *m = OffsetFetchResponseTopics{} }
+
+// NewOffsetFetchResponsePartitions returns an OffsetFetchResponsePartitions
+// with all fields set to their defaults.
+func NewOffsetFetchResponsePartitions() *OffsetFetchResponsePartitions {
+	m := new(OffsetFetchResponsePartitions)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetFetchResponsePartitions) SetDefaults() {
+	*m = OffsetFetchResponsePartitions{
+		CommittedLeaderEpoch: -1,
+		Metadata:             kwire.StringOf(""),
+	}
+}
+
+// offsetFetchResponseSlabs batches the allocations of nested slices.
 type offsetFetchResponseSlabs struct {
 	offsetFetchResponsePartitionList  codec.Slab[OffsetFetchResponsePartition]
 	offsetFetchResponsePartitionsList codec.Slab[OffsetFetchResponsePartitions]
@@ -185,6 +398,8 @@ func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version 
 		n, i = d.ArrayLen(b, i, form, 3, "Topics")
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = make([]OffsetFetchResponseTopic, n)
+		} else if n > len(m.Topics) {
+			clear(m.Topics[len(m.Topics):n])
 		}
 		m.Topics = m.Topics[:n]
 		if version <= 5 {
@@ -212,6 +427,8 @@ func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version 
 		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "Groups")
 		if n > cap(m.Groups) || m.Groups == nil {
 			m.Groups = make([]OffsetFetchResponseGroup, n)
+		} else if n > len(m.Groups) {
+			clear(m.Groups[len(m.Groups):n])
 		}
 		m.Groups = m.Groups[:n]
 		for j := range m.Groups {
@@ -224,32 +441,6 @@ func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version 
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
-
-// OffsetFetchResponseTopic is an element of OffsetFetchResponse.Topics.
-//
-//	field       versions  wire type
-//	Name        1-7       string
-//	Partitions  1-7       []OffsetFetchResponsePartition
-type OffsetFetchResponseTopic struct {
-	// Name of the topic that this entry describes.
-	//
-	// Versions 1-7.
-	Name string
-
-	// Offsets committed for each partition of this topic.
-	//
-	// Versions 1-7.
-	Partitions []OffsetFetchResponsePartition
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewOffsetFetchResponseTopic returns an OffsetFetchResponseTopic with all
-// fields set to their defaults.
-func NewOffsetFetchResponseTopic() *OffsetFetchResponseTopic { return new(OffsetFetchResponseTopic) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetFetchResponseTopic) SetDefaults() { *m = OffsetFetchResponseTopic{} }
 
 func (m *OffsetFetchResponseTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -266,7 +457,7 @@ func (m *OffsetFetchResponseTopic) encodeClassic(e *codec.Encoder, b []byte, ver
 		if version >= 5 {
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.CommittedLeaderEpoch))
 		}
-		b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata.Value...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata)
 		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
@@ -329,7 +520,7 @@ func (m *OffsetFetchResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, ve
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
 		binary.BigEndian.PutUint32(p[12:], uint32(elem.CommittedLeaderEpoch))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata)
 		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -371,95 +562,6 @@ func (m *OffsetFetchResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i 
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// OffsetFetchResponsePartition is an element of
-// OffsetFetchResponseTopic.Partitions.
-//
-//	field                 versions  wire type
-//	PartitionIndex        1-7       int32
-//	CommittedOffset       1-7       int64
-//	CommittedLeaderEpoch  5-7       int32
-//	Metadata              1-7       string, nullable
-//	ErrorCode             1-7       int16
-type OffsetFetchResponsePartition struct {
-	// Partition number within the topic, counted from 0.
-	//
-	// Versions 1-7.
-	PartitionIndex int32
-
-	// Offset that the group has committed, at which it continues; -1 when it
-	// has committed none.
-	//
-	// Versions 1-7.
-	CommittedOffset int64
-
-	// Leader epoch of the last record processed, as committed with the offset
-	// (KIP-320); -1 when it is unknown.
-	//
-	// Versions 5-7 (omitted in others), default -1.
-	CommittedLeaderEpoch int32
-
-	// Text that the client stored with the offset for its own use; it can be
-	// null.
-	//
-	// Versions 1-7, can be null, default "".
-	Metadata kwire.NullString
-
-	// Error code for this partition only; 0 means success.
-	//
-	// Versions 1-7.
-	ErrorCode kerror.Code
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewOffsetFetchResponsePartition returns an OffsetFetchResponsePartition with
-// all fields set to their defaults.
-func NewOffsetFetchResponsePartition() *OffsetFetchResponsePartition {
-	m := new(OffsetFetchResponsePartition)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetFetchResponsePartition) SetDefaults() {
-	*m = OffsetFetchResponsePartition{
-		CommittedLeaderEpoch: -1,
-		Metadata:             kwire.StringOf(""),
-	}
-}
-
-// OffsetFetchResponseGroup is an element of OffsetFetchResponse.Groups.
-//
-//	field      versions  wire type
-//	GroupId    8+        string
-//	Topics     8+        []OffsetFetchResponseTopics
-//	ErrorCode  8+        int16
-type OffsetFetchResponseGroup struct {
-	// Group ID, copied from the request.
-	//
-	// Versions 8+.
-	GroupId string
-
-	// Offsets that this group has committed, by topic.
-	//
-	// Versions 8+.
-	Topics []OffsetFetchResponseTopics
-
-	// Error code that applies to this group as a whole; 0 means success.
-	//
-	// Versions 8+.
-	ErrorCode kerror.Code
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewOffsetFetchResponseGroup returns an OffsetFetchResponseGroup with all
-// fields set to their defaults.
-func NewOffsetFetchResponseGroup() *OffsetFetchResponseGroup { return new(OffsetFetchResponseGroup) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetFetchResponseGroup) SetDefaults() { *m = OffsetFetchResponseGroup{} }
-
 func (m *OffsetFetchResponseGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = codec.AppendCompactLen(b, len(m.Topics))
@@ -480,6 +582,8 @@ func (m *OffsetFetchResponseGroup) decode(d *codec.Decoder, b []byte, i int, ver
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.offsetFetchResponseTopicsList.Make(n, groups, (len(b)-i)/2)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	topicsLeft := codec.Groups(groups, len(m.Topics))
@@ -495,40 +599,6 @@ func (m *OffsetFetchResponseGroup) decode(d *codec.Decoder, b []byte, i int, ver
 	i += 2
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
-
-// OffsetFetchResponseTopics is an element of OffsetFetchResponseGroup.Topics.
-//
-//	field       versions  wire type
-//	Name        8-9       string
-//	TopicId     10+       uuid
-//	Partitions  8+        []OffsetFetchResponsePartitions
-type OffsetFetchResponseTopics struct {
-	// Name of the topic that this entry describes; later versions send TopicId
-	// instead.
-	//
-	// Versions 8-9 (omitted in others).
-	Name string
-
-	// UUID of the topic, sent in place of its name; a topic that is deleted and
-	// created again gets a new one (KIP-516).
-	//
-	// Versions 10+ (omitted in others).
-	TopicId kwire.UUID
-
-	// Offsets committed for each partition of this topic.
-	//
-	// Versions 8+.
-	Partitions []OffsetFetchResponsePartitions
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewOffsetFetchResponseTopics returns an OffsetFetchResponseTopics with all
-// fields set to their defaults.
-func NewOffsetFetchResponseTopics() *OffsetFetchResponseTopics { return new(OffsetFetchResponseTopics) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetFetchResponseTopics) SetDefaults() { *m = OffsetFetchResponseTopics{} }
 
 func (m *OffsetFetchResponseTopics) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 9 {
@@ -547,7 +617,7 @@ func (m *OffsetFetchResponseTopics) encode(e *codec.Encoder, b []byte, version i
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
 		binary.BigEndian.PutUint32(p[12:], uint32(elem.CommittedLeaderEpoch))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata)
 		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -597,62 +667,4 @@ func (m *OffsetFetchResponseTopics) decode(d *codec.Decoder, b []byte, i int, ve
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// OffsetFetchResponsePartitions is an element of
-// OffsetFetchResponseTopics.Partitions.
-//
-//	field                 versions  wire type
-//	PartitionIndex        8+        int32
-//	CommittedOffset       8+        int64
-//	CommittedLeaderEpoch  8+        int32
-//	Metadata              8+        string, nullable
-//	ErrorCode             8+        int16
-type OffsetFetchResponsePartitions struct {
-	// Partition number within the topic, counted from 0.
-	//
-	// Versions 8+.
-	PartitionIndex int32
-
-	// Offset that the group has committed, at which it continues; -1 when it
-	// has committed none.
-	//
-	// Versions 8+.
-	CommittedOffset int64
-
-	// Leader epoch of the last record processed, as committed with the offset
-	// (KIP-320); -1 when it is unknown.
-	//
-	// Versions 8+ (omitted in others), default -1.
-	CommittedLeaderEpoch int32
-
-	// Text that the client stored with the offset for its own use; it can be
-	// null.
-	//
-	// Versions 8+, can be null, default "".
-	Metadata kwire.NullString
-
-	// Error code for this partition, for instance UNSTABLE_OFFSET_COMMIT; 0
-	// means success.
-	//
-	// Versions 8+.
-	ErrorCode kerror.Code
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewOffsetFetchResponsePartitions returns an OffsetFetchResponsePartitions
-// with all fields set to their defaults.
-func NewOffsetFetchResponsePartitions() *OffsetFetchResponsePartitions {
-	m := new(OffsetFetchResponsePartitions)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetFetchResponsePartitions) SetDefaults() {
-	*m = OffsetFetchResponsePartitions{
-		CommittedLeaderEpoch: -1,
-		Metadata:             kwire.StringOf(""),
-	}
 }

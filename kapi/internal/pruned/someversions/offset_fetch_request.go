@@ -31,6 +31,9 @@ import (
 //
 // Version 10 identifies topics by TopicId instead of Name (KIP-848).
 //
+// The zero value differs from the defaults in Topics; see
+// [NewOffsetFetchRequest].
+//
 //	field          versions  wire type
 //	GroupId        1+        string
 //	Topics         1+        []OffsetFetchRequestTopic, nullable 2+
@@ -54,6 +57,21 @@ type OffsetFetchRequest struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// OffsetFetchRequestTopic is an element of OffsetFetchRequest.Topics.
+//
+//	field             versions  wire type
+//	Name              1+        string
+//	PartitionIndexes  1+        []int32
+type OffsetFetchRequestTopic struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// Numbers of the partitions whose offsets are requested.
+	PartitionIndexes []int32
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewOffsetFetchRequest returns an OffsetFetchRequest with all fields set to
 // their defaults.
 //
@@ -73,7 +91,7 @@ var offsetFetchRequestInfo = kwire.Info{
 	Highest:        7,
 	FirstFlexible:  6,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 6
 }
 
 // Info returns the name, API key and versions of the message.
@@ -88,7 +106,7 @@ func (m *OffsetFetchRequest) SetDefaults() {
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *OffsetFetchRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&offsetFetchRequestInfo, version) {
+	if m == nil || version < 1 || version > 7 {
 		return dst, codec.Unsupported(&offsetFetchRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -108,7 +126,7 @@ func (m *OffsetFetchRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *OffsetFetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&offsetFetchRequestInfo, version) {
+	if m == nil || version < 1 || version > 7 {
 		return codec.Unsupported(&offsetFetchRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -118,7 +136,14 @@ func (m *OffsetFetchRequest) DecodeWith(src []byte, version int16, flags kwire.D
 	return d.End(src, i, &offsetFetchRequestInfo, version)
 }
 
-// offsetFetchRequestSlabs allocates the slices inside array elements, many at once.
+// NewOffsetFetchRequestTopic returns an OffsetFetchRequestTopic with all
+// fields set to their defaults.
+func NewOffsetFetchRequestTopic() *OffsetFetchRequestTopic { return new(OffsetFetchRequestTopic) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetFetchRequestTopic) SetDefaults() { *m = OffsetFetchRequestTopic{} }
+
+// offsetFetchRequestSlabs batches the allocations of nested slices.
 type offsetFetchRequestSlabs struct {
 	int32s codec.Slab[int32]
 }
@@ -174,6 +199,8 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 	} else {
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = make([]OffsetFetchRequestTopic, n)
+		} else if n > len(m.Topics) {
+			clear(m.Topics[len(m.Topics):n])
 		}
 		m.Topics = m.Topics[:n]
 	}
@@ -206,25 +233,3 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
-
-// OffsetFetchRequestTopic is an element of OffsetFetchRequest.Topics.
-//
-//	field             versions  wire type
-//	Name              1+        string
-//	PartitionIndexes  1+        []int32
-type OffsetFetchRequestTopic struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// Numbers of the partitions whose offsets are requested.
-	PartitionIndexes []int32
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewOffsetFetchRequestTopic returns an OffsetFetchRequestTopic with all
-// fields set to their defaults.
-func NewOffsetFetchRequestTopic() *OffsetFetchRequestTopic { return new(OffsetFetchRequestTopic) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetFetchRequestTopic) SetDefaults() { *m = OffsetFetchRequestTopic{} }

@@ -64,6 +64,59 @@ type OffsetFetchResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// OffsetFetchResponseTopic is an element of OffsetFetchResponse.Topics.
+//
+//	field       versions  wire type
+//	Name        1+        string
+//	Partitions  1+        []OffsetFetchResponsePartition
+type OffsetFetchResponseTopic struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// Offsets committed for each partition of this topic.
+	Partitions []OffsetFetchResponsePartition
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
+// OffsetFetchResponsePartition is an element of
+// OffsetFetchResponseTopic.Partitions.
+//
+// The zero value differs from the defaults in CommittedLeaderEpoch and
+// Metadata; see [NewOffsetFetchResponsePartition].
+//
+//	field                 versions  wire type
+//	PartitionIndex        1+        int32
+//	CommittedOffset       1+        int64
+//	CommittedLeaderEpoch  5+        int32
+//	Metadata              1+        string, nullable
+//	ErrorCode             1+        int16
+type OffsetFetchResponsePartition struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Offset that the group has committed, at which it continues; -1 when it
+	// has committed none.
+	CommittedOffset int64
+
+	// Leader epoch of the last record processed, as committed with the offset
+	// (KIP-320); -1 when it is unknown.
+	//
+	// Versions 5+ (omitted in others), default -1.
+	CommittedLeaderEpoch int32
+
+	// Text that the client stored with the offset for its own use; it can be
+	// null.
+	//
+	// Can be null, default "".
+	Metadata kwire.NullString
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewOffsetFetchResponse returns an OffsetFetchResponse with all fields set to
 // their defaults.
 func NewOffsetFetchResponse() *OffsetFetchResponse { return new(OffsetFetchResponse) }
@@ -75,7 +128,7 @@ var offsetFetchResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        7,
 	FirstFlexible:  6,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 6
 }
 
 // Info returns the name, API key and versions of the message.
@@ -86,7 +139,7 @@ func (m *OffsetFetchResponse) SetDefaults() { *m = OffsetFetchResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *OffsetFetchResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&offsetFetchResponseInfo, version) {
+	if m == nil || version < 1 || version > 7 {
 		return dst, codec.Unsupported(&offsetFetchResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -106,7 +159,7 @@ func (m *OffsetFetchResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *OffsetFetchResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&offsetFetchResponseInfo, version) {
+	if m == nil || version < 1 || version > 7 {
 		return codec.Unsupported(&offsetFetchResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -116,7 +169,30 @@ func (m *OffsetFetchResponse) DecodeWith(src []byte, version int16, flags kwire.
 	return d.End(src, i, &offsetFetchResponseInfo, version)
 }
 
-// offsetFetchResponseSlabs allocates the slices inside array elements, many at once.
+// NewOffsetFetchResponseTopic returns an OffsetFetchResponseTopic with all
+// fields set to their defaults.
+func NewOffsetFetchResponseTopic() *OffsetFetchResponseTopic { return new(OffsetFetchResponseTopic) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetFetchResponseTopic) SetDefaults() { *m = OffsetFetchResponseTopic{} }
+
+// NewOffsetFetchResponsePartition returns an OffsetFetchResponsePartition with
+// all fields set to their defaults.
+func NewOffsetFetchResponsePartition() *OffsetFetchResponsePartition {
+	m := new(OffsetFetchResponsePartition)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *OffsetFetchResponsePartition) SetDefaults() {
+	*m = OffsetFetchResponsePartition{
+		CommittedLeaderEpoch: -1,
+		Metadata:             kwire.StringOf(""),
+	}
+}
+
+// offsetFetchResponseSlabs batches the allocations of nested slices.
 type offsetFetchResponseSlabs struct {
 	offsetFetchResponsePartitionList codec.Slab[OffsetFetchResponsePartition]
 }
@@ -156,6 +232,8 @@ func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version 
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]OffsetFetchResponseTopic, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	if version <= 5 {
@@ -179,28 +257,6 @@ func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version 
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
-// OffsetFetchResponseTopic is an element of OffsetFetchResponse.Topics.
-//
-//	field       versions  wire type
-//	Name        1+        string
-//	Partitions  1+        []OffsetFetchResponsePartition
-type OffsetFetchResponseTopic struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// Offsets committed for each partition of this topic.
-	Partitions []OffsetFetchResponsePartition
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewOffsetFetchResponseTopic returns an OffsetFetchResponseTopic with all
-// fields set to their defaults.
-func NewOffsetFetchResponseTopic() *OffsetFetchResponseTopic { return new(OffsetFetchResponseTopic) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetFetchResponseTopic) SetDefaults() { *m = OffsetFetchResponseTopic{} }
-
 func (m *OffsetFetchResponseTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = codec.AppendClassicLen(b, len(m.Partitions))
@@ -216,7 +272,7 @@ func (m *OffsetFetchResponseTopic) encodeClassic(e *codec.Encoder, b []byte, ver
 		if version >= 5 {
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.CommittedLeaderEpoch))
 		}
-		b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata.Value...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata)
 		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
@@ -279,7 +335,7 @@ func (m *OffsetFetchResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, ve
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
 		binary.BigEndian.PutUint32(p[12:], uint32(elem.CommittedLeaderEpoch))
-		b = append(e.CompactStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata.Value...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata)
 		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -319,55 +375,4 @@ func (m *OffsetFetchResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i 
 		}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// OffsetFetchResponsePartition is an element of
-// OffsetFetchResponseTopic.Partitions.
-//
-//	field                 versions  wire type
-//	PartitionIndex        1+        int32
-//	CommittedOffset       1+        int64
-//	CommittedLeaderEpoch  5+        int32
-//	Metadata              1+        string, nullable
-//	ErrorCode             1+        int16
-type OffsetFetchResponsePartition struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Offset that the group has committed, at which it continues; -1 when it
-	// has committed none.
-	CommittedOffset int64
-
-	// Leader epoch of the last record processed, as committed with the offset
-	// (KIP-320); -1 when it is unknown.
-	//
-	// Versions 5+ (omitted in others), default -1.
-	CommittedLeaderEpoch int32
-
-	// Text that the client stored with the offset for its own use; it can be
-	// null.
-	//
-	// Can be null, default "".
-	Metadata kwire.NullString
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewOffsetFetchResponsePartition returns an OffsetFetchResponsePartition with
-// all fields set to their defaults.
-func NewOffsetFetchResponsePartition() *OffsetFetchResponsePartition {
-	m := new(OffsetFetchResponsePartition)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *OffsetFetchResponsePartition) SetDefaults() {
-	*m = OffsetFetchResponsePartition{
-		CommittedLeaderEpoch: -1,
-		Metadata:             kwire.StringOf(""),
-	}
 }
