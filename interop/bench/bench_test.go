@@ -12,7 +12,7 @@ import (
 )
 
 func BenchmarkEncode(b *testing.B) {
-	eachCodec(b, func(codec peer.Codec) func() error {
+	eachCodec(b, func(_ workload.Case, codec peer.Codec) func() error {
 		encode := codec.Encode
 		if encode == nil {
 			return nil
@@ -26,7 +26,7 @@ func BenchmarkEncode(b *testing.B) {
 }
 
 func BenchmarkEncodeNew(b *testing.B) {
-	eachCodec(b, func(codec peer.Codec) func() error {
+	eachCodec(b, func(_ workload.Case, codec peer.Codec) func() error {
 		encode := codec.EncodeNew
 		if encode == nil {
 			return nil
@@ -39,7 +39,7 @@ func BenchmarkEncodeNew(b *testing.B) {
 }
 
 func BenchmarkEncodeVectored(b *testing.B) {
-	eachCodec(b, func(codec peer.Codec) func() error {
+	eachCodec(b, func(_ workload.Case, codec peer.Codec) func() error {
 		encode := codec.EncodeVectored
 		if encode == nil {
 			return nil
@@ -57,15 +57,37 @@ var (
 )
 
 func BenchmarkDecode(b *testing.B) {
-	eachCodec(b, func(codec peer.Codec) func() error { return bind(codec.Input, codec.Decode) })
+	eachCodec(b, func(_ workload.Case, codec peer.Codec) func() error { return bind(codec.Input, codec.Decode) })
 }
 
 func BenchmarkDecodeAlias(b *testing.B) {
-	eachCodec(b, func(codec peer.Codec) func() error { return bind(codec.Input, codec.DecodeAlias) })
+	eachCodec(b, func(_ workload.Case, codec peer.Codec) func() error { return bind(codec.Input, codec.DecodeAlias) })
 }
 
 func BenchmarkDecodeAgain(b *testing.B) {
-	eachCodec(b, func(codec peer.Codec) func() error { return bind(codec.Input, codec.DecodeAgain) })
+	eachCodec(b, func(_ workload.Case, codec peer.Codec) func() error { return bind(codec.Input, codec.DecodeAgain) })
+}
+
+func BenchmarkDecodeReused(b *testing.B) { alternate(b, workload.Case.OtherValues) }
+
+func BenchmarkDecodeResized(b *testing.B) { alternate(b, workload.Case.OtherShape) }
+
+// alternate decodes a case and its variant in turns into the same message.
+func alternate(b *testing.B, variant func(workload.Case) ([]byte, error)) {
+	eachCodec(b, func(c workload.Case, codec peer.Codec) func() error {
+		if codec.DecodeAgain == nil {
+			return nil
+		}
+		other, err := variant(c)
+		if err != nil {
+			return func() error { return err }
+		}
+		inputs, turn := [2][]byte{c.Wire, other}, 0
+		return func() error {
+			turn++
+			return codec.DecodeAgain(inputs[turn&1])
+		}
+	})
 }
 
 // bind returns a function that decodes input, or nil if decode is nil.
@@ -77,7 +99,7 @@ func bind(input []byte, decode func([]byte) error) func() error {
 }
 
 func BenchmarkFloor(b *testing.B) {
-	for _, c := range allCases(b) {
+	for c := range eachCase(b) {
 		dst := make([]byte, 0, len(c.Wire))
 		run(b, c, "copy", func() error {
 			dst = append(dst[:0], c.Wire...)
@@ -107,17 +129,21 @@ var offsetSink int
 // returns nil if a codec does not have the operation. All codecs run a case one
 // after the other, so that changes in the speed of the machine affect them
 // equally.
-func eachCodec(b *testing.B, pick func(peer.Codec) func() error) {
+func eachCodec(b *testing.B, pick func(workload.Case, peer.Codec) func() error) {
 	order := peersInOrder(b)
-	for _, c := range allCases(b) {
+	for c := range eachCase(b) {
 		for _, p := range order {
-			codec, ok := load(b, p, c)
-			if !ok {
-				continue
-			}
-			if op := pick(codec); op != nil {
-				run(b, c, p.Name, op)
-			}
+			b.Run(c.String()+"/codec="+p.Name, func(b *testing.B) {
+				codec, ok := load(b, p, c)
+				if !ok {
+					b.SkipNow()
+				}
+				op := pick(c, codec)
+				if op == nil {
+					b.SkipNow()
+				}
+				loop(b, c, op)
+			})
 		}
 	}
 }
@@ -141,13 +167,15 @@ func peersInOrder(b *testing.B) []peer.Peer {
 const passVariable = "KGEN_BENCH_PASS"
 
 func run(b *testing.B, c workload.Case, codec string, op func() error) {
-	b.Run(c.String()+"/codec="+codec, func(b *testing.B) {
-		b.SetBytes(int64(len(c.Wire)))
-		b.ReportAllocs()
-		for b.Loop() {
-			if err := op(); err != nil {
-				b.Fatal(err)
-			}
+	b.Run(c.String()+"/codec="+codec, func(b *testing.B) { loop(b, c, op) })
+}
+
+func loop(b *testing.B, c workload.Case, op func() error) {
+	b.SetBytes(int64(len(c.Wire)))
+	b.ReportAllocs()
+	for b.Loop() {
+		if err := op(); err != nil {
+			b.Fatal(err)
 		}
-	})
+	}
 }

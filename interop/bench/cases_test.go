@@ -2,24 +2,29 @@ package bench
 
 import (
 	"errors"
-	"sync"
+	"iter"
 	"testing"
 
 	"github.com/kgen-go/kgen/internal/testing/workload"
 	"github.com/kgen-go/kgen/interop/bench/peer"
 )
 
-// cases builds the cases once. They stay in memory during all benchmarks, like
-// the buffers of a real program.
-var cases = sync.OnceValues(workload.Cases)
-
-func allCases(tb testing.TB) []workload.Case {
-	tb.Helper()
-	all, err := cases()
-	if err != nil {
-		tb.Fatal(err)
+// eachCase yields every workload in each of its versions. Only the current one is
+// in memory, so a benchmark does not pay for marking the others.
+func eachCase(tb testing.TB) iter.Seq[workload.Case] {
+	return func(yield func(workload.Case) bool) {
+		for w := range workload.Each {
+			for _, version := range w.Versions {
+				c, err := w.In(version)
+				if err != nil {
+					tb.Fatal(err)
+				}
+				if !yield(c) {
+					return
+				}
+			}
+		}
 	}
-	return all
 }
 
 // load loads a case into a codec library. It returns false if the library does

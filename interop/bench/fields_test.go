@@ -196,7 +196,7 @@ func BenchmarkChange(b *testing.B) {
 // load returns the case of the workload, with the fields in its name, and its frame.
 func (c fieldCase) load(tb testing.TB) (workload.Case, kframe.Frame) {
 	tb.Helper()
-	for _, w := range allCases(tb) {
+	for w := range eachCase(tb) {
 		if w.Name != c.workload || w.Version != c.version {
 			continue
 		}

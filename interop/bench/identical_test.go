@@ -24,6 +24,8 @@ func TestIdenticalBytes(t *testing.T) {
 			case p.Name == "sarama" && c.Message.Info().Name == "DescribeConfigsResponse" && len(body) == len(c.Wire):
 				// sarama writes null strings as empty ones, which have the same
 				// size.
+			case p.Name == "kafka-go" && c.Name == "offsetcommit-request" && bytes.Equal(body, withFinalNull(c.Wire)):
+				// kafka-go writes the empty metadata string as null.
 			case p.Name == "sarama" && sameBytesInAnyOrder(body, c.Wire):
 				// sarama stores topics in maps, so their order is random.
 			default:
@@ -46,6 +48,9 @@ func TestIdenticalBytes(t *testing.T) {
 	})
 }
 
+// withFinalNull replaces the empty classic string at the end of b with null.
+func withFinalNull(b []byte) []byte { return append(bytes.Clone(b[:len(b)-2]), 0xff, 0xff) }
+
 func sameBytesInAnyOrder(a, b []byte) bool {
 	var surplus [256]int // how often a has each byte value more than b
 	for _, value := range a {
@@ -63,7 +68,7 @@ func sameBytesInAnyOrder(a, b []byte) bool {
 // would still be the same.
 func TestIdenticalValues(t *testing.T) {
 	forEach(t, func(t *testing.T, p peer.Peer, c workload.Case, codec peer.Codec) {
-		if p.Name != "kmsg" && p.Name != "kmsg-1.14" || c.Version != c.Versions[0] {
+		if (p.Name != "kmsg" && p.Name != "kmsg-1.14") || c.Version != c.Versions[0] {
 			return // other codecs have different structs; older versions omit some fields
 		}
 		want, got := leaves(c.Message), leaves(codec.Message)
@@ -108,7 +113,7 @@ func forEach(t *testing.T, test func(*testing.T, peer.Peer, workload.Case, peer.
 	t.Helper()
 	for _, p := range peers {
 		supported := 0
-		for _, c := range allCases(t) {
+		for c := range eachCase(t) {
 			codec, ok := load(t, p, c)
 			if !ok {
 				continue

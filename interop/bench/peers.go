@@ -1,7 +1,7 @@
 // Package bench compares the speed of kgen's generated code with the codecs of
 // other Go clients, and with the minimum that any codec needs.
 //
-// To run all benchmarks, which takes about 15 minutes, use this command in the
+// To run all benchmarks, which takes about 30 minutes, use this command in the
 // interop directory:
 //
 //	go run ./bench/cmd/bench
@@ -26,7 +26,11 @@
 //   - Decode decodes into a new value. It copies strings, but bytes fields may
 //     alias the input.
 //   - DecodeAlias decodes into a new value whose strings alias the input.
-//   - DecodeAgain decodes into the same value each time.
+//   - DecodeAgain decodes the same input into the same value each time.
+//   - DecodeReused alternates between two inputs with the same shape and
+//     different strings, decoding into the same value.
+//   - DecodeResized is like DecodeReused, but the top-level arrays of the second
+//     input are half as long.
 //   - Floor measures the minimum that any codec needs: copying the bytes (copy,
 //     or copy-new with a new buffer), following the lengths without storing
 //     anything (walk), and allocating the memory of the message (allocate).

@@ -4,8 +4,16 @@
 //
 //	go run ./bench/cmd/bench [flags]
 //
-// With the default flags, it takes about 15 minutes. The first run downloads
-// two codecs that interop/go.mod cannot require; see prepare.go.
+// By default it measures every operation of every codec, which takes about 30
+// minutes. Two modes measure only the main operations, against kmsg, and run as
+// many passes as fit in their time, including the build:
+//
+//	-quick    finishes within two minutes
+//	-publish  finishes within nine minutes and rewrites the tables in
+//	          docs/performance.md
+//
+// The first run downloads two codecs that interop/go.mod cannot require; see
+// prepare.go.
 //
 // To compare only the generated code of this tree with that of a commit:
 //
@@ -28,6 +36,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 )
@@ -47,9 +56,19 @@ type options struct {
 	raw       string
 	from      string
 	out       string
+	publish   bool
+	limit     time.Duration // for the whole run; 0 means none
 }
 
-func run(args []string, progress io.Writer) error {
+// These are the flags that -quick and -publish imply.
+var (
+	quickFlags   = []string{"-bench", mainBenchmarks, "-passes=100", "-benchtime=10ms", "-limit=110s"}
+	publishFlags = []string{"-bench", mainBenchmarks, "-passes=100", "-benchtime=25ms", "-limit=8m30s"}
+)
+
+const mainBenchmarks = `^Benchmark(Decode(Reused|Resized)?|Encode(New)?|Find|Change)$/././=(kgen|kmsg|before|decode-again)`
+
+func parseFlags(args []string) (options, error) {
 	var o options
 	flags := flag.NewFlagSet("bench", flag.ContinueOnError)
 	flags.IntVar(&o.passes, "passes", 6, "number of passes; each runs all benchmarks once")
@@ -59,10 +78,27 @@ func run(args []string, progress io.Writer) error {
 	flags.StringVar(&o.raw, "raw", "", "also write the output of go test to this `file`, for benchstat")
 	flags.StringVar(&o.from, "from", "", "report on a `file` written with -raw instead of running benchmarks")
 	flags.StringVar(&o.out, "out", "", "write the results to this `file` instead of bench/RESULTS.md")
+	flags.DurationVar(&o.limit, "limit", 0, "skip the passes that would end later than this after the start")
+	flags.BoolVar(&o.publish, "publish", false, "rewrite the tables in docs/performance.md, within nine minutes")
+	quick := flags.Bool("quick", false, "measure the main operations within two minutes")
 	if err := flags.Parse(args); err != nil {
+		return o, err
+	}
+	var implied []string
+	if *quick {
+		implied = quickFlags
+	} else if o.publish {
+		implied = publishFlags
+	}
+	err := flags.Parse(slices.Concat(implied, args)) // explicit flags win
+	return o, err
+}
+
+func run(args []string, progress io.Writer) error {
+	o, err := parseFlags(args)
+	if err != nil {
 		return err
 	}
-
 	dir, err := goCommand("", "list", "-m", "-f", "{{.Dir}}")
 	if err != nil {
 		return err
@@ -87,45 +123,14 @@ func run(args []string, progress io.Writer) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(o.out, report(results, about), 0o666)
-}
-
-// measure builds the benchmarks with all codecs, checks that all codecs read
-// and write the same, and returns the output of all passes.
-func measure(dir string, o options, progress io.Writer) ([]byte, error) {
-	temp, err := os.MkdirTemp("", "kgen-bench-")
-	if err != nil {
-		return nil, err
+	if err := os.WriteFile(o.out, report(results, about), 0o666); err != nil {
+		return err
 	}
-	defer os.RemoveAll(temp)
-	overlay, err := prepare(dir, temp, o.before)
-	if err != nil {
-		return nil, err
+	fmt.Printf("\n%s\nAll results are in %s.\n", summary(results), o.out)
+	if o.publish {
+		return publish(filepath.Join(dir, "..", "docs", "performance.md"), results, about)
 	}
-	binary := filepath.Join(temp, "bench.test")
-	// vet fails, because the directories in the overlay do not exist.
-	if _, err := goCommand(dir, "test", "-c", "-vet=off", "-overlay", overlay, "-o", binary, "./bench"); err != nil {
-		return nil, err
-	}
-	fmt.Fprintln(progress, "checking that all codecs read and write the same")
-	if out, err := exec.Command(binary, "-test.run", ".").CombinedOutput(); err != nil {
-		return nil, fmt.Errorf("the codecs read or write different values: %w\n%s", err, out)
-	}
-	var output bytes.Buffer
-	for pass := range o.passes {
-		fmt.Fprintf(progress, "%s pass %d of %d\n", time.Now().Format(time.TimeOnly), pass+1, o.passes)
-		cmd := exec.Command(binary, "-test.run", "^$", "-test.bench", o.pattern, "-test.cpu", "1",
-			"-test.benchtime", o.benchtime.String(), "-test.timeout", "2h")
-		cmd.Env = append(os.Environ(), "GOMAXPROCS=1", fmt.Sprintf("KGEN_BENCH_PASS=%d", pass))
-		cmd.Stdout, cmd.Stderr = &output, progress
-		if err := cmd.Run(); err != nil {
-			return nil, fmt.Errorf("pass %d: %w", pass+1, err)
-		}
-	}
-	if o.raw != "" {
-		return output.Bytes(), os.WriteFile(o.raw, output.Bytes(), 0o666)
-	}
-	return output.Bytes(), nil
+	return nil
 }
 
 // goCommand runs the go command in dir and returns its output.

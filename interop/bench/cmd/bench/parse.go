@@ -33,6 +33,7 @@ type results struct {
 	figures map[key]figure
 	keys    []key // in the order of the first pass
 	cpu     string
+	passes  int
 }
 
 // benchmarkName matches names such as
@@ -79,6 +80,7 @@ func parse(r io.Reader) (results, error) {
 		f := figure{bytes: median(s["B/op"]), allocs: median(s["allocs/op"])}
 		f.ns, f.spread = median(s["ns/op"]), spread(s["ns/op"])
 		res.figures[k] = f
+		res.passes = max(res.passes, len(s["ns/op"]))
 	}
 	return res, in.Err()
 }

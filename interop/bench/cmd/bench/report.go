@@ -20,7 +20,7 @@ type about struct {
 
 // describe returns the conditions of a measurement.
 func describe(dir string, o options, res results) (about, error) {
-	a := about{date: time.Now(), cpu: res.cpu, passes: o.passes, benchtime: o.benchtime}
+	a := about{date: time.Now(), cpu: res.cpu, passes: res.passes, benchtime: o.benchtime}
 	var err error
 	if a.goVersion, err = goCommand(dir, "env", "GOVERSION", "GOOS", "GOARCH"); err != nil {
 		return a, err
@@ -47,7 +47,7 @@ func report(res results, a about) []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, `# Benchmarks against other codecs
 
-Written by `+"`go run ./bench/cmd/bench`"+` in the interop folder. [peers.go](peers.go) describes the
+Written by `+"`go run ./bench/cmd/bench`"+` in the interop directory. [peers.go](peers.go) describes the
 operations.
 
 - %s, %s, %s
@@ -55,6 +55,7 @@ operations.
 - %s
 
 `, a.date.Format(time.DateOnly), a.goVersion, a.cpu, a.passes, a.benchtime, strings.Join(a.peers, ", "))
+	fmt.Fprintf(&b, "## Summary\n\n%s\n", summary(res))
 	reportTargets(&b, judge(res))
 	reportFloor(&b, compareWithFloor(res))
 	reportFields(&b, judgeFields(res))
@@ -112,7 +113,7 @@ func operations(res results) []string {
 }
 
 // columns is the order of the codecs and of the floors.
-var columns = []string{"kgen", "before", "kmsg", "kmsg-1.14", "kafka-go", "sarama", "copy", "copy-new", "walk", "allocate", "by-hand", "decode-again"}
+var columns = []string{"kgen", "kgen-slice", "before", "kmsg", "kmsg-1.14", "kafka-go", "sarama", "copy", "copy-new", "walk", "allocate", "by-hand", "decode-again"}
 
 // reportOperation writes a table with a row for each workload and version, and
 // a column for each codec.
@@ -160,9 +161,9 @@ func reportOperation(b *bytes.Buffer, res results, op string) {
 // duration formats a time with three digits and a suitable unit.
 func duration(ns float64) string {
 	switch {
-	case ns >= 1e6:
+	case ns >= 999.5e3:
 		return fmt.Sprintf("%.3g ms", ns/1e6)
-	case ns >= 1e3:
+	case ns >= 999.5:
 		return fmt.Sprintf("%.3g µs", ns/1e3)
 	}
 	return fmt.Sprintf("%.3g ns", ns)

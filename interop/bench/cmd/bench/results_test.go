@@ -41,8 +41,9 @@ func TestParse(t *testing.T) {
 			decodeKey("kmsg"):      {ns: 1500, bytes: 1264, allocs: 3},
 			decodeKey("kmsg-1.14"): {ns: 1000, bytes: 1264, allocs: 4},
 		},
-		keys: []key{decodeKey("kgen"), decodeKey("kmsg"), decodeKey("kmsg-1.14")},
-		cpu:  "Some CPU @ 2.30GHz",
+		keys:   []key{decodeKey("kgen"), decodeKey("kmsg"), decodeKey("kmsg-1.14")},
+		cpu:    "Some CPU @ 2.30GHz",
+		passes: 2,
 	}
 	allow := cmp.AllowUnexported(results{}, figure{}, key{})
 	if diff := cmp.Diff(want, got, allow, cmpopts.EquateApprox(0, 1e-9)); diff != "" {
@@ -176,7 +177,7 @@ func TestEachWorkloadHasTargets(t *testing.T) {
 			for _, version := range w.Versions {
 				want := 0
 				switch flexible := w.Message.Info().Flexible(version); {
-				case strings.Contains(w.Name, "tags"):
+				case w.Small, strings.Contains(w.Name, "tags"):
 				case nestedOnly[op] && !isNested, withRecords[op] && !hasRecords:
 				case version == w.Versions[0], op == "Encode" && !flexible:
 					want = 1

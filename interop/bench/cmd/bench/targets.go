@@ -80,6 +80,8 @@ var targets = []target{
 func (t target) appliesTo(w workload.Workload, version int16) bool {
 	hasPrefix := func(prefix string) bool { return strings.HasPrefix(w.Name, prefix) }
 	switch {
+	case w.Small: // see goals
+		return false
 	case slices.ContainsFunc(withTags, hasPrefix) || slices.ContainsFunc(t.except, hasPrefix):
 		return false
 	case t.workloads != nil && !slices.ContainsFunc(t.workloads, hasPrefix):
