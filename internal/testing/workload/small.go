@@ -64,6 +64,7 @@ func fetchResponse() *kafka.FetchResponse {
 			HighWatermark:        123457,
 			LastStableOffset:     123457,
 			LogStartOffset:       10,
+			AbortedTransactions:  []kafka.FetchResponseAbortedTransaction{},
 			PreferredReadReplica: -1,
 			Records:              batch(1 << 10),
 		}},
