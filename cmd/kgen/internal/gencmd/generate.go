@@ -64,7 +64,7 @@ type generateOptions struct {
 	report      string
 	format      string
 	verbose     bool
-	need        need
+	prune       pruneFlags
 	templates   string
 	license     string
 	tests       bool
@@ -96,8 +96,8 @@ func (opts *generateOptions) AddFlags(flags *flag.FlagSet) {
 		"output directory's other Go files, or $GOPACKAGE if go generate runs there, or the directory's name)")
 	flags.Var(&opts.only, "only", "generate only the messages (FetchRequest) or APIs (Fetch) in the comma-separated "+
 		"`LIST`; may be repeated. RequestHeader and ResponseHeader are always kept. Errors in other schemas are ignored")
-	opts.need.AddFlags(flags)
-	base.ChoiceFlag(flags, &opts.need.side, "side", "", "omit the code that only the other side needs: a client "+
+	opts.prune.AddFlags(flags)
+	base.ChoiceFlag(flags, &opts.prune.side, "side", "", "omit the code that only the other side needs: a client "+
 		"encodes requests and decodes responses. The other methods return kwire.ErrOtherSide",
 		string(gogen.ClientSide), string(gogen.ServerSide))
 	flags.StringVar(&opts.templates, "templates", "", "also render the templates in `DIR`: message/*.tmpl once per "+

@@ -25,7 +25,7 @@ docs/templates.md describes.
 // modelOptions are the options of model.
 type modelOptions struct {
 	read   base.ReadOptions
-	need   need
+	prune  pruneFlags
 	format string
 }
 
@@ -33,7 +33,7 @@ func (opts *modelOptions) AddFlags(flags *flag.FlagSet) {
 	base.SchemasFlag(flags, &opts.read.Sources)
 	flags.Var(&opts.read.Only, "only", "describe only the messages (FetchRequest) or APIs (Fetch) in `LIST`, besides the headers")
 	base.HistoryFlag(flags, &opts.read.History)
-	opts.need.AddFlags(flags)
+	opts.prune.AddFlags(flags)
 	base.OverlayFlag(flags, &opts.read.Overlay, "overlay", "")
 	base.AcceptFlag(flags, &opts.read.Accept)
 	base.ChoiceFlag(flags, &opts.format, "format", base.FormatJSON, "the format of the output", base.FormatJSON)
@@ -58,7 +58,7 @@ func (opts *modelOptions) Run(std base.Stdio) error {
 	if schema.HasErrors(diagnostics) {
 		return failWith(std.Err, diagnostics, base.FormatText)
 	}
-	selection := opts.need.selection(opts.read.Only)
+	selection := opts.prune.selection(opts.read.Only)
 	omissions := prune.Omissions(set, selection)
 	set, err = prune.Set(set, selection)
 	if err != nil {

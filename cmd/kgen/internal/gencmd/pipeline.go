@@ -67,8 +67,8 @@ func generateFiles(opts *generateOptions, std base.Stdio) ([]output.File, error)
 func (opts *generateOptions) config(goPackage string) (cfg codegen.Config, err error) {
 	cfg = codegen.Config{
 		Package:    goPackage,
-		Selection:  opts.need.selection(opts.only),
-		Side:       gogen.Side(opts.need.side),
+		Selection:  opts.prune.selection(opts.only),
+		Side:       gogen.Side(opts.prune.side),
 		OmitAbsent: opts.omitAbsent,
 		Tests:      opts.tests,
 	}

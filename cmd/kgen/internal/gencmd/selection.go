@@ -12,27 +12,27 @@ import (
 	"github.com/kgen-go/kgen/internal/model/prune"
 )
 
-// A need holds the flags that, together with -only, select the part of a schema
+// pruneFlags holds the flags that, together with -only, select the part of a schema
 // set that a program needs.
-type need struct {
+type pruneFlags struct {
 	listener string
 	since    string
 	versions versionsByName
 	side     string
 }
 
-func (n *need) AddFlags(flags *flag.FlagSet) {
-	flags.StringVar(&n.listener, "listener", "", "omit the APIs that are not served on `LISTENER`: "+
+func (p *pruneFlags) AddFlags(flags *flag.FlagSet) {
+	flags.StringVar(&p.listener, "listener", "", "omit the APIs that are not served on `LISTENER`: "+
 		"broker, which clients use, or controller, for KRaft controllers")
-	flags.StringVar(&n.since, "since", "", "omit the versions that are only used with brokers older than "+
+	flags.StringVar(&p.since, "since", "", "omit the versions that are only used with brokers older than "+
 		"Kafka `RELEASE`, such as 2.8")
-	flags.Var(&n.versions, "versions", "keep only the versions in the comma-separated `LIST`, such as Fetch=4-12 or "+
+	flags.Var(&p.versions, "versions", "keep only the versions in the comma-separated `LIST`, such as Fetch=4-12 or "+
 		"FetchRequest=12+; may be repeated. Overrides -since")
 }
 
 // selection returns what to keep of a set.
-func (n *need) selection(only base.List) prune.Selection {
-	return prune.Selection{Names: only, Listener: n.listener, Since: n.since, Versions: n.versions}
+func (p *pruneFlags) selection(only base.List) prune.Selection {
+	return prune.Selection{Names: only, Listener: p.listener, Since: p.since, Versions: p.versions}
 }
 
 // versionsByName is a flag that takes versions of messages or APIs.

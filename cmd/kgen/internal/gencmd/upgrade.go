@@ -54,7 +54,7 @@ func argumentsDiffer(plan *output.Plan, dir string) (compare.Finding, bool) {
 			return "", "", false
 		}
 		if opts, err := parseGenerate(arguments); err == nil {
-			side = opts.need.side
+			side = opts.prune.side
 		}
 		return strings.TrimSpace("kgen " + directive.JoinWords(arguments)), side, true
 	}
