@@ -22,7 +22,7 @@ const (
 	// Added: something is new, or the difference is in a version that only one
 	// set has.
 	Added Class = "added"
-	// Words: documentation and other facts changed, but no encoding and no Go
+	// Words: documentation and other metadata changed, but no encoding and no Go
 	// code.
 	Words Class = "words"
 )
@@ -38,7 +38,7 @@ func (c Class) AtLeast(limit Class) bool { return c.rank() <= limit.rank() }
 // worse returns the more severe class.
 func worse(a, b Class) Class { return Classes()[min(a.rank(), b.rank())] }
 
-// Verdict summarises the differences in an API, or in a message that belongs to
+// Verdict summarizes the differences in an API, or in a message that belongs to
 // no API.
 type Verdict struct {
 	Name     string // "Fetch", or "LeaderChangeMessage"

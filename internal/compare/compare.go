@@ -34,12 +34,9 @@ func Sets(from, to *model.Set) []Finding {
 // has the request as Message and the response as Partner.
 func foldAPIs(findings []Finding) []Finding {
 	var folded []Finding
-	removed := func(f Finding) bool {
-		return f.Kind == MessageRemoved || f.Kind == ValidVersions && f.New.Value == "none"
-	}
 	for _, f := range findings {
 		i := slices.IndexFunc(folded, func(o Finding) bool {
-			return o.Kind == f.Kind && o.API == f.API && o.Message != f.Message && removed(o) && removed(f)
+			return o.Kind == f.Kind && o.API == f.API && o.Message != f.Message && o.RemovesMessage() && f.RemovesMessage()
 		})
 		if i >= 0 {
 			folded[i].Partner = f.Message

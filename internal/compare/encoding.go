@@ -7,7 +7,7 @@ import (
 	"github.com/kgen-go/kgen/internal/model"
 )
 
-// encoding returns a text that is equal for types with the same encoding, apart
+// encoding returns a string that is equal for types with the same encoding, apart
 // from the fields of structs. Such types can replace each other without
 // changing encoded messages, although the Go code changes.
 func encoding(t model.Type, flexible bool) string {
@@ -52,7 +52,7 @@ func layoutVersions(flexible model.Versions, wantFlexible bool, all model.Versio
 	return all.Intersect(model.Versions{Low: 0, High: flexible.Low - 1})
 }
 
-// layoutOf returns a text that is equal for structs with the same encoding. The
+// layoutOf returns a string that is equal for structs with the same encoding. The
 // structs can have this encoding in different versions.
 func layoutOf(s *model.Struct, version int16) string {
 	var b strings.Builder

@@ -2,7 +2,7 @@ package compare
 
 import "github.com/kgen-go/kgen/internal/model"
 
-// setFacts has facts about messages that follow from other messages of the set.
+// setFacts holds the properties of a message that depend on other messages in its set.
 type setFacts struct {
 	unstable map[int16]bool            // whether the latest version of an API is unstable, by key
 	headers  map[string]model.Versions // the versions of each header that messages use, by its name

@@ -25,7 +25,8 @@ const maxVisits = 32
 // changes the encoding.
 func (c *comparer) structs(from, to *model.Struct, path string, in, omittable scope) {
 	pair := structPair{from, to}
-	if c.visits[pair]++; c.visits[pair] > maxVisits {
+	c.visits[pair]++
+	if c.visits[pair] > maxVisits {
 		return
 	}
 	pairs, added, removed := pairFields(inSomeVersion(from.Fields), inSomeVersion(to.Fields), in)
@@ -51,7 +52,7 @@ func (c *comparer) structs(from, to *model.Struct, path string, in, omittable sc
 	}
 }
 
-// formerName returns the new name of the field that was called like f before, or
+// formerName returns the new name of the field that used to have f's name, or
 // an empty string if there is none.
 func formerName(f *model.Field, pairs []fieldPair) string {
 	for _, p := range pairs {

@@ -106,6 +106,11 @@ type Place struct {
 
 func (p *Place) String() string { return p.Path + ":" + p.Pos.String() }
 
+// RemovesMessage reports whether the message was deleted or lost all its versions.
+func (f Finding) RemovesMessage() bool {
+	return f.Kind == MessageRemoved || (f.Kind == ValidVersions && f.New.Value == model.None.String())
+}
+
 // Subject returns the message and field, such as "FetchRequest.Topics".
 func (f Finding) Subject() string {
 	if f.Field == "" {

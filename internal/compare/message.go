@@ -82,7 +82,7 @@ func (c *comparer) message() {
 	}
 	differ(Name, Source, c.old.Name, c.new.Name)
 	typeClass, apiKeyClass := Source, shared.class(Source)
-	if isCoordinatorRecord(c.new) && !c.old.HasAPIKey || isCoordinatorRecord(c.old) && !c.new.HasAPIKey {
+	if (isCoordinatorRecord(c.new) && !c.old.HasAPIKey) || (isCoordinatorRecord(c.old) && !c.new.HasAPIKey) {
 		typeClass, apiKeyClass = Words, Words // only old schemas describe these records as data
 	}
 	differ(Type, typeClass, string(c.old.Type), string(c.new.Type))
@@ -136,7 +136,7 @@ func (c *comparer) recordKeyVersions() (was, is int16, found bool) {
 	return 0, 0, false
 }
 
-// differ adds a finding if was and is differ. Both are texts for the user. If
+// differ adds a finding if was and is differ. Both are display strings. If
 // the difference changes the encoding, in has the versions that it affects.
 func (c *comparer) differ(kind Kind, class Class, in scope, field string, oldPos, newPos schema.Pos, was, is string) {
 	if was != is {
@@ -157,7 +157,7 @@ func (c *comparer) addIn(in scope, f Finding) {
 
 // displayVersions returns two version ranges of the old and the new message as
 // text. It hides differences that only follow from other validVersions.
-// Versions below the lowest common one are left out, and a range that includes
+// Versions below the lowest common one are omitted, and a range that includes
 // the highest version is shown as open, such as "3+".
 func (c *comparer) displayVersions(was, is model.Versions) (string, string) {
 	if c.old.Valid.Intersect(c.new.Valid).Empty() {

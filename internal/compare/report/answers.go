@@ -12,14 +12,13 @@ import (
 	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
-// An Answer is a question of the person who decides about an upgrade, with the
-// answer. It has no lines if the answer is "nothing".
+// An Answer is one section of the summary. It has no lines if the answer is "nothing".
 type Answer struct {
 	Question string
 	Lines    []string
 }
 
-// Answers summarises the differences, before the details.
+// Answers summarizes the differences, before the details.
 func (r *Report) Answers() []Answer {
 	return []Answer{
 		{"What no longer works with other programs", r.peers()},
@@ -29,7 +28,7 @@ func (r *Report) Answers() []Answer {
 	}
 }
 
-// maxItems limits the items in a line of an answer. The details have all.
+// maxItems limits the items in a line of an answer. The details list them all.
 const maxItems = 12
 
 // A listing groups items under labels, in the order of their first items.
@@ -51,7 +50,7 @@ func (l *listing) add(label, item string) {
 	}
 }
 
-// lines returns a line for each label, such as "Gone: A, B and 3 more".
+// lines returns a line for each label, such as "Removed: A, B and 3 more".
 func (l *listing) lines() []string {
 	var lines []string
 	for _, label := range l.labels {
@@ -72,7 +71,7 @@ func (l *listing) join(label string) string {
 	return strings.Join(items, separator) + rest
 }
 
-// broken lists the Go names that no longer exist or have another type.
+// broken lists the Go names that no longer exist or whose type changed.
 func (r *Report) broken() []string {
 	var all listing
 	for _, v := range r.Verdicts {
@@ -80,15 +79,15 @@ func (r *Report) broken() []string {
 			name := goName(f)
 			was, is, typesDiffer := r.typesDiffer(f)
 			switch {
-			case f.Kind == compare.MessageRemoved || f.Kind == compare.ValidVersions && f.New.Value == model.None.String():
+			case f.RemovesMessage():
 				if f.Partner != "" {
 					name += " and " + gogen.StructName(f.Partner, "")
 				}
-				all.add("Gone with all their types", name)
+				all.add("Removed with all their types", name)
 			case f.Kind == compare.FieldRemoved:
-				all.add("Gone", oldGoName(f))
+				all.add("Removed", oldGoName(f))
 			case f.Kind == upgrade.GoRemoved:
-				all.add("Gone", name)
+				all.add("Removed", name)
 			case f.Kind == compare.Name && f.Class != compare.Words && f.Field == "":
 				all.add("Renamed with all their types and keys", gogen.StructName(f.Old.Value, "")+" to "+name)
 			case f.Kind == compare.Name && f.Class != compare.Words:
@@ -116,8 +115,8 @@ func oldGoName(f compare.Finding) string {
 	return gogen.StructName(f.OldMessage, f.OldStruct) + "." + gogen.FieldName(field)
 }
 
-// signatures describes a change of a type. Of functions with the same results, it
-// only shows the parameters.
+// signatures describes a change of a type. For functions whose results are unchanged, it
+// shows only the parameters.
 func signatures(is, was string) string {
 	newParams, newResults, newFunc := strings.Cut(is, ") ")
 	oldParams, oldResults, oldFunc := strings.Cut(was, ") ")
@@ -198,8 +197,7 @@ func (r *Report) news() []string {
 // versions of its request.
 func (r *Report) addVersions(all *listing, f compare.Finding) {
 	old, m := r.both(f.Message)
-	if m == nil || m.Valid.Empty() || isRedescribed(old, m) || m.Type == model.Header ||
-		m.Type == model.Response && r.message(1, m.APIName()+"Request") != nil {
+	if m == nil || m.Valid.Empty() || isRedescribed(old, m) || r.followsRequest(newSet, m) {
 		return
 	}
 	if old == nil || old.Valid.Empty() {
@@ -219,6 +217,11 @@ func (r *Report) addVersions(all *listing, f compare.Finding) {
 		}
 		all.add("Versions", m.APIName()+" "+added.String()+note)
 	}
+}
+
+// followsRequest reports whether the versions of m are implied by those of a request in the set.
+func (r *Report) followsRequest(set int, m *model.Message) bool {
+	return m.Type == model.Header || (m.Type == model.Response && r.message(set, m.APIName()+"Request") != nil)
 }
 
 func unstableNote(m *model.Message) string {

@@ -52,7 +52,7 @@ func TestAnswers(t *testing.T) {
 	}{
 		"versions that nobody needs": {
 			[]string{request("Fetch", 1, "0-17", none)}, []string{request("Fetch", 1, "4-17", none)},
-			[4]string{"Lost versions that Kafka 2.3 and later do not need: Fetch"},
+			[4]string{"Dropped versions that Kafka 2.3 and later do not need: Fetch"},
 		},
 		"versions that old releases need": {
 			[]string{request("WriteTxnMarkers", 27, "0-1", none), request("AlterPartition", 56, "0-3", none)},
@@ -63,14 +63,14 @@ func TestAnswers(t *testing.T) {
 			[]string{request("LeaderAndIsr", 4, "0-7", none), response("LeaderAndIsr", 4, "0-7", ""), request("Ping", 901, "0-2", none), request("Pong", 902, "0", none)},
 			[]string{request("LeaderAndIsr", 4, "none", none), response("LeaderAndIsr", 4, "none", ""), request("Ping", 901, "2", none)},
 			[4]string{
-				"Versions that are gone: Ping 0-1\nGone: Pong\nGone (between brokers): LeaderAndIsr",
-				"Gone with all their types: LeaderAndIsrRequest and LeaderAndIsrResponse, PongRequest",
+				"Removed versions: Ping 0-1\nRemoved: Pong\nRemoved (between brokers): LeaderAndIsr",
+				"Removed with all their types: LeaderAndIsrRequest and LeaderAndIsrResponse, PongRequest",
 			},
 		},
 		"unstable": {
 			[]string{request("Ping", 901, "0", `"latestVersionUnstable": true, "fields": []`), request("Pong", 902, "0", none)},
 			[]string{request("Ping", 901, "1", none), request("Pong", 902, "0-1", `"latestVersionUnstable": true, "fields": []`)},
-			[4]string{0: "Gone (unstable before): Ping 0", 3: "Versions: Ping 1, Pong 1 (unstable)"},
+			[4]string{0: "Removed (was unstable): Ping 0", 3: "Versions: Ping 1, Pong 1 (unstable)"},
 		},
 		"a field that the latest version does not have": {
 			[]string{

@@ -79,7 +79,7 @@ func (g *Group) escape() {
 	}
 }
 
-// isImplied reports whether another finding already says the same for people.
+// isImplied reports whether another finding makes f redundant in a human-readable report.
 func isImplied(f compare.Finding, all []compare.Finding) bool {
 	switch {
 	case f.Kind == upgrade.GoAdded:
@@ -92,7 +92,7 @@ func isImplied(f compare.Finding, all []compare.Finding) bool {
 	return false
 }
 
-// place returns the place of a difference. It returns an empty string for additions to
+// place returns the position of a difference. It returns an empty string for additions to
 // files that are not written yet.
 func (r *Report) place(f compare.Finding) string {
 	switch {

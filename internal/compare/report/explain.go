@@ -12,7 +12,7 @@ import (
 	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
-// Explain describes a finding for people, such as "versions 0-3 are gone".
+// Explain describes a finding in plain language, such as "versions 0-3 are gone".
 func (r *Report) Explain(f compare.Finding) string {
 	was, is := "", ""
 	if f.Old != nil {
@@ -165,7 +165,7 @@ func explainListeners(was, is string) string {
 func (r *Report) explainLoss(f compare.Finding) string {
 	since := fmt.Sprintf("from version %d on", f.Lost.From)
 	instead := anyOfFields(f.Lost.Instead)
-	m := r.message(1, f.Message)
+	m := r.message(newSet, f.Message)
 	if m != nil && m.Type == model.Response {
 		if instead == "" {
 			return "empty " + since
@@ -199,7 +199,13 @@ func anyOfFields(names []string) string {
 	return phrase.Or(list)
 }
 
-// message returns a message of the old set (0) or the new one (1), or nil.
+// Indexes of Report.sets and Report.goTypes.
+const (
+	oldSet = iota
+	newSet
+)
+
+// message returns the named message of a set, or nil.
 func (r *Report) message(set int, name string) *model.Message {
 	return find(r.sets[set], func(m *model.Message) bool { return m.Name == name })
 }
@@ -207,9 +213,9 @@ func (r *Report) message(set int, name string) *model.Message {
 // both returns a message of both sets, given the name that findings use. It is nil
 // in a set that does not have it. The old set can have it with another name.
 func (r *Report) both(name string) (old, current *model.Message) {
-	old, current = r.message(0, name), r.message(1, name)
+	old, current = r.message(oldSet, name), r.message(newSet, name)
 	if old == nil && current != nil && current.HasAPIKey {
-		old = find(r.sets[0], func(m *model.Message) bool {
+		old = find(r.sets[oldSet], func(m *model.Message) bool {
 			return m.HasAPIKey && m.Type == current.Type && m.APIKey == current.APIKey
 		})
 	}

@@ -39,7 +39,7 @@ details { margin-bottom: 1em }
 {{else}}<p>Nothing.</p>
 {{end}}{{end}}<h2>Details</h2>
 <details>
-<summary>What the words mean</summary>
+<summary>What the classes mean</summary>
 <table>
 {{range classes}}<tr><td class="{{.}}">{{.}}<td>{{meaning .}}
 {{end}}</table>

@@ -11,8 +11,8 @@ import (
 )
 
 // peers lists what programs with the new code can no longer exchange with others:
-// messages whose encoding changed, APIs that are gone, and releases of Kafka that
-// have no version in common any more.
+// messages whose encoding changed, removed APIs, and Kafka releases with which
+// they no longer share a version.
 func (r *Report) peers() []string {
 	var lost lostPeers
 	for _, v := range r.Verdicts {
@@ -29,9 +29,9 @@ func (r *Report) peers() []string {
 		}
 		for _, unstable := range []bool{false, true} {
 			for _, message := range slices.Sorted(maps.Keys(changed[unstable])) {
-				label, versions := "Other bytes in the same version", changed[unstable][message]
+				label, versions := "Encoding changed", changed[unstable][message]
 				if unstable {
-					label = "Other bytes in the same version (unstable before)"
+					label = "Encoding changed (was unstable)"
 				}
 				if versions.Empty() { // such as for another API key
 					lost.clients.add(label, message)
@@ -53,12 +53,14 @@ type lostPeers struct {
 
 // addLostVersions adds the message of f to the list if it lost versions.
 func (r *Report) addLostVersions(lost *lostPeers, f compare.Finding) {
-	if f.Kind != compare.ValidVersions && f.Kind != compare.MessageRemoved || f.Class != compare.Drops && f.Class != compare.Source {
+	changesVersions := f.Kind == compare.ValidVersions || f.Kind == compare.MessageRemoved
+	isBreaking := f.Class == compare.Drops || f.Class == compare.Source
+	if !changesVersions || !isBreaking {
 		return
 	}
 	old, current := r.both(f.Message)
-	if old == nil || isRedescribed(old, current) || old.Type == model.Header || old.Type == model.Response && r.message(0, old.APIName()+"Request") != nil {
-		return // reported for the request
+	if old == nil || isRedescribed(old, current) || r.followsRequest(oldSet, old) {
+		return
 	}
 	api := old.APIName()
 	needed, suffix := &lost.clients, ""
@@ -71,19 +73,19 @@ func (r *Report) addLostVersions(lost *lostPeers, f compare.Finding) {
 	}
 	switch {
 	case current == nil || current.Valid.Empty():
-		needed.add("Gone"+suffix, api)
+		needed.add("Removed"+suffix, api)
 	case is.ContainsAll(was):
-		lost.unneeded.add("Gone (unstable before)", fmt.Sprintf("%s %s", api, old.Valid))
+		lost.unneeded.add("Removed (was unstable)", fmt.Sprintf("%s %s", api, old.Valid))
 	case rangesOf(old) == nil:
 		for _, gone := range without(was, is) {
-			needed.add("Versions that are gone", fmt.Sprintf("%s %s", api, gone))
+			needed.add("Removed versions", fmt.Sprintf("%s %s", api, gone))
 		}
 	default:
 		if since := neededRelease(old, was, is); since != "" {
 			needed.add("Needs Kafka "+since+" or later"+suffix, api)
 			return
 		}
-		lost.unneeded.add("Lost versions that Kafka "+releases.Names()[0]+" and later do not need", api)
+		lost.unneeded.add("Dropped versions that Kafka "+releases.Names()[0]+" and later do not need", api)
 	}
 }
 

@@ -1,6 +1,5 @@
-// Package report prints the differences that [compare] and [upgrade] find, for
-// people and for programs. A report for people first answers what decides about
-// an upgrade, and then lists the differences.
+// Package report prints the differences that [compare] and [upgrade] find. The
+// human-readable formats summarize the impact of an upgrade before listing the details.
 package report
 
 import (
@@ -17,9 +16,9 @@ import (
 // The formats.
 const (
 	Text     = "text"
-	JSON     = "json"     // an object on each line
+	JSON     = "json"     // one object per line
 	Markdown = "markdown" // for pull requests and release notes
-	HTML     = "html"     // a page that needs no other file
+	HTML     = "html"     // a self-contained page
 )
 
 // A Report holds the differences between two sets of schemas, or between the old and
@@ -28,11 +27,11 @@ type Report struct {
 	Title    string
 	Verdicts []compare.Verdict
 
-	// Package is the folder of the generated package, or empty for schemas. Level is
-	// the part of its version to raise, and Why the reason.
+	// Package is the directory of the generated package, or empty for schemas. Level is
+	// the recommended version bump, and Why the reason.
 	Package, Level, Why string
-	// Planned is set if the new files of the package are not written yet. The places in
-	// texts are then those of the files on disk.
+	// Planned is set if the new files of the package have not been written. Positions then
+	// refer to the files on disk.
 	Planned bool
 
 	sets     [2]*model.Set        // the old and the new one
@@ -62,24 +61,24 @@ func (r *Report) Write(w io.Writer, format string) error {
 // Meaning describes a class in a few words.
 func Meaning(class compare.Class) string {
 	return map[compare.Class]string{
-		compare.Wire:   "the bytes of a version in both sets change, or of a stored record",
-		compare.Drops:  "a version or an API is gone that old peers may need",
+		compare.Wire:   "the encoding of a shared version or a stored record changes",
+		compare.Drops:  "a version or an API that older peers may need was removed",
 		compare.Source: "Go code that uses the package no longer compiles, or behaves differently",
 		compare.Added:  "something is new, or differs only in versions of one set",
-		compare.Words:  "texts and other facts change, without effect on bytes or code",
+		compare.Words:  "only metadata changes, with no effect on the encoding or on Go code",
 	}[class]
 }
 
-// Summary returns how many APIs differ. It counts those separately whose changes have no
-// effect on bytes and code.
+// Summary returns how many APIs differ. Those whose changes affect neither the encoding nor
+// Go code are counted separately.
 func (r *Report) Summary() string {
 	var apis []string
-	without := 0 // effect
+	harmless := 0
 	for _, v := range r.Verdicts {
 		switch {
 		case v.Name == upgrade.WholePackage:
 		case v.Class == compare.Words:
-			without++
+			harmless++
 		default:
 			apis = append(apis, v.Name)
 		}
@@ -93,14 +92,13 @@ func (r *Report) Summary() string {
 	case len(apis) == 1:
 		text = printable.Line(apis[0]) + " differs"
 	}
-	if without > 0 {
-		text += fmt.Sprintf(", %d more without effect", without)
+	if harmless > 0 {
+		text += fmt.Sprintf(", %d more without effect", harmless)
 	}
 	return text
 }
 
-// Advice returns which part of its version the module of the package should raise. It
-// returns an empty string for schemas.
+// Advice returns the recommended version bump, or "" for a report about schemas.
 func (r *Report) Advice() string {
 	if r.Package == "" {
 		return ""
@@ -118,7 +116,7 @@ func (r *Report) typesDiffer(f compare.Finding) (was, is string, differ bool) {
 	if f.Field == "" || !upgrade.ShapesGoType(f.Kind) {
 		return "", "", false
 	}
-	was, is = r.goTypes[0][oldGoName(f)], r.goTypes[1][goName(f)]
+	was, is = r.goTypes[oldSet][oldGoName(f)], r.goTypes[newSet][goName(f)]
 	return was, is, was != "" && is != "" && was != is
 }
 
@@ -126,7 +124,7 @@ func (r *Report) typesDiffer(f compare.Finding) (was, is string, differ bool) {
 // difference has no effect on Go code.
 func goName(f compare.Finding) string {
 	added := f.Kind == compare.FieldAdded || f.Kind == compare.MessageAdded || f.Kind == upgrade.GoAdded
-	if f.Class == compare.Words || f.Class == compare.Added && !added || f.Kind == upgrade.Arguments {
+	if f.Class == compare.Words || (f.Class == compare.Added && !added) || f.Kind == upgrade.Arguments {
 		return ""
 	}
 	if f.Field == "" {

@@ -52,7 +52,7 @@ func TestWrite(t *testing.T) {
 	}
 }
 
-// The report on the schemas of each archive in testdata, in the folders old and new, must
+// The report on the schemas of each archive in testdata, in the dirs old and new, must
 // be the file that is named after the format.
 func TestReports(t *testing.T) {
 	archives, err := filepath.Glob("testdata/*.txtar")
@@ -66,8 +66,8 @@ func TestReports(t *testing.T) {
 		}
 		schemas, want := map[string][]string{}, map[string]string{}
 		for _, f := range archive.Files {
-			if folder, _, found := strings.Cut(f.Name, "/"); found {
-				schemas[folder] = append(schemas[folder], string(f.Data))
+			if dir, _, found := strings.Cut(f.Name, "/"); found {
+				schemas[dir] = append(schemas[dir], string(f.Data))
 			} else {
 				want[f.Name] = string(f.Data)
 			}

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// width is the number of columns after which the lines of answers are broken.
+// width is the column at which the summary wraps.
 const width = 110
 
 // text prints the answers, then the differences.

@@ -6,7 +6,7 @@ import (
 	"github.com/kgen-go/kgen/internal/compare"
 )
 
-// A Level is the part of a semantic version that must be increased.
+// A Level is a semantic version bump.
 type Level string
 
 const (
@@ -15,8 +15,7 @@ const (
 	Patch Level = "patch"
 )
 
-// Advise returns which part of its version a module must increase if it
-// publishes the package, and the reason.
+// Advise returns the version bump for a module that publishes the package, and the reason.
 func Advise(findings []compare.Finding) (level Level, why string) {
 	worst := compare.Words
 	for _, f := range findings {

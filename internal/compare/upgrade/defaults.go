@@ -34,8 +34,9 @@ func defaultOf(f *model.Field, value ast.Expr) (d model.Default, err error) {
 	case model.Bool:
 		d.Bool, err = strconv.ParseBool(text)
 	case model.Float64:
-		special := false
-		if d.Float, special = specialFloats[text]; !special {
+		var special bool
+		d.Float, special = specialFloats[text]
+		if !special {
 			d.Float, err = strconv.ParseFloat(text, 64)
 		}
 	case model.UUID:

@@ -24,7 +24,7 @@ var messageTypes = map[string]model.MessageType{
 }
 
 // message returns the message with the given kwire.Info. If the message has no
-// schema facts, it returns nil: the file is outdated but was not removed.
+// schema metadata, it returns nil: the file is outdated but was not removed.
 func (r *reader) message(literal *ast.CompositeLit) (*model.Message, error) {
 	info := infoValues{values: valuesByKey(literal)}
 	m := &model.Message{
@@ -104,7 +104,7 @@ func (v *infoValues) text(name string) string {
 }
 
 // complete adds the positions and defaults of fields, which are not in the
-// schema facts. Errors about missing declarations refer to pos.
+// schema metadata. Errors about missing declarations refer to pos.
 func (r *reader) complete(m *model.Message, pos token.Pos) error {
 	for _, s := range append([]*model.Struct{m.Body}, m.Structs...) {
 		goName := gogen.StructName(m.Name, s.Name)
@@ -124,7 +124,8 @@ func (r *reader) complete(m *model.Message, pos token.Pos) error {
 			}
 			f.Pos = declared.place.Pos
 			var err error
-			if f.Default, err = defaultOf(f, r.defaults[goName][name]); err != nil {
+			f.Default, err = defaultOf(f, r.defaults[goName][name])
+			if err != nil {
 				return r.editedError(r.defaults[goName][name].Pos(), err.Error())
 			}
 		}
