@@ -180,6 +180,7 @@ func flagCandidates(flags *flag.FlagSet, name, current string) []candidate {
 		for _, e := range entries {
 			found = append(found, candidate{schema.EmbeddedPrefix + e.Name(), "built in"})
 		}
+		found = append(found, candidate{schema.EmbeddedPrefix + "headers", "only the request and response headers"})
 	}
 	if _, isList := f.Value.(*base.List); isList || name == "versions" {
 		given := current[:strings.LastIndex(current, ",")+1]

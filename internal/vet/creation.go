@@ -28,6 +28,10 @@ func (c *checker) checkCreation(e ast.Expr) {
 	if v.literal != nil && len(v.named) < len(v.literal.Elts) {
 		return // an unkeyed literal sets every field
 	}
+	mayLoseDefault := len(c.missingDefaults(v, s)) > 0 && !c.isConstructorCall(e)
+	if !mayLoseDefault && !slices.ContainsFunc(s.fields, hasTrap) {
+		return // the common case needs no search of the graph
+	}
 	v.direct, v.possible = c.directHistory(c.nodeOf(e), s), c.possibleHistory(c.nodeOf(e), s)
 	if !c.isBuilt(v) {
 		return
@@ -57,6 +61,11 @@ func (c *checker) createdType(e ast.Expr) *structType {
 		return c.constructed(e)
 	}
 	return nil
+}
+
+func (c *checker) isConstructorCall(e ast.Expr) bool {
+	call, ok := e.(*ast.CallExpr)
+	return ok && c.constructed(call) != nil
 }
 
 // declaresZeroValue reports whether name declares a named result or a variable without an initializer.

@@ -54,7 +54,9 @@ func (c *checker) versionAfter(target ast.Expr, holder *node, s *structType) (ve
 func (c *checker) mayEncode(h history, f *field) bool {
 	return h.has(encoded, func(e event) bool {
 		version, isConstant := c.intValue(e.version)
-		return c.mayHold(e.typ, f.owner) && (!isConstant || f.versions.Contains(int16(version)))
+		message := c.structOf(e.typ)
+		mustChange := message != nil && !message.versions.Contains(int16(version))
+		return c.mayHold(e.typ, f.owner) && (!isConstant || mustChange || f.versions.Contains(int16(version)))
 	})
 }
 

@@ -28,16 +28,18 @@ var traps = map[string]trap{
 	"DeleteAclsRequestFilter.HostFilter":         aclFilter,
 }
 
+func hasTrap(f *field) bool {
+	trap, found := traps[f.String()]
+	return found && trap.defaultExpr == f.defaultExpr
+}
+
 // checkUnset reports the fields of v that keep a harmful default.
 func (c *checker) checkUnset(v *creation) {
 	hasDefaults := len(v.named) == 0 && v.direct.has(defaulted, c.on(v.typ))
 	for _, f := range v.typ.fields {
-		trap, found := traps[f.String()]
-		if !found || trap.defaultExpr != f.defaultExpr || v.sets(f) {
-			continue
-		}
-		if hasDefaults || f.defaultExpr == "" {
-			c.report(v.expr, ruleUnset, nil, "%s is never set: %s", f, trap.advice)
+		startsAtDefault := hasDefaults || f.defaultExpr == ""
+		if hasTrap(f) && startsAtDefault && !v.sets(f) {
+			c.report(v.expr, ruleUnset, nil, "%s is never set: %s", f, traps[f.String()].advice)
 		}
 	}
 }

@@ -143,7 +143,8 @@ func (opts *compareOptions) load(i int, stderr io.Writer) (*model.Set, error) {
 	if err := sources.Set(opts.sources[i]); err != nil {
 		return nil, base.Usagef("%w", err)
 	}
-	set, _, found, err := base.ReadSet(base.ReadOptions{Sources: sources, Overlay: opts.overlays[i], Accept: opts.accept})
+	read := base.ReadOptions{Sources: sources, Overlay: opts.overlays[i], Accept: opts.accept, Notes: stderr}
+	set, _, found, err := base.ReadSet(read)
 	if err != nil {
 		return nil, err
 	}

@@ -100,6 +100,11 @@ func ignorableAndAbsent() {
 	(&kafka.AlterPartitionReassignmentsRequest{TimeoutMs: 1}).Encode(nil, 0) // want AllowReplicationFactorChange: true
 }
 
+func ignorableInDroppedVersion() {
+	req := kafka.FetchRequest{ReplicaId: -1, MaxBytes: 1} // want SessionEpoch: -1
+	req.Encode(nil, 2)                                    // want [version]
+}
+
 func partial() *create { return &create{ValidateOnly: true} }
 
 func pointer[T any](v T) *T { return &v }
