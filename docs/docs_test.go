@@ -19,7 +19,7 @@
 // The lines of an excerpt must occur in the source in the same order. Spacing is ignored, and "..." marks an omission.
 //
 // A page that uses localhost:9092 gets its own fake broker, and one that names a jar listed in jars finds it in its
-// module. Finally, the module must pass go vet.
+// module. Finally, the module must pass go vet and kgen vet.
 package docs_test
 
 import (

@@ -56,7 +56,8 @@ func (r *reader) follow(page string) {
 		r.apply(b)
 	}
 	if r.wroteGo {
-		r.run("go vet ./...")
+		r.check(r.shared.buildKgen())
+		r.run(fmt.Sprintf("go vet ./...\n%q vet -tests ./...", filepath.Join(r.shared.root, "bin", "kgen")))
 	}
 }
 
