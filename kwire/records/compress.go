@@ -158,5 +158,6 @@ func zstdLevel(level int) zstd.EncoderLevel {
 	if level == 0 {
 		return zstd.SpeedDefault
 	}
-	return zstd.EncoderLevelFromZstd(level)
+	// Newer versions of the library have speeds beyond those in zstdEncoders.
+	return min(zstd.EncoderLevelFromZstd(level), zstd.SpeedBestCompression)
 }

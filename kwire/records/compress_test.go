@@ -118,7 +118,6 @@ func TestSizeLimit(t *testing.T) {
 			if !errors.Is(err, ErrSizeLimit) {
 				t.Errorf("16 times the limit: got error %v, want ErrSizeLimit", err)
 			}
-			// The LZ4 decoder also has buffers for the largest block.
 			if n := after.TotalAlloc - before.TotalAlloc; n > 12*limit {
 				t.Errorf("allocated %d bytes with a limit of %d", n, limit)
 			}
@@ -161,7 +160,7 @@ func TestWrongSizes(t *testing.T) {
 // Sizes in zstd headers may need more than 32 bits. This test matters most with
 // GOARCH=386.
 func TestLargeSizes(t *testing.T) {
-	// // magic number, no content size, window of 1 KiB
+	// magic number, no content size, window of 1 KiB
 	const frame = "\x28\xb5\x2f\xfd\x00\x00"
 	for name, src := range map[string]string{
 		// Each block is marked as compressed, so it could contain 128 KiB.
@@ -423,20 +422,6 @@ func TestLZ4Header(t *testing.T) {
 		_, err = collect(set, &Options{SkipChecksum: true})
 		if (err == nil) != c.good {
 			t.Errorf("magic %d with checksum %x: got error %v", c.magic, c.checksum, err)
-		}
-	}
-	for _, flags := range []byte{0x60, 0x68, 0x61, 0x69} {
-		frame := append([]byte("\x04\x22\x4d\x18"), flags, 0x40)
-		frame = append(frame, make([]byte, 20)...)
-		size := map[byte]int{0x60: 7, 0x68: 15, 0x61: 11, 0x69: 19}[flags]
-		for n := range frame {
-			want := size
-			if n < size {
-				want = 0
-			}
-			if got := correctLZ4Header(frame[:n]); len(got) != want {
-				t.Errorf("flags %02x: got a header of %d bytes from %d, want %d", flags, len(got), n, want)
-			}
 		}
 	}
 }

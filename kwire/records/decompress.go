@@ -5,11 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"sync"
 
 	"github.com/klauspost/compress/gzip"
-	"github.com/pierrec/lz4/v4"
 )
 
 // decompress returns the records in src, which is at the given location and
@@ -48,39 +46,20 @@ func (b *Batch) decompress(src []byte, at location) ([]byte, error) {
 	return nil, at.errorf(0, fmt.Errorf("%w: %w", ErrDecompress, err), "%d bytes of %v", len(src), b.Attributes.Codec())
 }
 
-// A scratch is a reusable buffer for output of unknown size. The result is
-// copied, so that it does not use more memory than necessary.
-type scratch struct{ buf []byte }
-
-// maxScratch is the size of the largest buffer that is reused.
-const maxScratch = 4 << 20
-
-var scratches = sync.Pool{New: func() any { return new(scratch) }}
-
-func (s *scratch) release() {
-	if cap(s.buf) <= maxScratch {
-		scratches.Put(s)
-	}
-}
-
 // readAll returns all data of r. It returns ErrSizeLimit if there are more than
 // limit bytes.
 func readAll(r io.Reader, limit int) ([]byte, error) {
-	s := scratches.Get().(*scratch)
+	const chunk = 32 << 10 // gzip's window, the most that one Read returns
+	s := newScratch()
 	defer s.release()
-	out := s.buf[:0]
 	for {
-		if len(out) == cap(out) {
-			out = slices.Grow(out, max(4096, len(out)))
-		}
-		n, err := r.Read(out[len(out):cap(out)])
-		out = out[:len(out)+n]
-		s.buf = out
+		n, err := r.Read(s.reserve(chunk))
+		s.commit(n)
 		switch {
-		case len(out) > limit:
+		case len(s.buf) > limit:
 			return nil, ErrSizeLimit
 		case err == io.EOF:
-			return bytes.Clone(out), nil
+			return bytes.Clone(s.buf), nil
 		case err != nil:
 			return nil, err
 		}
@@ -102,32 +81,6 @@ func gunzip(src []byte, limit int) ([]byte, error) {
 	defer r.src.Reset(nil) // do not keep src in memory
 	if err := r.Reset(&r.src); err != nil {
 		return nil, err
-	}
-	return readAll(r, limit)
-}
-
-// An lz4Reader contains a decoder and its inputs. They are pooled together.
-type lz4Reader struct {
-	*lz4.Reader
-	header, src bytes.Reader
-}
-
-var lz4Readers = sync.Pool{New: func() any { return &lz4Reader{Reader: lz4.NewReader(nil)} }}
-
-// unlz4 decompresses an LZ4 frame. If fixHeader is set, the checksum in its
-// header may be wrong, as in messages of magic 0; see correctLZ4Header. In
-// newer formats, Kafka rejects a wrong checksum, too.
-func unlz4(src []byte, limit int, fixHeader bool) ([]byte, error) {
-	r := lz4Readers.Get().(*lz4Reader)
-	defer lz4Readers.Put(r)
-	r.src.Reset(src)
-	defer r.src.Reset(nil)
-	r.Reset(&r.src)
-	if fixHeader {
-		header := correctLZ4Header(src)
-		r.src.Reset(src[len(header):])
-		r.header.Reset(header)
-		r.Reset(io.MultiReader(&r.header, &r.src))
 	}
 	return readAll(r, limit)
 }

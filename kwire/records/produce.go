@@ -73,6 +73,13 @@ func (b *Batch) checkProduced(latest int64) (kerror.Code, error) {
 			code, reason = kerror.InvalidTimestamp, fmt.Errorf("records: timestamp %d is in the future", rec.Timestamp)
 		}
 	}
+	codec := b.Attributes.Codec()
+	switch err := checkDialect(codec, b.Payload); {
+	case errors.Is(err, errAfterEmptyBlock):
+		return refuse("%v: %w", codec, err)
+	case err != nil:
+		return kerror.UnknownServerError, fmt.Errorf("records: %w: %v: %w", ErrDecompress, codec, err)
+	}
 	return code, reason
 }
 

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"slices"
 	"sync"
 
 	"github.com/klauspost/compress/zstd"
@@ -20,7 +19,9 @@ const (
 
 // zstdDecoder returns the shared decoder. It writes to the buffer of the
 // caller, and the capacity of this buffer limits the decompressed size.
-var zstdDecoder = sync.OnceValue(func() *zstd.Decoder {
+var zstdDecoder = sync.OnceValue(newZstdDecoder)
+
+func newZstdDecoder() *zstd.Decoder {
 	d, err := zstd.NewReader(nil,
 		zstd.WithDecoderConcurrency(0), // as many as GOMAXPROCS
 		zstd.WithDecoderLowmem(true),
@@ -31,7 +32,7 @@ var zstdDecoder = sync.OnceValue(func() *zstd.Decoder {
 		panic(err) // the options are constants
 	}
 	return d
-})
+}
 
 // unzstd decompresses zstd frames. If a frame does not contain its decompressed
 // size, as with Java's streaming writer, the buffer gets the size that its
@@ -47,11 +48,13 @@ func unzstd(src []byte, limit int) ([]byte, error) {
 	if exact {
 		return decodeZstd(src, make([]byte, 0, size))
 	}
-	s := scratches.Get().(*scratch)
+	s := newScratch()
 	defer s.release()
-	s.buf = slices.Grow(s.buf[:0], int(min(size, int64(limit))))
-	out, err := decodeZstd(src, s.buf[:0:min(cap(s.buf), limit)])
-	return bytes.Clone(out), err
+	out, err := decodeZstd(src, s.reserve(int(min(size, int64(limit))))[:0])
+	if err != nil {
+		return nil, err
+	}
+	return bytes.Clone(out), nil
 }
 
 func decodeZstd(src, dst []byte) ([]byte, error) {
