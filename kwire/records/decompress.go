@@ -59,7 +59,7 @@ func readAll(r io.Reader, limit int) ([]byte, error) {
 		case len(s.buf) > limit:
 			return nil, ErrSizeLimit
 		case err == io.EOF:
-			return bytes.Clone(s.buf), nil
+			return s.result(), nil
 		case err != nil:
 			return nil, err
 		}

@@ -20,8 +20,8 @@ func checkDialect(codec Codec, src []byte) error {
 	return nil
 }
 
-// errAfterEmptyBlock means that Kafka sees only part of the records.
-var errAfterEmptyBlock = errors.New("data follows an empty block, where brokers stop reading")
+// errAfterEmptyBlock means that Kafka may see only part of the records.
+var errAfterEmptyBlock = errors.New("data follows an empty block, which brokers can mistake for the end")
 
 func checkLZ4(src []byte) error {
 	f, err := openLZ4(src, false)
@@ -31,15 +31,17 @@ func checkLZ4(src []byte) error {
 	if f.flags&lz4Independent == 0 {
 		return errors.New("brokers do not support linked blocks")
 	}
+	sawEmpty := false
 	for {
-		afterEmpty := f.afterEmpty
 		block, isStored, err := f.next()
 		switch {
 		case errors.Is(err, io.EOF):
 			return nil
 		case err != nil:
 			return err
-		case afterEmpty && len(block) > 0:
+		case len(block) == 0, !isStored && string(block) == "\x00":
+			sawEmpty = true
+		case sawEmpty:
 			return errAfterEmptyBlock
 		case !isStored && !endsInLiterals(block, f.maxBlock):
 			return errors.New("a match is too close to the end of its block")

@@ -1,7 +1,6 @@
 package records
 
 import (
-	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -142,7 +141,7 @@ func unlz4(src []byte, limit int, ignoreHeaderChecksum bool) ([]byte, error) {
 	if err := f.verify(lz4ContentChecksum, s.buf, lz4.ErrInvalidFrameChecksum); err != nil {
 		return nil, err
 	}
-	return bytes.Clone(s.buf), nil
+	return s.result(), nil
 }
 
 // appendBlock appends the content of the next block to s, which holds that of the

@@ -12,14 +12,14 @@ import (
 // broker's configuration message.timestamp.after.max.ms.
 const maxFuture = time.Hour
 
-// CheckProduce returns the error code with which a broker answers a Produce
-// request that has data as the records of a partition. The error is the reason.
-// If a broker accepts the records, the results are [kerror.None] and nil.
+// CheckProduce returns the error code that a broker reports for data, the records of
+// one partition in a Produce request, and an error that explains it. If a broker
+// accepts the records, it returns [kerror.None] and nil.
 //
-// Use it in test brokers, so that they reject what Kafka rejects. It checks the
-// data alone, for a topic with default settings, and not the state of producers
-// and transactions. It also rejects a few damaged batches that Kafka accepts, such
-// as those with bytes after the compressed records.
+// Use it to make a test broker reject what Kafka rejects. It assumes a topic with
+// default settings and knows nothing about producer or transaction state. It is
+// stricter than Kafka with a few malformed batches, such as gzip data with trailing
+// bytes, and for corrupt compressed data it may choose a different code.
 func CheckProduce(data []byte) (kerror.Code, error) {
 	size, err := batchSize(data, location{})
 	switch {
@@ -63,6 +63,7 @@ func CheckProduce(data []byte) (kerror.Code, error) {
 // checkProduced checks the records. latest is the largest valid timestamp.
 func (b *Batch) checkProduced(latest int64) (kerror.Code, error) {
 	code, reason := kerror.None, error(nil)
+	next, isConsecutive := b.BaseOffset, true
 	for rec, err := range b.Records() {
 		switch {
 		case errors.Is(err, ErrDecompress):
@@ -72,8 +73,13 @@ func (b *Batch) checkProduced(latest int64) (kerror.Code, error) {
 		case rec.Timestamp > latest:
 			code, reason = kerror.InvalidTimestamp, fmt.Errorf("records: timestamp %d is in the future", rec.Timestamp)
 		}
+		isConsecutive = isConsecutive && rec.Offset == next
+		next++
 	}
 	codec := b.Attributes.Codec()
+	if codec != None && !isConsecutive {
+		return kerror.UnknownServerError, errors.New("records: compressed records must have consecutive offsets")
+	}
 	switch err := checkDialect(codec, b.Payload); {
 	case errors.Is(err, errAfterEmptyBlock):
 		return refuse("%v: %w", codec, err)

@@ -1,9 +1,13 @@
 package records
 
-import "sync"
+import (
+	"bytes"
+	"slices"
+	"sync"
+)
 
 // A scratch is a pooled buffer for output of unknown size. Its spare capacity holds
-// data of earlier batches, so callers must return a copy of buf, never buf itself.
+// data of earlier batches, so buf may leave only through the method result.
 type scratch struct{ buf []byte }
 
 // maxScratch is the capacity of the largest buffer that is pooled.
@@ -29,6 +33,14 @@ func (s *scratch) reserve(n int) []byte {
 		s.buf = append(make([]byte, 0, used+max(n, used)), s.buf...)
 	}
 	return s.buf[used : used+n : used+n]
+}
+
+// result returns the content of buf in memory that is never reused.
+func (s *scratch) result() []byte {
+	if len(s.buf) > maxScratch && len(s.buf) >= cap(s.buf)/2 {
+		return slices.Clip(s.buf) // too large for the pool, and a copy would save little
+	}
+	return bytes.Clone(s.buf)
 }
 
 // commit extends buf by the first n reserved bytes.
