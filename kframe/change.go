@@ -46,6 +46,9 @@ func (s *Selection[T]) Filter(dst []byte, f Frame, keep func(*T) bool) (front, r
 	if f.Content, err = filterParts(s.partsIn(f.Message, f.Version), f, keep); err != nil {
 		return nil, nil, err
 	}
+	if dst == nil {
+		return f.Content, nil, nil
+	}
 	return append(dst, f.Content...), nil, nil
 }
 
@@ -62,7 +65,7 @@ func (s *Selection[T]) filterOwn(p *program, dst []byte, f Frame, keep func(*T) 
 				return nil, nil, err
 			}
 			continue
-		case more:
+		case needInput:
 			if w.expectsRows() || w.needsRest() {
 				return nil, nil, w.short()
 			}

@@ -32,11 +32,13 @@ type step struct {
 	kind    kind
 	width   int       // of the value, or of each element after a length
 	sources []*source // they get the value
-	place   int       // for kind found
+	place   int       // index into program.places, for rowEnd
 	body    []step    // of an element or an optional struct
 	tags    []tag     // that lead to rows or have a source, sorted by number
 	hasRows bool      // whether there are rows in the step
 	isEmpty bool      // whether elements have no bytes
+	// hasImplied is set if one of tags has a stand-in.
+	hasImplied bool
 }
 
 // A tag is a tagged field that the program reads.
@@ -46,6 +48,7 @@ type tag struct {
 	deflt   []byte    // the encoded default, or nil if no value is the default
 	zeros   []int     // where deflt has floats that are 0
 	sources []*source // of a single value
+	standIn []byte    // read instead if the frame omits the field; see implied.go
 }
 
 type kind uint8
@@ -68,7 +71,7 @@ type compiler struct {
 	*program
 	isFlexible bool
 	path       []*kreflect.Field // to the current struct
-	level      int               // that a cursor has there
+	level      int               // cursor depth at the current struct
 	zeros      []int             // of the tag whose default is being encoded
 }
 
@@ -202,7 +205,8 @@ func (c *compiler) structure(s *kreflect.Struct) (steps []step) {
 	}
 	if c.isFlexible {
 		slices.SortFunc(tags, func(a, b tag) int { return cmp.Compare(a.number, b.number) })
-		steps = add(steps, step{kind: section, tags: tags, hasRows: slices.ContainsFunc(tags, func(t tag) bool { return hasRows(t.steps) })})
+		inTags := slices.ContainsFunc(tags, func(t tag) bool { return hasRows(t.steps) })
+		steps = add(steps, step{kind: section, tags: tags, hasRows: inTags, hasImplied: hasImplied(tags)})
 		endRows(func(int) bool { return true })
 	}
 	return steps
@@ -260,7 +264,7 @@ func (c *compiler) in(levels int, f func() []step) []step {
 }
 
 func (c *compiler) tag(f *kreflect.Field, sources []*source) tag {
-	t := tag{number: f.Tag}
+	t := tag{number: f.Tag, standIn: c.standIn(f)}
 	if c.canBeDefault(f) {
 		c.zeros = nil
 		t.deflt = c.appendDefault(nil, f)

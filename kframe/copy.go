@@ -2,26 +2,24 @@ package kframe
 
 import (
 	"bufio"
-	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
-	"slices"
-	"unsafe"
+	"math"
 
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// Copy reads a frame from r and writes it to w, with the same changes as
-// [Selection.Replace]. It reads the size of the frame, too. It needs no more memory
-// than the buffer of r, whatever the size of the frame.
+// Copy forwards one frame, including its size prefix, from r to w, and applies the same
+// changes as [Selection.Replace]. Frames of any size pass through the buffer of r. The
+// exception is a message for which the selection uses [Inside]: Copy reads it whole, up
+// to the limit of [Selection.WithMaxBuffer].
 //
-// The size is written before the content. If a value comes after more bytes than fit
-// into the buffer, its length must stay the same, and the fields of a T must be close
-// enough to fit into the buffer together. Otherwise Copy returns an error. It also
-// returns the errors of Replace, r and w. After an error, close both connections,
-// because a part of the frame may have been written.
+// Copy must write the size prefix when the buffer first fills up, so changing the length
+// of a later value is an error. So is a T whose fields do not fit in the buffer together.
+// Copy also returns the errors of Replace, r and w. After an error, close both
+// connections, because part of the frame may have been written.
 func (s *Selection[T]) Copy(w io.Writer, r *bufio.Reader, m kwire.Message, version int16, change func(*T)) error {
 	p, err := s.program(m, version)
 	if err != nil {
@@ -35,48 +33,41 @@ func (s *Selection[T]) Copy(w io.Writer, r *bufio.Reader, m kwire.Message, versi
 		return err
 	}
 	size := int(int32(binary.BigEndian.Uint32(head)))
-	if size < 0 {
-		return &kwire.Error{Message: p.info.Name, Version: version, Err: kwire.ErrBadLength, Detail: fmt.Sprintf("invalid frame size %d", size)}
+	if size < 0 || size > math.MaxInt-len(head) {
+		detail := fmt.Sprintf("invalid frame size %d", size)
+		return &kwire.Error{Message: p.info.Name, Version: version, Err: kwire.ErrBadLength, Detail: detail}
 	}
 	if len(p.steps) == 0 {
-		return forward(w, r, 4+size)
+		return forward(w, r, len(head)+size)
 	}
 	if _, err := r.Discard(4); err != nil {
 		return err
 	}
-	e := s.walker(p, nil)
-	defer s.put(e)
-	e.edit = &e.changes
-	e.edit.start(p)
-	c := copier{cursor: &e.cursor, w: w, r: r, left: size}
-	for {
-		switch s.next(e) {
-		case found:
-			if err := e.change(func(v *T) bool { change(v); return true }); err != nil {
-				return err
-			}
-			continue
-		case more:
-			if e.expectsRows() || e.needsRest() {
-				if err := c.more(); err != nil {
-					return err
-				}
-				continue
-			}
-		case invalid:
-			return e.err
+	walker := s.walker(p, nil)
+	defer s.put(walker)
+	walker.edit = &walker.changes
+	walker.edit.start(p)
+	c := copier{cursor: &walker.cursor, w: w, r: r, left: size}
+	for err == nil {
+		ev := s.next(walker)
+		switch {
+		case ev == found:
+			err = walker.change(func(v *T) bool { change(v); return true })
+			c.releaseRow()
+		case ev == invalid:
+			err = c.err
+		case ev == needInput && (c.expectsRows() || c.needsRest()):
+			err = c.fill()
+		default:
+			return c.flush()
 		}
-		// Nothing else will change.
-		if err := c.write(e.edit.end()); err != nil {
-			return err
-		}
-		return forward(w, r, c.left)
 	}
+	return err
 }
 
 // copyWhole is like Copy for frames that must be in memory to be changed.
 func (s *Selection[T]) copyWhole(w io.Writer, r io.Reader, m kwire.Message, version int16, change func(*T)) error {
-	content, err := kwire.ReadFrame(r, nil, kwire.MaxLen)
+	content, err := kwire.ReadFrame(r, nil, s.bufferLimit())
 	if err != nil {
 		return err
 	}
@@ -97,29 +88,15 @@ type copier struct {
 
 var errTooFarApart = errors.New("the fields of a value are too far apart for the buffer")
 
-// more adds input to c.b. If the buffer is full, it writes the start of it.
-func (c *copier) more() error {
+// fill reads more input into c.b.
+func (c *copier) fill() error {
 	if len(c.b) == c.left {
 		return c.short()
 	}
-	c.keepRows()
+	c.detachRows()
 	if len(c.b) == c.r.Size() {
-		n := min(c.i, len(c.b), c.edit.firstNeeded())
-		if n == 0 {
-			return c.errorAt(0, errTooFarApart, "")
-		}
-		if err := c.write(n); err != nil {
+		if err := c.makeRoom(); err != nil || c.left == 0 {
 			return err
-		}
-		if skipped := min(c.i, c.left); len(c.b) == 0 && skipped > 0 {
-			if err := forward(c.w, c.r, skipped); err != nil {
-				return err
-			}
-			c.left -= skipped
-			c.rebase(skipped)
-		}
-		if c.left == 0 {
-			return nil // the last bytes were skipped
 		}
 	}
 	// Do not wait for more bytes than necessary.
@@ -129,6 +106,30 @@ func (c *copier) more() error {
 	b, err := c.r.Peek(min(c.left, c.r.Buffered()))
 	c.b = b
 	return err
+}
+
+// makeRoom writes the buffered bytes that can no longer change, and forwards the bytes
+// beyond the buffer that the cursor has skipped.
+func (c *copier) makeRoom() error {
+	n := min(c.i, len(c.b), c.edit.firstNeeded())
+	if n == 0 {
+		return c.errorAt(0, errTooFarApart, "")
+	}
+	if err := c.write(n); err != nil || len(c.b) > 0 {
+		return err
+	}
+	skipped := min(c.i, c.left)
+	c.left -= skipped
+	c.rebase(skipped)
+	return forward(c.w, c.r, skipped)
+}
+
+// flush writes the pending changes and forwards the rest of the frame.
+func (c *copier) flush() error {
+	if err := c.write(c.edit.end()); err != nil {
+		return err
+	}
+	return forward(c.w, c.r, c.left)
 }
 
 // write writes the first n bytes of c.b with their changes.
@@ -145,10 +146,7 @@ func (c *copier) write(n int) error {
 	}
 	out = e.render(out, c.b, 0, n)
 	e.out = out
-	e.patches = slices.DeleteFunc(e.patches, func(p patch) bool { return p.to <= n })
-	if len(e.patches) == 0 {
-		e.content = e.content[:0]
-	}
+	e.discard(n)
 	if _, err := c.w.Write(out); err != nil {
 		return err
 	}
@@ -185,34 +183,4 @@ func noEOF(err error) error {
 		return io.ErrUnexpectedEOF
 	}
 	return err
-}
-
-// rebase subtracts n from all offsets, after the first n bytes have been removed from
-// the input.
-func (c *cursor) rebase(n int) {
-	c.i -= n
-	for k := range c.levels[:c.depth+1] {
-		l := &c.levels[k]
-		l.at -= n
-		l.start -= n
-		if l.end >= 0 {
-			l.end -= n
-		}
-	}
-	if c.edit != nil {
-		c.edit.rebase(n)
-	}
-}
-
-// keepRows copies the bytes that values share with the input, because its memory is
-// about to change.
-func (c *cursor) keepRows() {
-	for _, p := range c.program.places {
-		for _, s := range p.sources {
-			if s.form == slice {
-				b := (*[]byte)(unsafe.Add(c.rows, s.offset))
-				*b = bytes.Clone(*b)
-			}
-		}
-	}
 }

@@ -24,6 +24,10 @@ type cursor struct {
 	edit   *edit // nil if the frame is only read
 	shape  shape
 	err    error
+	// nested is set while the rows come from an implied struct.
+	nested *cursor
+	// maxField limits the size of selected fields, which a Stream must buffer.
+	maxField int
 }
 
 // A level is a struct, array, section of tagged fields or tagged field that contains
@@ -38,6 +42,8 @@ type level struct {
 	end   int   // of the tagged field, otherwise -1
 	start int   // of the current element or tagged field
 	tag   *tag  // the tagged field, nil for other levels
+	// passed counts the entries of of.tags that readImplied is done with.
+	passed int
 	// isRemoved is set if the current element will be removed.
 	isRemoved bool
 }
@@ -45,14 +51,14 @@ type level struct {
 type event uint8
 
 const (
-	done    event = iota // no more rows can follow
-	found                // a row is complete
-	more                 // the input ends, but the message does not
-	invalid              // see cursor.err
+	done      event = iota // no more rows can follow
+	found                  // a row is complete
+	needInput              // the input ends, but the message does not
+	invalid                // see cursor.err
 )
 
 func (c *cursor) start(p *program, b []byte, rows unsafe.Pointer) {
-	c.shape.steps = nil
+	c.shape.steps, c.nested, c.maxField = nil, nil, math.MaxInt
 	c.program, c.b, c.i, c.rows, c.edit, c.err = p, b, 0, rows, nil, nil
 	if len(c.levels) < p.depth {
 		c.levels = make([]level, p.depth)
@@ -81,7 +87,12 @@ func (c *cursor) next() event {
 			}
 			if c.edit != nil && !c.finish(l, i) {
 				c.i = i
-				return more
+				return needInput
+			}
+			if l.of != nil && l.of.hasImplied {
+				if ev := c.readImplied(l, i); ev != done {
+					return ev
+				}
 			}
 			switch {
 			case l.left == 0 && c.depth == 0:
@@ -120,7 +131,7 @@ func (c *cursor) next() event {
 		case rowEnd:
 			if at > len(b) {
 				c.i = i
-				return more
+				return needInput
 			}
 			l.next++
 			c.i, c.place = at, s.place
@@ -154,7 +165,7 @@ func (c *cursor) next() event {
 			if n, from = s.kind.length(b, at); from < 0 {
 				return c.noLength(from, i, at)
 			}
-			if n < -1 || n > 0x7f && n > (farthest-from)/max(s.width, 1) {
+			if n < -1 || (n > 0x7f && n > (farthest-from)/max(s.width, 1)) {
 				return c.badLength(at, n)
 			}
 			if n > 0 {
@@ -163,9 +174,12 @@ func (c *cursor) next() event {
 		}
 		end := from + max(n, 0)
 		if len(s.sources) > 0 {
+			if n > c.maxField {
+				return c.overLimit(at, n)
+			}
 			if end > len(b) {
 				c.i = i
-				return more
+				return needInput
 			}
 			var content []byte
 			if n >= 0 {
@@ -190,7 +204,7 @@ func (c *cursor) enter(l *level, s *step, i, at int) (next int, ev event) {
 	if s.kind == nullable || s.kind == taggedNull {
 		if at >= len(b) {
 			c.i = i
-			return i, more
+			return i, needInput
 		}
 		l.next++
 		if isPresent(s.kind, b[at]) {
@@ -208,7 +222,7 @@ func (c *cursor) enter(l *level, s *step, i, at int) (next int, ev event) {
 			c.setDefaults(&s.tags[k], at)
 		}
 		l.next++
-		if n > 0 {
+		if n > 0 || s.hasImplied {
 			c.push(level{of: s, n: n, left: n, at: at, end: -1})
 		} else if c.edit != nil {
 			c.recordTags(s.tags, math.MaxInt, from)
@@ -218,11 +232,14 @@ func (c *cursor) enter(l *level, s *step, i, at int) (next int, ev event) {
 	if n < -1 {
 		return i, c.badLength(at, n)
 	}
+	if s.isEmpty && n > c.maxField {
+		return i, c.overLimit(at, n)
+	}
 	if s.isEmpty && n > len(b)-from {
 		// Elements without bytes must not be more than the bytes that follow, so that a
 		// short frame cannot have billions of them.
 		c.i = i
-		return i, more
+		return i, needInput
 	}
 	l.next++
 	left := n
@@ -290,13 +307,17 @@ func (c *cursor) tag(l *level, i int) (next int, ev event) {
 func (c *cursor) noLength(reason, i, at int) event {
 	if reason == truncated {
 		c.i = i
-		return more
+		return needInput
 	}
 	return c.fail(at, kwire.ErrBadVarint, "")
 }
 
 func (c *cursor) badLength(at, n int) event {
 	return c.fail(at, kwire.ErrBadLength, fmt.Sprintf("invalid length %d", n))
+}
+
+func (c *cursor) overLimit(at, n int) event {
+	return c.fail(at, kwire.ErrBadLength, fmt.Sprintf("length %d exceeds the buffer limit of %d bytes", n, c.maxField))
 }
 
 func (c *cursor) fail(at int, kind error, detail string) event {
@@ -318,7 +339,8 @@ func (c *cursor) short() error {
 func (c *cursor) expectsRows() bool {
 	for i := range c.levels[:c.depth+1] {
 		l := &c.levels[i]
-		if l.left > 0 && l.of.hasRows || hasRows(l.steps[l.next:]) {
+		impliedLeft := l.of != nil && hasImplied(l.of.tags[l.passed:])
+		if impliedLeft || (l.left > 0 && l.of.hasRows) || hasRows(l.steps[l.next:]) {
 			return true
 		}
 	}

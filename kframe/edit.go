@@ -59,7 +59,7 @@ func (c *cursor) finish(l *level, i int) bool {
 		l.isRemoved = false
 		grown := 0
 		if i > l.start { // the element has bytes
-			grown = c.edit.remove(patch{from: l.start, to: i, tag: notTag})
+			grown = c.edit.remove(patch{from: l.start, to: i})
 		}
 		c.grow(c.depth, grown+c.addTo(l.at, l.of.kind, -1))
 		return true
@@ -76,7 +76,7 @@ func (c *cursor) finish(l *level, i int) bool {
 		}
 	}
 	if bytes.Equal(content, l.tag.deflt) {
-		grown := c.edit.remove(patch{from: l.start, to: i, tag: l.tag.number})
+		grown := c.edit.remove(patch{from: l.start, to: i, slot: slot{c.depth - 1, l.tag.number}})
 		section := &c.levels[c.depth-1]
 		c.grow(c.depth-1, grown+c.addTo(section.at, section.of.kind, -1))
 	}
@@ -104,7 +104,7 @@ func (c *cursor) needsRest() bool {
 // returns the offset after it in the frame.
 func (c *cursor) lengthAt(at int, k kind) (n, end int) {
 	n, end = k.length(c.b, at)
-	if p, found := c.edit.at(at, notTag); found {
+	if p, found := c.edit.at(at, slot{}); found {
 		n, _ = k.length(c.edit.content, p.start)
 	}
 	return n, end
@@ -116,7 +116,7 @@ func (c *cursor) addTo(at int, k kind, n int) int {
 	before, end := c.lengthAt(at, k)
 	start := len(c.edit.content)
 	c.edit.content = appendLength(c.edit.content, k, before+n, false)
-	return c.edit.put(patch{from: at, to: end, tag: notTag, start: start})
+	return c.edit.put(patch{from: at, to: end, start: start})
 }
 
 // grow adds n to the size of each tagged field that contains the current step, from
@@ -137,6 +137,9 @@ var (
 
 // change changes the fields of the current place that differ between two rows.
 func (c *cursor) change(before, after unsafe.Pointer) error {
+	if c.nested != nil {
+		return c.nested.change(before, after)
+	}
 	for _, s := range c.program.places[c.place].sources {
 		if s.column.isIndex || s.equal(before, after) {
 			continue
@@ -166,12 +169,12 @@ func (c *cursor) changeField(s *source, row unsafe.Pointer) error {
 	if err != nil {
 		return fail(err, "")
 	}
-	p := patch{from: at.from, to: at.to, tag: notTag, start: start}
+	p := patch{from: at.from, to: at.to, start: start}
 	added := 0 // tagged fields
 	if s.state == tagged {
-		p.tag = s.tag
+		p.slot = slot{c.depth + 1, s.tag}
 		isThere := at.to > at.from
-		if before, found := e.at(p.from, p.tag); found {
+		if before, found := e.at(p.from, p.slot); found {
 			isThere = before.n > 0
 		}
 		isDefault := value < 0 && s.deflt == nil || value >= 0 && s.isDefault(b[value:])

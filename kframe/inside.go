@@ -2,7 +2,6 @@ package kframe
 
 import (
 	"bytes"
-	"iter"
 	"slices"
 
 	"github.com/kgen-go/kgen/kwire"
@@ -20,6 +19,7 @@ import (
 func Inside[T, O any](values *Selection[T], fields *Selection[O], open func(*O) (field *[]byte, message Frame)) *Selection[T] {
 	s := newSelection[T](values.columns, nil, nil)
 	s.parts = []part[T]{inside[T, O]{fields, values, open}}
+	s.maxBuffer = tighter(values.maxBuffer, fields.maxBuffer)
 	return s
 }
 
@@ -33,13 +33,13 @@ type part[T any] interface {
 	// change replaces the values that read returns, and returns the whole frame. It
 	// removes the elements of those that are not kept.
 	change(f Frame, values []T, kept []bool) ([]byte, error)
-	stream(m kwire.Message, version int16) (partStream[T], error)
+	stream(m kwire.Message, version int16, limit int) (partStream[T], error)
 }
 
 // A partStream is the [Stream] of a part.
 type partStream[T any] interface {
 	Done() bool
-	read(piece []byte) ([]T, error)
+	appendValues(list []T, piece []byte) ([]T, error)
 }
 
 // inside is the part that [Inside] adds.
@@ -59,40 +59,48 @@ func (p inside[T, O]) where(match func(*T) bool) part[T] {
 	return p
 }
 
-func (p inside[T, O]) read(f Frame) ([]T, error) { return p.readFields(p.fields.All(f)) }
-
-func (p inside[T, O]) readFields(fields iter.Seq2[O, error]) (list []T, err error) {
-	for o, err := range fields {
+func (p inside[T, O]) read(f Frame) (list []T, err error) {
+	var current O // escapes, so it is shared by all iterations
+	for o, err := range p.fields.All(f) {
 		if err != nil {
 			return list, err
 		}
-		_, _, values := p.readField(&o)
-		list = append(list, values...)
+		current = o
+		if field, message := p.open(&current); field != nil {
+			list = p.appendValues(list, message)
+		}
 	}
 	return list, nil
 }
 
-// readField returns the bytes field in o, its message and the values in it. The field is
-// nil if it has no valid message.
-func (p inside[T, O]) readField(o *O) (field *[]byte, message Frame, values []T) {
-	field, message = p.open(o)
-	if field == nil {
-		return nil, message, nil
+// count returns the number of values in an embedded message, or 0 if it is malformed.
+func (p inside[T, O]) count(message Frame) (n int) {
+	for _, err := range p.values.All(message) {
+		if err != nil {
+			return 0
+		}
+		n++
 	}
+	return n
+}
+
+// appendValues appends the values in an embedded message, or none if it is malformed.
+func (p inside[T, O]) appendValues(list []T, message Frame) []T {
+	start := len(list)
 	for v, err := range p.values.All(message) {
 		if err != nil {
-			return nil, message, nil
+			return list[:start]
 		}
-		values = append(values, v)
+		list = append(list, v)
 	}
-	return field, message, values
+	return list
 }
 
 func (p inside[T, O]) change(f Frame, values []T, kept []bool) ([]byte, error) {
 	var failed error
 	front, rest, err := p.fields.Replace(nil, f, func(o *O) {
-		field, message, before := p.readField(o)
-		if len(before) == 0 || failed != nil {
+		field, message := p.open(o)
+		if field == nil || failed != nil || p.count(message) == 0 {
 			return
 		}
 		i := -1
@@ -101,10 +109,11 @@ func (p inside[T, O]) change(f Frame, values []T, kept []bool) ([]byte, error) {
 			*v = values[i]
 			return kept[i]
 		})
-		if failed = err; err != nil {
+		if err != nil {
+			failed = err
 			return
 		}
-		values, kept = values[len(before):], kept[len(before):]
+		values, kept = values[i+1:], kept[i+1:]
 		*field = slices.Concat((*field)[:len(*field)-len(message.Content)], front, rest)
 	})
 	if failed != nil {
@@ -113,8 +122,12 @@ func (p inside[T, O]) change(f Frame, values []T, kept []bool) ([]byte, error) {
 	return append(front, rest...), err
 }
 
-func (p inside[T, O]) stream(m kwire.Message, version int16) (partStream[T], error) {
-	s, err := p.fields.Stream(m, version)
+func (p inside[T, O]) stream(m kwire.Message, version int16, limit int) (partStream[T], error) {
+	program, err := p.fields.program(m, version)
+	if err != nil {
+		return nil, err
+	}
+	s, err := p.fields.stream(program, m, limit)
 	return insideStream[T, O]{s, p}, err
 }
 
@@ -123,18 +136,17 @@ type insideStream[T, O any] struct {
 	part inside[T, O]
 }
 
-func (s insideStream[T, O]) read(piece []byte) ([]T, error) {
-	return s.part.readFields(func(yield func(O, error) bool) {
-		for o, err := range s.Next(piece) {
-			// The values can share memory with the field, and are used after the loop.
-			if field, _ := s.part.open(&o); field != nil {
-				*field = bytes.Clone(*field)
-			}
-			if !yield(o, err) {
-				return
-			}
+func (s insideStream[T, O]) appendValues(list []T, piece []byte) ([]T, error) {
+	for o, err := range s.Next(piece) {
+		if err != nil {
+			return list, err
 		}
-	})
+		if field, message := s.part.open(&o); field != nil {
+			message.Content = bytes.Clone(message.Content) // values may alias it, and outlive the loop
+			list = s.part.appendValues(list, message)
+		}
+	}
+	return list, nil
 }
 
 // partsIn returns the parts that a version of a message can have.

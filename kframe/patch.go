@@ -22,21 +22,27 @@ type edit struct {
 
 // A patch replaces some bytes of the frame.
 type patch struct {
-	from, to int // offsets in the frame
-	tag      int // number of the tagged field that the patch replaces or inserts, or notTag
-	start, n int // offset and size of the new bytes in edit.content
+	from, to int  // offsets in the frame
+	slot     slot // of the tagged field that the patch replaces or inserts, otherwise zero
+	start, n int  // offset and size of the new bytes in edit.content
 }
 
-// notTag is greater than all tags. At the same offset, a tagged field that is inserted
-// at the end of a struct comes before the first field of the next struct.
-const notTag = math.MaxInt
+// A slot identifies a tagged field among those that can start at the same offset.
+type slot struct {
+	depth int // cursor depth of its section, at least 1
+	tag   int
+}
 
 // grows returns how much longer the frame becomes.
 func (p patch) grows() int { return p.n - (p.to - p.from) }
 
-// compare orders patches. Several tagged fields can be inserted at the same offset.
+// compare orders patches. At the same offset, the tagged fields that end an inner struct
+// come first, then those of outer structs, and then an untagged field.
 func (p patch) compare(other patch) int {
-	return cmp.Or(cmp.Compare(p.from, other.from), cmp.Compare(p.tag, other.tag))
+	if p.from != other.from {
+		return cmp.Compare(p.from, other.from)
+	}
+	return cmp.Or(cmp.Compare(other.slot.depth, p.slot.depth), cmp.Compare(p.slot.tag, other.slot.tag))
 }
 
 // A cell is the position of a value in the frame, with its length. For a tagged field
@@ -87,9 +93,9 @@ func (e *edit) remove(p patch) int {
 	return e.put(p) - undone
 }
 
-// at returns the patch with the given offset and tag.
-func (e *edit) at(from, tag int) (p patch, found bool) {
-	i, found := slices.BinarySearchFunc(e.patches, patch{from: from, tag: tag}, patch.compare)
+// at returns the patch with the given offset and slot.
+func (e *edit) at(from int, s slot) (p patch, found bool) {
+	i, found := slices.BinarySearchFunc(e.patches, patch{from: from, slot: s}, patch.compare)
 	if found {
 		p = e.patches[i]
 	}
@@ -98,7 +104,7 @@ func (e *edit) at(from, tag int) (p patch, found bool) {
 
 // render appends b[from:to] with the changes in it.
 func (e *edit) render(dst, b []byte, from, to int) []byte {
-	i, _ := slices.BinarySearchFunc(e.patches, patch{from: from}, patch.compare)
+	i, _ := slices.BinarySearchFunc(e.patches, patch{from: from, slot: slot{depth: math.MaxInt}}, patch.compare)
 	for _, p := range e.patches[i:] {
 		if p.to > to {
 			break
@@ -128,6 +134,17 @@ func (e *edit) firstNeeded() int {
 		}
 	}
 	return first
+}
+
+// discard drops the patches within the first n bytes, and frees their content.
+func (e *edit) discard(n int) {
+	e.patches = slices.DeleteFunc(e.patches, func(p patch) bool { return p.to <= n })
+	var kept []byte
+	for i, p := range e.patches {
+		e.patches[i].start = len(kept)
+		kept = append(kept, e.content[p.start:p.start+p.n]...)
+	}
+	e.content = append(e.content[:0], kept...)
 }
 
 // rebase subtracts n from all offsets.

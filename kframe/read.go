@@ -58,7 +58,7 @@ func (s *Selection[T]) allOwn(p *program, f Frame, yield func(T, error) bool) bo
 				return false
 			}
 			continue
-		case more:
+		case needInput:
 			if w.expectsRows() {
 				err = w.short()
 			}
@@ -99,7 +99,7 @@ func (s *Selection[T]) First(f Frame) (value T, ok bool, err error) {
 	switch s.next(w) {
 	case found:
 		return w.rows[w.place].value, true, nil
-	case more:
+	case needInput:
 		if w.expectsRows() {
 			return value, false, w.short()
 		}

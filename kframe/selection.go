@@ -42,6 +42,8 @@ type Selection[T any] struct {
 	rules   []rule
 	filters []func(*T) bool // one for each rule, or nil
 	parts   []part[T]       // added by Inside
+	// maxBuffer is set by WithMaxBuffer; 0 means the default.
+	maxBuffer int
 
 	last     atomic.Pointer[program] // the program used last
 	programs atomic.Pointer[map[target]*program]
@@ -119,16 +121,13 @@ var entityKinds = map[kreflect.Entity]kreflect.Kind{
 // selects.
 func Join[T any](selections ...*Selection[T]) *Selection[T] {
 	columns, _ := columnsOf[T]() // each selection has checked T
-	var rules []rule
-	var filters []func(*T) bool
-	var parts []part[T]
+	joined := newSelection[T](columns, nil, nil)
 	for _, s := range selections {
-		rules = append(rules, s.rules...)
-		filters = append(filters, s.filters...)
-		parts = append(parts, s.parts...)
+		joined.rules = append(joined.rules, s.rules...)
+		joined.filters = append(joined.filters, s.filters...)
+		joined.parts = append(joined.parts, s.parts...)
+		joined.maxBuffer = tighter(joined.maxBuffer, s.maxBuffer)
 	}
-	joined := newSelection(columns, rules, filters)
-	joined.parts = parts
 	return joined
 }
 
@@ -152,6 +151,7 @@ func (s *Selection[T]) Where(match func(*T) bool) *Selection[T] {
 		}
 	}
 	selected := newSelection(s.columns, s.rules, filters)
+	selected.maxBuffer = s.maxBuffer
 	for _, p := range s.parts {
 		selected.parts = append(selected.parts, p.where(match))
 	}
@@ -194,6 +194,9 @@ func (s *Selection[T]) compile(m kwire.Message, t target) (*program, error) {
 			return nil, err
 		}
 		p.hasParts = len(s.partsIn(m, t.version)) > 0
+	}
+	if !facts.Info.Supports(t.version) {
+		return p, nil // peers choose the version, and must not be able to fill the cache
 	}
 	s.adding.Lock()
 	defer s.adding.Unlock()

@@ -1,92 +1,141 @@
 package kframe
 
 import (
+	"bytes"
 	"iter"
 	"slices"
 
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// A Stream reads the values of a frame that arrives in pieces. It only keeps the bytes
-// of values that are incomplete. Only one goroutine can use it at a time.
+// A Stream reads the values of a frame that arrives in pieces. It buffers only the
+// selected fields of incomplete values, each up to the limit of
+// [Selection.WithMaxBuffer], and takes linear time however the frame is split.
+// A Stream is not safe for concurrent use.
 type Stream[T any] struct {
 	selection *Selection[T]
-	walker    *walker[T]
-	pending   []byte // the end of the previous pieces
-	isDone    bool   // whether no more values can follow, except in parts
+	walker    *walker[T]   // nil once no more values can follow, except in parts
+	pending   bytes.Buffer // input that the walker has not consumed
 	parts     []partStream[T]
+	queue     []T   // values from parts that have not been yielded
+	err       error // to yield after the queue
 }
 
-// Stream returns a Stream for a frame. The first piece starts with the header, without
-// the size. The error is [kwire.ErrUnsupportedVersion].
+// Stream returns a Stream for one frame. The first piece starts at the header, after
+// the size prefix. The error wraps [kwire.ErrUnsupportedVersion] if m lacks the version.
 func (s *Selection[T]) Stream(m kwire.Message, version int16) (*Stream[T], error) {
 	p, err := s.program(m, version)
 	if err != nil {
 		return nil, err
 	}
-	stream := &Stream[T]{selection: s, walker: s.walker(p, nil), isDone: len(p.steps) == 0}
-	for _, p := range s.partsIn(m, version) {
-		part, err := p.stream(m, version)
+	return s.stream(p, m, s.bufferLimit())
+}
+
+func (s *Selection[T]) stream(p *program, m kwire.Message, limit int) (*Stream[T], error) {
+	stream := &Stream[T]{selection: s}
+	if len(p.steps) > 0 {
+		stream.walker = s.walker(p, nil)
+		stream.walker.maxField = limit
+	}
+	for _, part := range s.partsIn(m, p.version) {
+		inner, err := part.stream(m, p.version, limit)
 		if err != nil {
 			return nil, err
 		}
-		stream.parts = append(stream.parts, part)
+		stream.parts = append(stream.parts, inner)
 	}
 	return stream, nil
 }
 
-// Done reports whether no more values can follow. The remaining pieces of the frame are
-// then not needed.
+// Done reports whether no more values can follow, so the rest of the frame is not
+// needed.
 func (s *Stream[T]) Done() bool {
-	return s.isDone && !slices.ContainsFunc(s.parts, func(p partStream[T]) bool { return !p.Done() })
+	partsDone := !slices.ContainsFunc(s.parts, func(p partStream[T]) bool { return !p.Done() })
+	return s.walker == nil && partsDone && len(s.queue) == 0 && s.err == nil
 }
 
-// Next adds a piece of the frame and iterates over the values that are now complete. An
-// error comes last and means that the frame is invalid. A []byte in T is valid until the
-// loop body ends.
+// Next consumes a piece of the frame and iterates over the values that it completes.
+// If the loop stops early, the next call yields the remaining ones first. A []byte in T
+// is valid until the loop body ends.
+//
+// An error ends the stream. It means that the frame is malformed or exceeds the limit.
 func (s *Stream[T]) Next(piece []byte) iter.Seq2[T, error] {
-	return func(yield func(T, error) bool) {
-		if !s.isDone && !s.nextOwn(piece, yield) {
+	// Next must be inlinable, or every loop over it allocates.
+	return func(yield func(T, error) bool) { s.next(piece, yield) }
+}
+
+func (s *Stream[T]) next(piece []byte, yield func(T, error) bool) {
+	s.feedParts(piece)
+	if s.walker != nil && !s.nextOwn(piece, yield) {
+		return
+	}
+	for len(s.queue) > 0 {
+		value := s.queue[0]
+		s.queue = s.queue[1:]
+		if !yield(value, nil) {
 			return
 		}
-		for _, p := range s.parts {
-			if values, err := p.read(piece); !yieldAll(values, err, yield) {
-				return
-			}
+	}
+	if err := s.err; err != nil {
+		*s = Stream[T]{}
+		var none T
+		yield(none, err)
+	}
+}
+
+// feedParts queues the values that piece completes in the parts of the selection.
+func (s *Stream[T]) feedParts(piece []byte) {
+	for _, p := range s.parts {
+		if s.err == nil {
+			s.queue, s.err = p.appendValues(s.queue, piece)
 		}
 	}
 }
 
-// nextOwn is like Next without the parts of the selection. It returns false to stop the
-// iteration.
+// nextOwn is like Next without the parts of the selection. It returns false if yield
+// does.
 func (s *Stream[T]) nextOwn(piece []byte, yield func(T, error) bool) bool {
 	w := s.walker
 	w.b = piece
-	if len(s.pending) > 0 {
-		s.pending = append(s.pending, piece...)
-		w.b = s.pending
+	if s.pending.Len() > 0 {
+		s.pending.Write(piece)
+		w.b = s.pending.Bytes()
 	}
-	defer func() {
-		n := min(w.i, len(w.b))
-		w.keepRows()
-		s.pending = append(s.pending[:0], w.b[n:]...)
-		w.rebase(n)
-		w.b = nil
-	}()
+	defer s.saveInput()
 	for {
 		switch s.selection.next(w) {
 		case found:
-			if !yield(w.rows[w.place].value, nil) {
+			value := w.rows[w.place].value
+			w.releaseRow()
+			if !yield(value, nil) {
 				return false
 			}
 		case invalid:
-			s.isDone = true
-			var none T
-			yield(none, w.err)
-			return false
+			s.walker, s.queue, s.err = nil, nil, w.err
+			return true
 		default:
-			s.isDone = !w.expectsRows()
+			if !w.expectsRows() {
+				s.walker = nil
+			}
 			return true
 		}
 	}
+}
+
+// saveInput keeps what the walker still needs of its input.
+func (s *Stream[T]) saveInput() {
+	w := s.walker
+	if w == nil {
+		s.pending = bytes.Buffer{}
+		return
+	}
+	w.detachRows()
+	consumed := min(w.i, len(w.b))
+	if s.pending.Len() > 0 {
+		s.pending.Next(consumed)
+	} else {
+		s.pending.Write(w.b[consumed:])
+	}
+	w.rebase(consumed)
+	w.b = nil
 }

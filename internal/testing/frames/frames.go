@@ -183,7 +183,7 @@ func (f field) decoded(m kwire.Message, version int16) (list []any) {
 }
 
 // structs calls visit for each struct at the end of a path that the encoded message
-// contains.
+// contains or implies.
 func structs(v reflect.Value, path []*kreflect.Field, version int16, visit func(reflect.Value)) {
 	if len(path) == 0 {
 		visit(v)
@@ -200,7 +200,9 @@ func structs(v reflect.Value, path []*kreflect.Field, version int16, visit func(
 		}
 		return
 	}
-	if f.Tagged.Contains(version) && isDefault(v, f, inner) {
+	byDefault := defaults(v.Type()).FieldByName(f.GoName)
+	isImplied := byDefault.Kind() != reflect.Pointer || !byDefault.IsNil()
+	if f.Tagged.Contains(version) && !isImplied && isDefault(v, f, inner) {
 		return // encoders omit it
 	}
 	if inner.Kind() == reflect.Pointer {
