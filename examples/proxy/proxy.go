@@ -1,29 +1,24 @@
-// Package proxy is an example of a proxy between Kafka clients and brokers. The
-// topics of the clients have a common prefix on the brokers: the proxy adds the
-// prefix to topic names in requests, and removes it in responses. This works
-// for all APIs and versions. Only the regular expressions of consumers are not
-// changed.
+// Package proxy is an example of a proxy between Kafka clients and a cluster. It
+// replaces all broker addresses with its own, so that clients never connect to a
+// broker directly. It rewrites encoded messages, and decodes them only for the log.
 //
-// The proxy replaces the addresses of all brokers with its own, so that clients
-// never connect to a broker directly. It changes names and addresses in the encoded
-// messages. Only the log decodes them.
+// With a prefix, the proxy adds it to topic names in requests and removes it in
+// responses. Regular expressions in subscriptions are not rewritten. A request that
+// the proxy cannot read closes the connection. Without a prefix, it forwards vendor
+// APIs and versions that Kafka has removed.
+//
+// The prefix does not isolate clients from other topics. See docs/proxy.md for that.
 package proxy
 
 import (
-	"encoding/binary"
 	"errors"
 	"fmt"
-	"io"
-	"math"
 	"net"
-	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kframe"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -96,18 +91,6 @@ func (p *Proxy) accept(l net.Listener, broker string) {
 	}
 }
 
-// A session is the connection of one client.
-type session struct {
-	*Proxy
-	mu      sync.Mutex
-	pending map[int32]pendingRequest // requests without a response, by correlation id
-}
-
-type pendingRequest struct {
-	key     kafka.Key
-	version int16
-}
-
 func (p *Proxy) serve(client net.Conn, addr string) {
 	defer client.Close()
 	broker, err := net.Dial("tcp", addr)
@@ -116,138 +99,11 @@ func (p *Proxy) serve(client net.Conn, addr string) {
 		return
 	}
 	defer broker.Close()
-	s := &session{Proxy: p, pending: map[int32]pendingRequest{}}
+	s := &session{Proxy: p}
 	done := make(chan struct{}, 2)
 	go s.pump(client, broker, s.request, done)
 	go s.pump(broker, client, s.response, done)
 	<-done
-}
-
-// pump forwards frames until one side closes its connection, or until a frame cannot be
-// changed. The function change returns the new content of a frame.
-func (s *session) pump(from, to net.Conn, change func([]byte) ([]byte, error), done chan<- struct{}) {
-	defer func() { done <- struct{}{} }()
-	for {
-		content, err := kwire.ReadFrame(from, nil, maxFrame)
-		if err == nil {
-			content, err = change(content)
-		}
-		if err != nil {
-			if !errors.Is(err, io.EOF) && !errors.Is(err, net.ErrClosed) {
-				s.logError(err)
-			}
-			return
-		}
-		if err := kwire.WriteFrame(to, content); err != nil {
-			return
-		}
-	}
-}
-
-var acks = kframe.Must(kframe.Fields[int16]((*kafka.ProduceRequest)(nil), "Acks"))
-
-// request returns the content to send to the broker.
-func (s *session) request(content []byte) ([]byte, error) {
-	if len(content) < 8 {
-		return nil, io.ErrUnexpectedEOF
-	}
-	f, err := kapi.RequestFrame(content)
-	if err != nil {
-		return nil, err
-	}
-	key := kafka.Key(f.Message.Info().APIKey)
-	if key == kafka.KeyApiVersions && f.Version > f.Message.Info().Highest {
-		// The client is newer than this program. The broker rejects this version and
-		// responds in version 0, which every client and proxy can read.
-		f.Version = math.MaxInt16
-		binary.BigEndian.PutUint16(content[2:], uint16(f.Version))
-	}
-	if n, isProduce, err := acks.First(f); err != nil {
-		return nil, err
-	} else if !isProduce || n != 0 {
-		s.mu.Lock()
-		s.pending[int32(binary.BigEndian.Uint32(content[4:]))] = pendingRequest{key, f.Version}
-		s.mu.Unlock()
-	}
-	if f.Version == math.MaxInt16 {
-		return content, nil
-	}
-	if f.Content, err = replace(f, kapi.TopicNames(), func(name *string) { *name = s.toBroker(*name) }); err != nil {
-		return nil, err
-	}
-	s.log(f)
-	return f.Content, nil
-}
-
-// response returns the content to send to the client.
-func (s *session) response(content []byte) ([]byte, error) {
-	id, err := kwire.PeekResponse(content)
-	if err != nil {
-		return nil, err
-	}
-	s.mu.Lock()
-	req, found := s.pending[id]
-	delete(s.pending, id)
-	s.mu.Unlock()
-	if !found {
-		return nil, fmt.Errorf("response has unknown correlation id %d", id)
-	}
-	f, err := kapi.ResponseFrame(content, req.key, req.version)
-	if err != nil {
-		return nil, err
-	}
-	if f.Content, err = replace(f, kapi.TopicNames(), func(name *string) { *name = s.toClient(*name) }); err != nil {
-		return nil, err
-	}
-	var failed error
-	f.Content, err = replace(f, kapi.Brokers(), func(b *kapi.Broker) {
-		addr, err := s.Listen(net.JoinHostPort(b.Host, strconv.Itoa(int(b.Port))))
-		if err != nil {
-			failed = err
-			return
-		}
-		b.Host, b.Port = addr.IP.String(), int32(addr.Port)
-	})
-	if err = errors.Join(err, failed); err != nil {
-		return nil, err
-	}
-	if f.Content, err = limitVersions(f); err != nil {
-		return nil, err
-	}
-	s.log(f)
-	return f.Content, nil
-}
-
-// replace returns the content of a frame after a change.
-func replace[T any](f kframe.Frame, s *kframe.Selection[T], change func(*T)) ([]byte, error) {
-	front, rest, err := s.Replace(nil, f, change)
-	return join(front, rest), err
-}
-
-func join(front, rest []byte) []byte {
-	if len(front) == 0 {
-		return rest // nothing has changed
-	}
-	return slices.Concat(front, rest)
-}
-
-type api struct{ ApiKey, MinVersion, MaxVersion int16 }
-
-var apis = kframe.Must(kframe.Fields[api]((*kafka.ApiVersionsResponse)(nil), "ApiKeys"))
-
-// limitVersions removes the versions that this program does not know from an ApiVersions
-// response, because it could not change their messages.
-func limitVersions(f kframe.Frame) ([]byte, error) {
-	if _, isVersions := f.Message.(*kafka.ApiVersionsResponse); !isVersions {
-		return f.Content, nil
-	}
-	ours := kapi.Ours()
-	front, rest, err := apis.Filter(nil, f, func(a *api) bool {
-		r, found := ours[kafka.Key(a.ApiKey)]
-		a.MinVersion, a.MaxVersion = max(a.MinVersion, r.Lowest), min(a.MaxVersion, r.Highest)
-		return found && a.MinVersion <= a.MaxVersion
-	})
-	return join(front, rest), err
 }
 
 func (p *Proxy) toBroker(name string) string {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kgen-go/kgen/examples/fakebroker"
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/proxytest"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
@@ -62,7 +63,7 @@ func TestTooManyBrokers(t *testing.T) {
 // broker and the client receive.
 func exchange(t *testing.T, p *Proxy, req, resp kwire.Message, version int16) (toBroker kwire.Message, toClient []byte) {
 	t.Helper()
-	s := &session{Proxy: p, pending: map[int32]pendingRequest{}}
+	s := &session{Proxy: p}
 	frame, err := kafka.AppendRequest(nil, 7, "client", req, version)
 	if err != nil {
 		t.Fatal(err)
@@ -123,7 +124,7 @@ func TestUnchangedFrames(t *testing.T) {
 	if _, toClient := exchange(t, &Proxy{Prefix: "p-"}, kafka.NewHeartbeatRequest(), resp, 4); !bytes.Equal(toClient, frame[4:]) {
 		t.Errorf("the client gets %x, want %x", toClient, frame[4:])
 	}
-	s := &session{Proxy: &Proxy{}, pending: map[int32]pendingRequest{}}
+	s := &session{Proxy: &Proxy{}}
 	if _, err := s.request(frame[4:8]); err == nil {
 		t.Error("no error for an incomplete request")
 	}
@@ -164,9 +165,34 @@ func TestVersions(t *testing.T) {
 	if err != nil || version != 0 || resp.ErrorCode != kerror.UnsupportedVersion || len(resp.ApiKeys) == 0 {
 		t.Errorf("got version %d, %v, %+v", version, err, resp)
 	}
-	versions := &kafka.ApiVersionsResponse{ApiKeys: []kafka.ApiVersionsResponseApiVersion{{ApiKey: 3, MaxVersion: 99}, {ApiKey: 999}}}
-	_, toClient := exchange(t, p, kafka.NewApiVersionsRequest(), versions, 2)
-	if resp, _, err := kapi.DecodeApiVersions(toClient, 2); err != nil || len(resp.ApiKeys) != 1 || resp.ApiKeys[0].MaxVersion != new(kafka.MetadataRequest).Info().Highest {
-		t.Errorf("got %+v, %v", resp, err)
+}
+
+func TestAdvertisedVersions(t *testing.T) {
+	offered := &kafka.ApiVersionsResponse{ApiKeys: []kafka.ApiVersionsResponseApiVersion{
+		{ApiKey: 0, MaxVersion: 9}, {ApiKey: 1, MaxVersion: 12}, {ApiKey: 17, MaxVersion: 99}, {ApiKey: 10001, MaxVersion: 2},
+	}}
+	for prefix, want := range map[string]string{
+		"":   " 0:0-9 1:0-12 17:0-1 10001:0-2",
+		"p-": " 0:0-9 1:4-12 17:0-1",
+	} {
+		_, toClient := exchange(t, &Proxy{Prefix: prefix}, kafka.NewApiVersionsRequest(), offered, 2)
+		resp, _, err := kapi.DecodeApiVersions(toClient, 2)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := ""
+		for _, a := range resp.ApiKeys {
+			got += fmt.Sprintf(" %d:%d-%d", a.ApiKey, a.MinVersion, a.MaxVersion)
+		}
+		if got != want {
+			t.Errorf("prefix %q: got%s, want%s", prefix, got, want)
+		}
+	}
+}
+
+func TestForwarding(t *testing.T) {
+	for _, prefix := range []string{"", "p-"} {
+		p := &Proxy{Prefix: prefix}
+		proxytest.Forwarding(t, p.serve, prefix != "")
 	}
 }

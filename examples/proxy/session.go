@@ -1,0 +1,157 @@
+package proxy
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"net"
+	"sync"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kframe"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// A session is the connection of one client.
+type session struct {
+	*Proxy
+	// rawSASL is set after SaslHandshake v0, while SASL tokens are sent without a header.
+	rawSASL bool
+
+	mu      sync.Mutex
+	pending []call // in the order in which the broker responds
+}
+
+// A call is a request or a SASL token that awaits its response.
+type call struct {
+	key           kafka.Key
+	version       int16
+	correlationID int32
+	isOpaque      bool // the response is forwarded unread
+}
+
+// pump forwards the frames that rewrite returns, until it fails or a connection closes.
+func (s *session) pump(from, to net.Conn, rewrite func([]byte) ([]byte, error), done chan<- struct{}) {
+	defer func() { done <- struct{}{} }()
+	for {
+		content, err := kwire.ReadFrame(from, nil, maxFrame)
+		if err == nil {
+			content, err = rewrite(content)
+		}
+		if err != nil {
+			if !errors.Is(err, io.EOF) && !errors.Is(err, net.ErrClosed) {
+				s.logError(err)
+			}
+			return
+		}
+		if err := kwire.WriteFrame(to, content); err != nil {
+			return
+		}
+	}
+}
+
+// request returns the content to send to the broker.
+func (s *session) request(content []byte) ([]byte, error) {
+	if s.rawSASL && isToken(content) {
+		if !endsGSSAPI(content) {
+			s.push(call{isOpaque: true})
+		}
+		return content, nil
+	}
+	key, version, err := kwire.PeekRequest(content)
+	if err != nil || len(content) < 8 {
+		return nil, io.ErrUnexpectedEOF
+	}
+	c := call{key: kafka.Key(key), version: version, correlationID: int32(binary.BigEndian.Uint32(content[4:]))}
+	s.rawSASL = c.key == kafka.KeySaslHandshake && version == 0
+	if c.key == kafka.KeyApiVersions && version > known[c.key].Highest {
+		// Have the broker reject the version, so that the client retries with an older one.
+		binary.BigEndian.PutUint16(content[2:], math.MaxInt16)
+		s.push(c)
+		return content, nil
+	}
+	f, err := kapi.RequestFrame(content)
+	c.isOpaque = err != nil || version < f.Message.Info().Lowest
+	if c.isOpaque && s.Prefix != "" {
+		return nil, fmt.Errorf("cannot rewrite %v v%d: %w", c.key, version, cmp.Or(err, kwire.ErrUnsupportedVersion))
+	}
+	hasResponse, err := expectsResponse(c.key, f)
+	if err != nil {
+		return nil, err
+	}
+	if hasResponse {
+		s.push(c)
+	}
+	if c.isOpaque {
+		return content, nil
+	}
+	return s.rewriteRequest(f)
+}
+
+// isToken tells a raw SASL token from the first request after authentication. Where a
+// request has its version, a token has text or a large number. Brokers have no such
+// versions, so a client cannot disguise a request as a token.
+func isToken(content []byte) bool {
+	_, version, err := kwire.PeekRequest(content)
+	return err != nil || uint16(version) >= ' '
+}
+
+// endsGSSAPI reports whether token is a Kerberos wrap token, the only SASL token to
+// which brokers do not reply.
+func endsGSSAPI(token []byte) bool { return bytes.HasPrefix(token, []byte{5, 4}) }
+
+var acks = kframe.Must(kframe.Fields[int16]((*kafka.ProduceRequest)(nil), "Acks"))
+
+// expectsResponse reports false for a Produce request with acks=0.
+func expectsResponse(key kafka.Key, request kframe.Frame) (bool, error) {
+	if key != kafka.KeyProduce {
+		return true, nil
+	}
+	if request.Version < 3 { // not in the schemas; the body starts with acks
+		_, size, err := kafka.DecodeRequestHeader(request.Content)
+		return err == nil && !bytes.HasPrefix(request.Content[size:], []byte{0, 0}), err
+	}
+	n, _, err := acks.First(request)
+	return n != 0, err
+}
+
+// response returns the content to send to the client.
+func (s *session) response(content []byte) ([]byte, error) {
+	c, found := s.pop()
+	if c.isOpaque {
+		return content, nil
+	}
+	id, err := kwire.PeekResponse(content)
+	if err != nil {
+		return nil, err
+	}
+	if !found || id != c.correlationID {
+		return nil, fmt.Errorf("response has unexpected correlation ID %d", id)
+	}
+	f, err := kapi.ResponseFrame(content, c.key, c.version)
+	if err != nil {
+		return nil, err
+	}
+	return s.rewriteResponse(f)
+}
+
+func (s *session) push(c call) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.pending = append(s.pending, c)
+}
+
+func (s *session) pop() (c call, found bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if len(s.pending) == 0 {
+		return call{}, false
+	}
+	c, s.pending = s.pending[0], s.pending[1:]
+	return c, true
+}

@@ -1,0 +1,179 @@
+package main
+
+import (
+	"bytes"
+	"net"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/proxytest"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kreflect"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+func toBroker(m kwire.Message, version int16) ([]byte, error) {
+	return addPrefix(must(kapi.RequestFrame(must(kafka.AppendRequest(nil, 1, "c", m, version))[4:])), "red.")
+}
+
+// toClient replaces m with what tenant red receives.
+func toClient(m kwire.Message, version int16) {
+	content := must(kafka.AppendResponse(nil, 1, m, version))[4:]
+	content = must(removePrefix(must(kapi.ResponseFrame(content, kafka.Key(m.Info().APIKey), version)), "red."))
+	must(kafka.DecodeResponse(content, m, version))
+}
+
+func TestForwarding(t *testing.T) {
+	proxytest.Forwarding(t, func(c net.Conn, broker string) { serve(c, broker) }, false)
+	proxytest.Forwarding(t, func(c net.Conn, broker string) { serveTenant(c, broker, "red") }, true)
+}
+
+// harmless lists the string and UUID fields that may pass unchanged because they give no
+// access to a topic, group or transaction. An entry is Field, Parent.Field or API.Field.
+var harmless = strings.Fields(`
+	ClientSoftwareName ClientSoftwareVersion ClientId ClientHost ClusterId Host Rack RackId
+	Mechanism Mechanisms ErrorMessage BatchIndexErrorMessage Reason
+	MemberId GroupInstanceId InstanceId Leader ProtocolType ProtocolName ProtocolData ServerAssignor AssignorName
+	GroupState GroupType StatesFilter TypesFilter StateFilters UnknownStateFilters TransactionState
+	CommittedMetadata Metadata ConfigurationKeys Value Documentation
+	Configs.Name Synonyms.Name Protocols.Name Listeners.Name SupportedFeatures.Name FinalizedFeatures.Name
+	DescribeQuorum.TopicName DescribeQuorum.ReplicaDirectoryId ConsumerGroupDescribe.SubscribedTopicRegex
+	Metadata.TopicId ConsumerGroupHeartbeat.TopicId ConsumerGroupDescribe.TopicId
+	CreateTopics.TopicId DescribeTopicPartitions.TopicId
+`)
+
+// walk calls visit for each value of a version, with the name of the enclosing field. If
+// grow is set, it first adds an element to each array and allocates each struct.
+func walk(m kwire.Message, version int16, grow bool, visit func(parent string, f *kreflect.Field, v reflect.Value)) {
+	var fields func(parent string, s *kreflect.Struct, v reflect.Value)
+	fields = func(parent string, s *kreflect.Struct, v reflect.Value) {
+		if grow {
+			v.Addr().Interface().(interface{ SetDefaults() }).SetDefaults()
+		}
+		for _, f := range s.Fields {
+			if !f.Versions.Contains(version) {
+				continue
+			}
+			v := v.FieldByName(f.GoName)
+			if grow && f.Array {
+				v.Set(reflect.MakeSlice(v.Type(), 1, 1))
+			} else if grow && v.Kind() == reflect.Pointer {
+				v.Set(reflect.New(v.Type().Elem()))
+			}
+			if (f.Array && v.Len() == 0) || (v.Kind() == reflect.Pointer && v.IsNil()) {
+				continue
+			}
+			if f.Array {
+				v = v.Index(0)
+			}
+			if f.Struct != nil {
+				fields(f.GoName, f.Struct, reflect.Indirect(v))
+			} else {
+				visit(parent, f, v)
+			}
+		}
+	}
+	fields("", must(kreflect.Of(m)).Body, reflect.ValueOf(m).Elem())
+}
+
+// fill sets every string to name, and every resource type to that of topics.
+func fill(m kwire.Message, version int16, name string) kwire.Message {
+	walk(m, version, true, func(_ string, f *kreflect.Field, v reflect.Value) {
+		switch {
+		case v.Kind() == reflect.String:
+			v.SetString(name)
+		case f.Kind == kreflect.String:
+			v.Set(reflect.ValueOf(kwire.StringOf(name)))
+		case f.GoName == "ResourceType":
+			v.SetInt(2)
+		}
+	})
+	return m
+}
+
+// checkNames fails for each UUID, and each string other than want, unless it is harmless.
+func checkNames(t *testing.T, m kwire.Message, version int16, want string) {
+	api := kafka.Key(m.Info().APIKey).String()
+	walk(m, version, false, func(parent string, f *kreflect.Field, v reflect.Value) {
+		isName := f.Kind == kreflect.String || f.Kind == kreflect.UUID
+		isHarmless := slices.ContainsFunc(harmless, func(entry string) bool {
+			return entry == f.GoName || entry == api+"."+f.GoName || entry == parent+"."+f.GoName
+		})
+		if got := v.Interface(); isName && !isHarmless && got != want && got != kwire.StringOf(want) {
+			t.Errorf("%s v%d: %s.%s = %v, want %q", m.Info().Name, version, parent, f.GoName, got, want)
+		}
+	})
+}
+
+// Every version of every API is either rejected or has all its names rewritten.
+func TestTenantFailsClosed(t *testing.T) {
+	for key, versions := range kapi.Ours() {
+		for version := versions.Lowest; version <= versions.Highest; version++ {
+			for _, name := range []string{"blue.x", "", "__consumer_offsets"} {
+				content, err := toBroker(fill(must(kafka.NewRequest(key)), version, name), version)
+				if highest, found := allowed[key]; (err == nil) != (found && version <= highest) {
+					t.Errorf("%v v%d: got error %v", key, version, err)
+				}
+				if err != nil {
+					continue
+				}
+				_, req, err := kafka.DecodeRequest(content)
+				checkNames(t, must(req, err), version, "red."+name)
+
+				own := fill(must(kafka.NewResponse(key)), version, "red."+name)
+				toClient(own, version)
+				checkNames(t, own, version, name)
+				foreign := fill(must(kafka.NewResponse(key)), version, "white."+name)
+				toClient(foreign, version)
+				checkNames(t, foreign, version, "removed")
+			}
+		}
+	}
+}
+
+func TestTenantRejects(t *testing.T) {
+	const topic, broker, group = 2, 4, 32
+	for _, m := range []kwire.Message{
+		&kafka.DeleteAclsRequest{Filters: []kafka.DeleteAclsRequestFilter{{ResourceTypeFilter: topic}}},
+		&kafka.DeleteTopicsRequest{Topics: []kafka.DeleteTopicsRequestDeleteTopicState{{TopicId: kwire.UUID{7}}}},
+		&kafka.DeleteShareGroupStateRequest{GroupId: "g"},
+		&kafka.ListTransactionsRequest{TransactionalIdPattern: kwire.StringOf(".*")},
+		&kafka.DescribeConfigsRequest{Resources: []kafka.DescribeConfigsRequestResource{{ResourceType: broker}}},
+		&kafka.AlterConfigsRequest{Resources: []kafka.AlterConfigsRequestResource{{ResourceType: topic}, {ResourceType: group}}},
+		&kafka.IncrementalAlterConfigsRequest{Resources: []kafka.IncrementalAlterConfigsRequestAlterConfigsResource{{ResourceType: broker}}},
+	} {
+		if _, err := toBroker(m, m.Info().HighestStable()); err == nil {
+			t.Errorf("%v reaches the broker", kreflect.Log(m))
+		}
+	}
+}
+
+func TestTenantCursor(t *testing.T) {
+	type cursor = kafka.DescribeTopicPartitionsResponseCursor
+	for name, want := range map[string]*cursor{"blue.x": {}, "red.x": {TopicName: "x", PartitionIndex: 3}, "white.x": nil} {
+		resp := &kafka.DescribeTopicPartitionsResponse{NextCursor: &cursor{TopicName: name, PartitionIndex: 3}}
+		toClient(resp, 0)
+		if !reflect.DeepEqual(resp.NextCursor, want) {
+			t.Errorf("cursor at %s: got %+v, want %+v", name, resp.NextCursor, want)
+		}
+	}
+}
+
+func TestTenantDescribesQuorum(t *testing.T) {
+	content := must(toBroker(fill(&kafka.DescribeQuorumRequest{}, 2, "__cluster_metadata"), 2))
+	resp := &kafka.DescribeQuorumResponse{}
+	toClient(fill(resp, 2, "__cluster_metadata"), 2)
+	if bytes.Contains(content, []byte("red.")) || len(resp.Topics) != 1 {
+		t.Errorf("the broker gets %q and the client %+v", content, resp)
+	}
+}
