@@ -164,7 +164,8 @@ func (c *compiler) structure(s *kreflect.Struct) (steps []step) {
 		}
 		left[i] = 0
 		for _, src := range p.sources {
-			if src.depth == len(p.path) && !src.column.isIndex && slices.Contains(s.Fields, src.field) && src.field.Versions.Contains(c.version) {
+			isOwnValue := src.depth == len(p.path) && !src.column.isIndex
+			if isOwnValue && slices.Contains(s.Fields, src.field) && src.field.Versions.Contains(c.version) {
 				left[i]++
 			}
 		}
@@ -230,7 +231,7 @@ func (c *compiler) sourcesOf(f *kreflect.Field) (sources []*source) {
 			switch {
 			case s.column.isIndex:
 				continue
-			case s.depth < len(p.path) || p.array != nil && p.array != f:
+			case s.depth < len(p.path) || (p.array != nil && p.array != f):
 				s.state = around
 			case !f.Array && f.Tagged.Contains(c.version):
 				s.state = tagged
@@ -247,7 +248,8 @@ func (c *compiler) sourcesOf(f *kreflect.Field) (sources []*source) {
 func (c *compiler) setIndexes(f *kreflect.Field) {
 	for _, p := range c.places {
 		for _, s := range p.sources {
-			if s.column.isIndex && s.field == f && s.depth == len(c.path) && len(p.path) >= len(c.path) && slices.Equal(p.path[:len(c.path)], c.path) {
+			isOnPath := len(p.path) >= len(c.path) && slices.Equal(p.path[:len(c.path)], c.path)
+			if isOnPath && s.column.isIndex && s.field == f && s.depth == len(c.path) {
 				s.level = c.level
 			}
 		}
@@ -269,6 +271,9 @@ func (c *compiler) tag(f *kreflect.Field, sources []*source) tag {
 		c.zeros = nil
 		t.deflt = c.appendDefault(nil, f)
 		t.zeros = c.zeros
+		for _, at := range t.zeros {
+			t.deflt[at] = 0 // even if the default is -0.0
+		}
 	}
 	t.steps = c.in(2, func() []step { return c.field(f, sources) })
 	if f.Struct == nil && !f.Array {
@@ -285,7 +290,7 @@ func (c *compiler) canBeDefault(f *kreflect.Field) bool {
 	if n, isFloat := f.Default().(float64); isFloat && math.IsNaN(n) {
 		return false
 	}
-	if f.Array || f.Struct == nil || f.Nullable.Contains(c.version) && reflect.ValueOf(f.Default()).IsZero() {
+	if f.Array || f.Struct == nil || (f.Nullable.Contains(c.version) && reflect.ValueOf(f.Default()).IsZero()) {
 		return true
 	}
 	return !slices.ContainsFunc(f.Struct.Fields, func(inner *kreflect.Field) bool {
@@ -382,7 +387,6 @@ func (c *compiler) appendDefault(b []byte, f *kreflect.Field) []byte {
 	case f.Struct == nil:
 		content := defaultOf(f)
 		if n, isFloat := f.Default().(float64); isFloat && n == 0 {
-			content = make([]byte, 8) // even if the default is -0.0
 			c.zeros = append(c.zeros, len(b))
 		}
 		if s := c.value(f, nil); s.kind != fixed {

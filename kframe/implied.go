@@ -57,6 +57,7 @@ func (c *cursor) readImplied(l *level, i int) event {
 		}
 		if c.nested.next() == found {
 			c.place = c.nested.place
+			c.nullRecords()
 			return found
 		}
 		if c.edit != nil && !c.insertImplied(l, t, i) {
@@ -65,6 +66,16 @@ func (c *cursor) readImplied(l *level, i int) event {
 		c.nested = nil
 	}
 	return done
+}
+
+// nullRecords sets the records of an implied row to their default. That is null even if
+// the field is not nullable, which a stand-in cannot express.
+func (c *cursor) nullRecords() {
+	for _, s := range c.program.places[c.place].sources {
+		if s.state == untagged && s.field.Kind == kreflect.Records {
+			s.set(c.rows, nil)
+		}
+	}
 }
 
 // standInCursor returns a cursor that reads the stand-in of t into the rows of c.

@@ -43,7 +43,10 @@ func (c *Checker) change(b Body, f field, frame kframe.Frame, problem func(strin
 				}
 			})
 		})
-		if (err == nil) != (wantErr == nil) || err == nil && !bytes.Equal(got, want) {
+		if wantErr == nil && !f.facts.Versions.Contains(b.Version) {
+			want = frame.Content // Encode drops the change, but may spell out a tagged struct around it
+		}
+		if (err == nil) != (wantErr == nil) || (err == nil && !bytes.Equal(got, want)) {
 			problem("change %d: got %x, %v, want %x, %v", i, got, err, want, wantErr)
 		}
 		if i == 0 && err == nil {
