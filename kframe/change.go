@@ -5,21 +5,20 @@ import (
 	"unsafe"
 )
 
-// Replace calls change for each value and puts the result into the frame. The changed
-// frame consists of two parts:
+// Replace calls change for each value and returns the rewritten frame in two parts, which
+// [kwire.WriteFrame] accepts as they are:
 //
 //   - front is dst, followed by everything up to the last change
-//   - rest is the unchanged rest of the frame and shares its memory
+//   - rest is the remainder, and aliases f.Content
 //
-// Write both with [kwire.WriteFrame]. Everything else stays the same, byte for byte,
-// but Replace adjusts lengths and counts around the changes. After an error, front
-// and rest are nil.
+// Replace adjusts the lengths and counts that enclose a change and preserves all other
+// bytes. On error, front and rest are nil.
 //
-// The frame can be truncated after the last value. If more values can follow, the
-// error is [kwire.ErrShortBuffer]. If the version does not have a changed field, this
-// is an error, unless the schema marks the field as ignorable, as for Encode.
+// The frame may be truncated after the last value; if more values could follow, the error
+// wraps [kwire.ErrShortBuffer]. As with Encode, changing a field that the version lacks is
+// an error unless the field is ignorable.
 //
-// A []byte in T is a copy, which is valid until change returns.
+// A []byte in T is a copy that is valid until change returns.
 func (s *Selection[T]) Replace(dst []byte, f Frame, change func(*T)) (front, rest []byte, err error) {
 	return s.Filter(dst, f, func(value *T) bool {
 		change(value)

@@ -90,7 +90,7 @@ const (
 	uuid
 	text       // a string
 	nullString // a kwire.NullString
-	slice      // a []byte that shares memory with the frame
+	slice      // a []byte that aliases the frame
 )
 
 var nullStringType = reflect.TypeFor[kwire.NullString]()

@@ -23,27 +23,25 @@
 //
 //	frame.Content = append(front, rest...)
 //
-// [Fields] and [Entity] create a [Selection], which contains the functions to read and
-// change a [Frame]. [Join] combines several selections, and [Inside] looks into messages
+// [Fields] and [Entity] create a [Selection], whose methods read and
+// rewrite a [Frame]. [Join] combines several selections, and [Inside] looks into messages
 // in bytes fields.
 //
-// Frames do not have to be in memory: [Selection.Copy] changes a frame while it passes
-// it on, and a [Stream] reads one that arrives in pieces.
+// A frame need not fit in memory: [Selection.Copy] rewrites a frame while forwarding it,
+// and a [Stream] reads one that arrives in pieces. [Selection.WithMaxBuffer] bounds what
+// they buffer.
 //
-// Package kapi creates the frames of Kafka's requests and responses. It also has
-// selections for the addresses of brokers and the names of topics.
+// Package kapi builds a Frame for any Kafka request or response, and provides selections
+// for broker addresses and topic names.
 //
-// # Speed and checks
+// # Validation
 //
-// Kafka's structs do not contain their size. So kframe must skip everything before
-// the last selected field, but it does not look at the bytes after it. It only
-// checks the lengths of fields that it skips.
-//
-// A change leaves all other bytes as they are, including unknown tagged fields.
+// Kafka's structs have no size prefix, so kframe walks everything up to the last selected
+// field. It validates only the lengths of the fields that it skips, and never reads the
+// rest of the frame. A change preserves all other bytes, including unknown tagged fields.
 //
 // # Memory
 //
-// Strings are copies, as in decoded messages. If a string field has type []byte in
-// your type, it shares memory with the frame, and reading the frame allocates
-// nothing.
+// Strings are copied, as in decoded messages. To read without allocating, declare string
+// fields as []byte, which aliases the frame.
 package kframe

@@ -89,7 +89,7 @@ func TestElementsWithoutBytes(t *testing.T) {
 func TestReplaceTruncated(t *testing.T) {
 	f := response(t, metadata(), 12)
 	ids := kframe.Must(kframe.Fields[int32](f.Message, "Brokers.NodeId"))
-	end := bytes.Index(f.Content, []byte{0, 0, 0, 2}) + 4 // of the last node id
+	end := bytes.Index(f.Content, []byte{0, 0, 0, 2}) + 4 // of the last node ID
 	start := kframe.Frame{Message: f.Message, Version: f.Version, Content: f.Content[:end]}
 	next := func(id *int32) { *id += 10 }
 	front, rest, err := ids.Replace(nil, start, next)

@@ -177,7 +177,7 @@ func (c *cursor) changeField(s *source, row unsafe.Pointer) error {
 		if before, found := e.at(p.from, p.slot); found {
 			isThere = before.n > 0
 		}
-		isDefault := value < 0 && s.deflt == nil || value >= 0 && s.isDefault(b[value:])
+		isDefault := (value < 0 && s.deflt == nil) || (value >= 0 && s.isDefault(b[value:]))
 		if isDefault && !(e.hasFixedSize && isThere) {
 			b = b[:start]
 		} else {

@@ -143,7 +143,10 @@ func (r *rule) find(m *kreflect.Message, columns []column) (*place, error) {
 			}
 			s.field, s.depth = original.sources[i].field, len(p.path)
 		}
-		if k := slices.IndexFunc(p.sources, func(other *source) bool { return other.field == s.field && other.column.isIndex == s.column.isIndex }); k >= 0 {
+		isDuplicate := slices.ContainsFunc(p.sources, func(other *source) bool {
+			return other.field == s.field && other.column.isIndex == s.column.isIndex
+		})
+		if isDuplicate {
 			return nil, fmt.Errorf("two fields of T are for %s", s.field.GoName)
 		}
 		if err := s.setForm(r.isValue); err != nil {
@@ -172,7 +175,7 @@ func (s *source) find(p *place, structs []*kreflect.Struct, last *kreflect.Field
 		return fmt.Errorf("#%s is not an array in the path", c.name)
 	}
 	s.depth = len(p.path)
-	if isValue || p.array != nil && isNamed(last, c.name) {
+	if isValue || (p.array != nil && isNamed(last, c.name)) {
 		s.field = last
 		return nil
 	}
@@ -260,7 +263,7 @@ func entityPlaces(m *kreflect.Message, version int16, entity kreflect.Entity, co
 			} else if f.Entity != entity {
 				continue
 			}
-			if value.setForm(true) == nil { // an own schema may use the entity for another type
+			if value.setForm(true) == nil { // a custom schema may use the entity for another type
 				places = append(places, p)
 			}
 		}

@@ -19,7 +19,10 @@ func (s *Selection[T]) all(f Frame, yield func(T, error) bool) {
 		yield(none, err)
 		return
 	}
-	if len(p.steps) > 0 && !s.allOwn(p, f, yield) || !p.hasParts {
+	if len(p.steps) > 0 && !s.allOwn(p, f, yield) {
+		return
+	}
+	if !p.hasParts {
 		return
 	}
 	for _, part := range s.partsIn(f.Message, f.Version) {
@@ -78,7 +81,7 @@ func (s *Selection[T]) allOwn(p *program, f Frame, yield func(T, error) bool) bo
 // version is unknown.
 func (s *Selection[T]) First(f Frame) (value T, ok bool, err error) {
 	p, err := s.program(f.Message, f.Version)
-	if err != nil || len(p.steps) == 0 && !p.hasParts {
+	if err != nil || (len(p.steps) == 0 && !p.hasParts) {
 		return value, false, err
 	}
 	if p.hasParts {
@@ -130,7 +133,7 @@ func (p *program) directValue(b []byte) (content []byte, ok bool) {
 	return b[i : i+size : i+size], true
 }
 
-// A walker contains the memory to read a frame.
+// A walker is a cursor with its reusable buffers.
 type walker[T any] struct {
 	cursor
 	rows    []row[T]
@@ -152,7 +155,7 @@ func (s *Selection[T]) walker(p *program, content []byte) *walker[T] {
 	return w
 }
 
-// put keeps a walker for another frame. It releases what the walker refers to.
+// put returns a walker to the pool, without its references to the frame.
 func (s *Selection[T]) put(w *walker[T]) {
 	clear(w.rows)
 	w.changed = row[T]{}
@@ -168,7 +171,7 @@ func (s *Selection[T]) next(w *walker[T]) event {
 			return ev
 		}
 		r, p := &w.rows[w.place], w.program.places[w.place]
-		if r.isNull || p.isResource && r.resourceType != topicResource {
+		if r.isNull || (p.isResource && r.resourceType != topicResource) {
 			continue
 		}
 		for _, src := range p.indexes {

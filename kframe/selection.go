@@ -25,7 +25,7 @@ type Frame struct {
 }
 
 // A Selection selects fields of messages. It returns their values as values of
-// type T. Create it once and use it for all frames: goroutines can share it.
+// type T. Create it once and reuse it; it is safe for concurrent use.
 //
 // T is a struct with the selected fields, or the type of a single field:
 //
@@ -117,8 +117,7 @@ var entityKinds = map[kreflect.Entity]kreflect.Kind{
 	kreflect.BrokerID: kreflect.Int32, kreflect.ProducerID: kreflect.Int64, kreflect.TopicResource: kreflect.String,
 }
 
-// Join combines selections: the result selects everything that one of them
-// selects.
+// Join returns the union of the given selections.
 func Join[T any](selections ...*Selection[T]) *Selection[T] {
 	columns, _ := columnsOf[T]() // each selection has checked T
 	joined := newSelection[T](columns, nil, nil)
@@ -131,8 +130,8 @@ func Join[T any](selections ...*Selection[T]) *Selection[T] {
 	return joined
 }
 
-// Must returns s. It panics if err is not nil. Use it to initialize global
-// variables.
+// Must returns s, or panics if err is not nil. It simplifies the initialization of
+// package-level variables.
 func Must[T any](s *Selection[T], err error) *Selection[T] {
 	if err != nil {
 		panic("kframe: " + err.Error())

@@ -121,7 +121,7 @@ func (s *source) append(b []byte, row unsafe.Pointer, version int16) (encoded []
 		return b, 0, kwire.ErrNullNotAllowed
 	case isNull:
 		return appendLength(b, s.kind, 0, true), -1, nil
-	case len(value) > kwire.MaxLen || s.field.Kind == kreflect.String && len(value) > kwire.MaxStringLen:
+	case len(value) > kwire.MaxLen || (s.field.Kind == kreflect.String && len(value) > kwire.MaxStringLen):
 		return b, 0, kwire.ErrBadLength
 	}
 	b = appendLength(b, s.kind, len(value), false)

@@ -89,7 +89,7 @@ func fetchRaw(t *testing.T, client *kgo.Client) []byte {
 	wanted.Topic = topic
 	wanted.Partitions = append(wanted.Partitions, part)
 	request.Topics = append(request.Topics, wanted)
-	// By default, the client sends the newest version, which has topic ids
+	// By default, the client sends the newest version, which has topic IDs
 	// instead of names.
 	response, err := client.Broker(0).Request(deadline(t), &fetchAt12{request})
 	if err != nil {

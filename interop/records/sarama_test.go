@@ -55,7 +55,7 @@ func saramaFetcher(t testing.TB, src []byte) func() error {
 	topic.Topic = "t"
 	topic.Partitions = append(topic.Partitions, part)
 	response.Topics = append(response.Topics, topic)
-	frame := response.AppendTo(make([]byte, 8)) // after the size and the correlation id
+	frame := response.AppendTo(make([]byte, 8)) // after the size and the correlation ID
 	binary.BigEndian.PutUint32(frame, uint32(len(frame)-4))
 
 	broker := pipeBroker(t, func(conn net.Conn) {
@@ -68,7 +68,7 @@ func saramaFetcher(t testing.TB, src []byte) func() error {
 			if _, err := io.ReadFull(conn, request); err != nil {
 				return
 			}
-			copy(frame[4:8], request[4:8]) // the correlation id
+			copy(frame[4:8], request[4:8]) // the correlation ID
 			if _, err := conn.Write(frame); err != nil {
 				return
 			}

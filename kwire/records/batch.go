@@ -56,7 +56,7 @@ type Batch struct {
 	// BaseOffset is the offset of the first record. It does not change if
 	// compaction removes this record.
 	BaseOffset int64
-	// LeaderEpoch is the epoch of the leader that has appended the batch, or
+	// LeaderEpoch is the epoch of the leader that appended the batch, or
 	// NoLeaderEpoch if it comes from a producer.
 	LeaderEpoch int32
 	// Magic is the version of the format: 0, 1 or 2.
@@ -99,7 +99,7 @@ type Batch struct {
 // options are those of a [Reader], and nil means the defaults. StartOffset and
 // ControlRecords are ignored.
 //
-// b.Payload shares memory with src. Errors have type [*Error]. If the batch is
+// b.Payload aliases src. Errors have type [*Error]. If the batch is
 // incomplete, the error wraps [kwire.ErrShortBuffer].
 func ReadBatch(src []byte, o *Options) (b Batch, rest []byte, err error) {
 	return readFirst(src, location{}, o)
@@ -215,7 +215,7 @@ func (b *Batch) DeleteHorizon() (ms int64, ok bool) {
 // Records decodes the records in order. It decompresses them first if
 // necessary. The sequence ends after an error, which has type [*Error].
 //
-// The records share memory with b.Payload or, if the batch is compressed, with
+// The records alias b.Payload or, if the batch is compressed, with
 // a new buffer.
 func (b *Batch) Records() iter.Seq2[Record, error] {
 	return func(yield func(Record, error) bool) { b.each(math.MinInt64, yield) }

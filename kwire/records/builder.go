@@ -7,12 +7,11 @@ import (
 	"slices"
 )
 
-// DefaultMaxBytes is the default size limit for batches of a [Builder]. Brokers
-// do not accept larger batches by default.
+// DefaultMaxBytes is the default size limit for batches of a [Builder]. It matches
+// the default of message.max.bytes on brokers.
 const DefaultMaxBytes = 1<<20 + prefixSize
 
-// BuilderOptions are the options of a [Builder]. The zero value contains the
-// defaults.
+// BuilderOptions configure a [Builder]. The zero value selects the defaults.
 type BuilderOptions struct {
 	// BaseOffset is the base offset of the first batch. The next batch starts
 	// after the last offset of this one.
@@ -52,7 +51,7 @@ type Producer struct {
 // A Builder encodes record batches of magic 2, one after the other. It appends
 // each batch to a byte slice.
 //
-// A Builder must not be used by several goroutines at the same time.
+// A Builder is not safe for concurrent use.
 type Builder struct {
 	options    BuilderOptions
 	compressor compressor
@@ -201,8 +200,7 @@ func (b *Builder) append(rec *Record, offsetDelta int64) error {
 
 // Finish completes the batch and returns the slice that was passed to
 // NewBuilder or Reset, with the batch appended. The slice stays unchanged if
-// the batch has neither records nor a last offset. The Builder does not use it
-// any more.
+// the batch has neither records nor a last offset. The Builder does not retain it.
 //
 // The next batch goes into a new slice, unless you call [Builder.Reset] first.
 // Finish returns an error if the compression fails.

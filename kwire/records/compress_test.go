@@ -174,7 +174,7 @@ func TestLargeSizes(t *testing.T) {
 	}
 }
 
-func TestDamagedCompression(t *testing.T) {
+func TestCorruptCompression(t *testing.T) {
 	text := bytes.Repeat([]byte("some text, and then some more; "), 5000)
 	for _, codec := range codecs[1:] {
 		whole := compressed(t, codec, 0, text)
@@ -190,11 +190,11 @@ func TestDamagedCompression(t *testing.T) {
 	}
 }
 
-func TestDamagedSnappyStream(t *testing.T) {
+func TestCorruptSnappyStream(t *testing.T) {
 	const header = "\x82SNAPPY\x00\x00\x00\x00\x01\x00\x00\x00\x01"
 	for words, src := range map[string]string{
-		"stream header is cut off":                  header[:15],
-		"block length at byte 16 is cut off":        header + "\x00\x00\x00",
+		"stream header is truncated":                  header[:15],
+		"block length at byte 16 is truncated":        header + "\x00\x00\x00",
 		"block at byte 16 has length -1":            header + "\xff\xff\xff\xff",
 		"length 3, but 2 bytes are left":            header + "\x00\x00\x00\x03ab",
 		"block of 2 bytes cannot decompress to 100": header + "\x00\x00\x00\x02\x64\x00",
@@ -331,7 +331,7 @@ func TestSizeLimitError(t *testing.T) {
 	}
 }
 
-// The size is exact if all frames contain it. Damaged data ends the count,
+// The size is exact if all frames contain it. Corrupt data ends the count,
 // because decoding will report it.
 func TestZstdSize(t *testing.T) {
 	const (

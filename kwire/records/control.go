@@ -75,8 +75,8 @@ func ControlKey(t ControlType) []byte {
 type EndTxnMarker struct {
 	// Type is Commit or Abort.
 	Type ControlType
-	// CoordinatorEpoch is the epoch of the transaction coordinator that has
-	// written the marker.
+	// CoordinatorEpoch is the epoch of the transaction coordinator that
+	// wrote the marker.
 	CoordinatorEpoch int32
 }
 

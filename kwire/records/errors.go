@@ -7,9 +7,9 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// The reasons why an encoded batch is invalid. Use them with [errors.Is]. A batch
-// can also have the errors of a message: [kwire.ErrShortBuffer],
-// [kwire.ErrBadLength], [kwire.ErrBadVarint] and [kwire.ErrTrailingBytes].
+// Errors for malformed batches, to be tested with [errors.Is]. An [*Error] can also
+// wrap [kwire.ErrShortBuffer], [kwire.ErrBadLength], [kwire.ErrBadVarint] or
+// [kwire.ErrTrailingBytes].
 var (
 	// ErrChecksum means that the checksum in the header does not match the
 	// data.
@@ -24,7 +24,7 @@ var (
 	// ErrCodec means that the codec is unknown, or that the format version does
 	// not support it.
 	ErrCodec = errors.New("unsupported compression")
-	// ErrDecompress means that the compressed records are damaged.
+	// ErrDecompress means that the compressed records are corrupt.
 	ErrDecompress = errors.New("cannot decompress")
 	// ErrSizeLimit means that the decompressed records are larger than
 	// [Options.MaxDecompressedSize].
@@ -63,7 +63,7 @@ func (e *Error) Error() string {
 // Unwrap returns e.Err.
 func (e *Error) Unwrap() error { return e.Err }
 
-// The reasons why a [Builder] does not accept a record. They are not wrapped.
+// Errors that a [Builder] returns, unwrapped, when it rejects a record.
 var (
 	// ErrFull means that the batch has no space left for the record. Finish the
 	// batch and append the record to the next one.
@@ -75,7 +75,7 @@ var (
 	ErrOffset = errors.New("records: invalid offset for this batch")
 )
 
-// These errors are those of package kwire.
+// Aliases for errors of package kwire.
 //
 // Deprecated: use the names in package kwire.
 var (

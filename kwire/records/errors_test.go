@@ -58,10 +58,10 @@ func TestFaults(t *testing.T) {
 		// batches
 		{"magic", edit(16, "\x03"), ErrMagic, 16, "magic 3, base offset 0"},
 		{"negative magic", edit(16, "\xff"), ErrMagic, 16, "magic -1"},
-		{"magic of a cut-off batch", edit(16, "\x09")[:17], ErrMagic, 16, "magic 9"},
+		{"magic of a truncated batch", edit(16, "\x09")[:17], ErrMagic, 16, "magic 9"},
 		{"batch length 48", edit(8, "\x00\x00\x00\x30"), kwire.ErrBadLength, 8, "batch length is 48, want at least 49"},
 		{"batch length is -1", edit(8, "\xff\xff\xff\xff"), kwire.ErrBadLength, 8, "batch length is -1"},
-		{"negative length of a cut-off batch", edit(8, "\x80\x00\x00\x00")[:12], kwire.ErrBadLength, 8, "batch length is -2147483648"},
+		{"negative length of a truncated batch", edit(8, "\x80\x00\x00\x00")[:12], kwire.ErrBadLength, 8, "batch length is -2147483648"},
 		{"record count -1", seal(0, -1, nil), kwire.ErrBadLength, 57, "record count is -1"},
 		{"more records than bytes for them", seal(0, 2, good[61:]), kwire.ErrBadLength, 61, "record count is 2, but the records have length 7"},
 		{"extra byte after the last record", seal(0, 1, append(good[61:], 9)), kwire.ErrTrailingBytes, 68, "the records have length 8, but the last one ends at 7"},
@@ -72,14 +72,14 @@ func TestFaults(t *testing.T) {
 		{"record length 0", record("\x00\x00\x00\x00\x01\x01\x00"), kwire.ErrShortBuffer, 62, "the record is empty"},
 		{"record longer than the batch", record("\x0e\x00\x00\x00\x01\x01\x00"), kwire.ErrBadLength, 61, "record length is 7, want 0 to 6"},
 		{"record length of six bytes", record("\x80\x80\x80\x80\x80\x00\x00"), kwire.ErrBadVarint, 61, "record length has too many bits"},
-		{"header count cut off", record("\x0c\x00\x00\x00\x01\x01\x80"), kwire.ErrShortBuffer, 67, "header count is cut off"},
+		{"header count truncated", record("\x0c\x00\x00\x00\x01\x01\x80"), kwire.ErrShortBuffer, 67, "header count is truncated"},
 		{"timestamp of eleven bytes", record("\x18\x00\x80\x80\x80\x80\x80\x80\x80\x80\x80\x80\x00"), kwire.ErrBadVarint, 63, "timestamp delta"},
-		{"timestamp cut off", record("\x04\x00\x80\x00\x01\x01\x00"), kwire.ErrShortBuffer, 63, "timestamp delta is cut off"},
-		{"offset cut off", record("\x06\x00\x00\x80\x01\x01\x00"), kwire.ErrShortBuffer, 64, "offset delta is cut off"},
-		{"key length cut off", record("\x08\x00\x00\x00\x80\x01\x00"), kwire.ErrShortBuffer, 65, "key length is cut off"},
+		{"timestamp truncated", record("\x04\x00\x80\x00\x01\x01\x00"), kwire.ErrShortBuffer, 63, "timestamp delta is truncated"},
+		{"offset truncated", record("\x06\x00\x00\x80\x01\x01\x00"), kwire.ErrShortBuffer, 64, "offset delta is truncated"},
+		{"key length truncated", record("\x08\x00\x00\x00\x80\x01\x00"), kwire.ErrShortBuffer, 65, "key length is truncated"},
 		{"key length -2", record("\x0c\x00\x00\x00\x03\x01\x00"), kwire.ErrBadLength, 65, "key length is -2"},
 		{"key longer than the record", record("\x0c\x00\x00\x00\x06\x01\x00"), kwire.ErrBadLength, 65, "key length is 3, want 0 to 2"},
-		{"no value", record("\x08\x00\x00\x00\x01\x01\x00"), kwire.ErrShortBuffer, 66, "value length is cut off"},
+		{"no value", record("\x08\x00\x00\x00\x01\x01\x00"), kwire.ErrShortBuffer, 66, "value length is truncated"},
 		{"value length -3", record("\x0c\x00\x00\x00\x01\x05\x00"), kwire.ErrBadLength, 66, "value length is -3"},
 		{"header count -1", record("\x0c\x00\x00\x00\x01\x01\x01"), kwire.ErrBadLength, 67, "header count is -1"},
 		{"one header in one byte", record("\x0e\x00\x00\x00\x01\x01\x02\x00"), kwire.ErrBadLength, 67, "header count is 1, but the headers have length 1"},
@@ -92,7 +92,7 @@ func TestFaults(t *testing.T) {
 		{"message too short for magic 1", sealMessage(1, 0, ts+"\xff\xff\xff\xff\xff\xff\xff"), kwire.ErrBadLength, 8, "batch length is 21, want at least 22"},
 		{"key length -2 in magic 0", sealMessage(0, 0, "\xff\xff\xff\xfe\xff\xff\xff\xff"), kwire.ErrBadLength, 18, "key length is -2"},
 		{"key longer than the message", sealMessage(1, 0, ts+"\x00\x00\x00\x05\xff\xff\xff\xff"), kwire.ErrBadLength, 26, "key length is 5, want 0 to 4"},
-		{"value length cut off in a message", sealMessage(0, 0, "\x00\x00\x00\x02ab\x00\x00"), kwire.ErrShortBuffer, 24, "value length is cut off"},
+		{"value length truncated in a message", sealMessage(0, 0, "\x00\x00\x00\x02ab\x00\x00"), kwire.ErrShortBuffer, 24, "value length is truncated"},
 		{"value longer than the message", sealMessage(0, 0, "\xff\xff\xff\xff\x7f\xff\xff\xff"), kwire.ErrBadLength, 22, "value length is 2147483647, want 0 to 0"},
 		{"extra byte after the value", sealMessage(0, 0, "\xff\xff\xff\xff\xff\xff\xff\xff!"), kwire.ErrTrailingBytes, 26, "key and value have length 9, but the value ends at 8"},
 		{"zstd in magic 1", sealMessage(1, 4, ts+"\xff\xff\xff\xff\x00\x00\x00\x01z"), ErrCodec, 34, "zstd in magic 1"},
@@ -147,8 +147,8 @@ func TestFaultsInside(t *testing.T) {
 		return sealMessage(magic, 1, head+value)
 	}
 	plain0 := string(sealMessage(0, 0, "\xff\xff\xff\xff\xff\xff\xff\xff"))
-	damaged := []byte(plain0)
-	damaged[len(damaged)-1]--
+	corrupt := []byte(plain0)
+	corrupt[len(corrupt)-1]--
 	for _, c := range []struct {
 		name  string
 		src   []byte
@@ -161,9 +161,9 @@ func TestFaultsInside(t *testing.T) {
 		{"empty set", wrap(0, ""), kwire.ErrShortBuffer, 0, "compressed message is empty"},
 		{"magic 2", wrap(1, string(seal(0, 1, []byte("\x0c\x00\x00\x00\x01\x01\x00")))), ErrMagic, 16, "magic 2 inside a message of magic 1"},
 		{"unknown magic", wrap(0, plain0+strings.Repeat("\x08", 60)), ErrMagic, 42, "magic 8"},
-		{"cut-off message", wrap(0, plain0+plain0[:20]), kwire.ErrShortBuffer, 26, "20 bytes of a batch of 26"},
+		{"truncated message", wrap(0, plain0+plain0[:20]), kwire.ErrShortBuffer, 26, "20 bytes of a batch of 26"},
 		{"compressed twice", wrap(0, string(wrap(0, plain0))), ErrCodec, 17, "a compressed message contains another one"},
-		{"checksum", wrap(0, plain0+string(damaged)), ErrChecksum, 38, "base offset 5"},
+		{"checksum", wrap(0, plain0+string(corrupt)), ErrChecksum, 38, "base offset 5"},
 		{"key length -2", wrap(0, string(sealMessage(0, 0, "\xff\xff\xff\xfe\xff\xff\xff\xff"))), kwire.ErrBadLength, 18, "key length is -2"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

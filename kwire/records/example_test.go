@@ -54,10 +54,10 @@ func ExampleReader() {
 		n++
 	}
 	fmt.Println(n, "records, next offset", r.NextOffset())
-	fmt.Println("cut off:", r.Partial().Bytes, "bytes")
+	fmt.Println("truncated:", r.Partial().Bytes, "bytes")
 	// Output:
 	// 3 records, next offset 103
-	// cut off: 50 bytes
+	// truncated: 50 bytes
 }
 
 // With the isolation level read_committed, a fetch response still contains the

@@ -42,7 +42,7 @@ func TestCutEverywhere(t *testing.T) {
 // The checksum must detect each changed bit that it covers. Without the
 // checksum, there must be records or an error of type *Error, but never a
 // panic.
-func TestDamageEverywhere(t *testing.T) {
+func TestCorruptionEverywhere(t *testing.T) {
 	for _, v := range kafkaVectors(t) {
 		if len(v.Data) > 600 || len(v.Batches) > 1 {
 			continue
@@ -53,14 +53,14 @@ func TestDamageEverywhere(t *testing.T) {
 		}
 		for i := range v.Data {
 			for _, flip := range []byte{0x01, 0x80, 0xff} {
-				damaged := bytes.Clone(v.Data)
-				damaged[i] ^= flip
+				corrupt := bytes.Clone(v.Data)
+				corrupt[i] ^= flip
 				if i >= covered {
-					if _, err := collect(damaged, &Options{ControlRecords: true}); err == nil {
+					if _, err := collect(corrupt, &Options{ControlRecords: true}); err == nil {
 						t.Fatalf("%s: no error after byte %d was changed", v.Name, i)
 					}
 				}
-				checkHostile(t, damaged)
+				checkHostile(t, corrupt)
 			}
 		}
 	}

@@ -10,8 +10,8 @@ import (
 // starting with base, as a broker does when it appends them. It changes data in
 // place and returns the next free offset.
 //
-// SetOffsets returns an error of type [*Error] if a batch is damaged or
-// incomplete, or does not have magic 2. Then data stays unchanged.
+// SetOffsets returns an error of type [*Error] if a batch is corrupt or
+// truncated, or does not have magic 2. In that case data is not modified.
 func SetOffsets(data []byte, base int64) (next int64, err error) {
 	batches, err := setOffsets(data, base)
 	if err != nil {
@@ -50,8 +50,8 @@ func setOffsets(data []byte, base int64) ([]batchEnd, error) {
 // tests and in brokers that do not store data. The zero value is an empty log
 // that starts at offset 0.
 //
-// [Log.From] may be called by several goroutines at the same time, but not
-// during [Log.Append]. The batches that it returns never change.
+// Calls of [Log.From] may run concurrently with each other, but not with
+// [Log.Append]. The batches that From returns are never modified.
 type Log struct {
 	data    []byte
 	batches []batchEnd
@@ -94,7 +94,7 @@ func (l *Log) Append(data []byte) (base int64, err error) {
 // From returns the batches for a fetch request. The first one contains the
 // given offset. The size is limited to max bytes, but there is always at least
 // one batch, so that the reader makes progress. At the end of the log, the
-// result is empty. Do not change the result.
+// result is empty. The caller must not modify it.
 func (l *Log) From(offset int64, max int) []byte {
 	first := sort.Search(len(l.batches), func(i int) bool { return l.batches[i].next > offset })
 	if first == len(l.batches) {

@@ -59,9 +59,9 @@ func TestSetOffsets(t *testing.T) {
 		change func(b []byte) []byte
 		want   error
 	}{
-		"damaged":                   {func(b []byte) []byte { b[len(b)-1] ^= 1; return b }, records.ErrChecksum},
+		"corrupt":                   {func(b []byte) []byte { b[len(b)-1] ^= 1; return b }, records.ErrChecksum},
 		"only its first byte":       {func(b []byte) []byte { return b[:1] }, kwire.ErrShortBuffer},
-		"cut off":                   {func(b []byte) []byte { return b[:len(b)-1] }, kwire.ErrShortBuffer},
+		"truncated":                   {func(b []byte) []byte { return b[:len(b)-1] }, kwire.ErrShortBuffer},
 		"backwards":                 {func(b []byte) []byte { b[23] = 0xff; return sealed(b) }, kwire.ErrBadLength},
 		"more records than offsets": {func(b []byte) []byte { b[60]++; return sealed(b) }, kwire.ErrBadLength},
 		"magic 1":                   {func(b []byte) []byte { b[16] = 1; return b }, records.ErrMagic},
@@ -178,8 +178,8 @@ func TestScan(t *testing.T) {
 	}
 }
 
-// Scan must return the records before a damaged batch, and then one error.
-func TestScanDamaged(t *testing.T) {
+// Scan must return the records before a corrupt batch, and then one error.
+func TestScanCorrupt(t *testing.T) {
 	data := bytes.Join(batches(t, 1, 1), nil)
 	if _, err := records.SetOffsets(data, 0); err != nil {
 		t.Fatal(err)

@@ -88,7 +88,7 @@ func (b *Batch) keyAndValue() (key, value []byte, err error) {
 // null, and the position after the value.
 func messageBytes(src []byte, start int, at location, what string) ([]byte, int, error) {
 	if len(src)-start < 4 {
-		return nil, 0, at.errorf(start, kwire.ErrShortBuffer, "%s length is cut off", what)
+		return nil, 0, at.errorf(start, kwire.ErrShortBuffer, "%s length is truncated", what)
 	}
 	length, pos := int32(binary.BigEndian.Uint32(src[start:])), start+4
 	switch {

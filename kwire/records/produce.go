@@ -26,17 +26,17 @@ func CheckProduce(data []byte) (kerror.Code, error) {
 	case err != nil:
 		return kerror.CorruptMessage, err
 	case size == 0 || size > int64(len(data)):
-		return refuse("want one complete record batch")
+		return reject("want one complete record batch")
 	case data[posMagic] != 2:
-		return refuse("want magic 2, not %d", data[posMagic])
+		return reject("want magic 2, not %d", data[posMagic])
 	}
 	if next, err := batchSize(data[size:], location{batch: int(size), origin: int(size)}); err != nil {
 		return kerror.CorruptMessage, err
 	} else if next != 0 && next <= int64(len(data))-size {
-		return refuse("want only one record batch")
+		return reject("want only one record batch")
 	}
 	if offset := baseOffset(data); offset != 0 {
-		return refuse("want base offset 0, not %d", offset)
+		return reject("want base offset 0, not %d", offset)
 	}
 	if size > DefaultMaxBytes {
 		return kerror.MessageTooLarge, fmt.Errorf("records: batch of %d bytes, want at most %d", size, DefaultMaxBytes)
@@ -49,13 +49,13 @@ func CheckProduce(data []byte) (kerror.Code, error) {
 	case codec > Zstd:
 		return kerror.UnknownServerError, fmt.Errorf("records: %w: %v", ErrCodec, codec)
 	case b.Count == 0: // or the count is negative, which readBatch rejects
-		return refuse("want at least one record")
+		return reject("want at least one record")
 	case b.LastOffsetDelta != b.Count-1:
-		return refuse("last offset delta %d with %d records", b.LastOffsetDelta, b.Count)
+		return reject("last offset delta %d with %d records", b.LastOffsetDelta, b.Count)
 	case b.Attributes.IsControl():
-		return refuse("only brokers write control records")
+		return reject("only brokers write control records")
 	case b.ProducerID > NoProducerID && b.BaseSequence < 0:
-		return refuse("base sequence %d of producer %d", b.BaseSequence, b.ProducerID)
+		return reject("base sequence %d of producer %d", b.BaseSequence, b.ProducerID)
 	}
 	return b.checkProduced(time.Now().Add(maxFuture).UnixMilli())
 }
@@ -82,14 +82,14 @@ func (b *Batch) checkProduced(latest int64) (kerror.Code, error) {
 	}
 	switch err := checkDialect(codec, b.Payload); {
 	case errors.Is(err, errAfterEmptyBlock):
-		return refuse("%v: %w", codec, err)
+		return reject("%v: %w", codec, err)
 	case err != nil:
 		return kerror.UnknownServerError, fmt.Errorf("records: %w: %v: %w", ErrDecompress, codec, err)
 	}
 	return code, reason
 }
 
-// refuse returns the code for most kinds of invalid records.
-func refuse(format string, args ...any) (kerror.Code, error) {
+// reject returns the code for most kinds of invalid records.
+func reject(format string, args ...any) (kerror.Code, error) {
 	return kerror.InvalidRecord, fmt.Errorf("records: "+format, args...)
 }

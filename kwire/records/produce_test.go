@@ -36,8 +36,8 @@ func TestCheckProduce(t *testing.T) {
 	good := build(BuilderOptions{Codec: Zstd}, Record{Timestamp: now})
 	largest := build(BuilderOptions{}, Record{Timestamp: now, Value: make([]byte, 1<<20-100)})
 	largest = build(BuilderOptions{}, Record{Timestamp: now, Value: make([]byte, 1<<20-100+DefaultMaxBytes-len(largest))})
-	damaged := slices.Clone(good)
-	damaged[len(damaged)-1]++
+	corrupt := slices.Clone(good)
+	corrupt[len(corrupt)-1]++
 	messages, err := AppendMessages(nil, 1, None, 0, []Record{{Timestamp: now}})
 	if err != nil {
 		t.Fatal(err)
@@ -52,7 +52,7 @@ func TestCheckProduce(t *testing.T) {
 		{"idempotent", build(BuilderOptions{Producer: &Producer{ID: 1}}, Record{Timestamp: now}), kerror.None},
 		{"without a timestamp", build(BuilderOptions{}, Record{Timestamp: NoTimestamp}), kerror.None},
 		{"no data", nil, kerror.InvalidRecord},
-		{"cut off", good[:40], kerror.InvalidRecord},
+		{"truncated", good[:40], kerror.InvalidRecord},
 		{"two batches", slices.Concat(good, good), kerror.InvalidRecord},
 		{"magic 1", messages, kerror.InvalidRecord},
 		{"magic 3", append(make([]byte, 16), 3), kerror.CorruptMessage},
@@ -62,8 +62,8 @@ func TestCheckProduce(t *testing.T) {
 		{"gap between offsets", changed(func(b *Batch) { b.LastOffsetDelta = 2 }), kerror.InvalidRecord},
 		{"no records", changed(func(b *Batch) { b.Count, b.LastOffsetDelta, b.Payload = 0, -1, nil }), kerror.InvalidRecord},
 		{"no sequence", build(BuilderOptions{Producer: &Producer{ID: 1, BaseSequence: NoSequence}}, Record{Timestamp: now}), kerror.InvalidRecord},
-		{"record cut off", changed(func(b *Batch) { b.Payload = b.Payload[:10] }), kerror.InvalidRecord},
-		{"checksum", damaged, kerror.CorruptMessage},
+		{"record truncated", changed(func(b *Batch) { b.Payload = b.Payload[:10] }), kerror.InvalidRecord},
+		{"checksum", corrupt, kerror.CorruptMessage},
 		{"too large", build(BuilderOptions{MaxBytes: 2 << 20}, Record{Timestamp: now, Value: make([]byte, 1<<20)}), kerror.MessageTooLarge},
 		{"as large as possible", largest, kerror.None},
 		{"negative count", changed(func(b *Batch) { b.Count = -1 }), kerror.InvalidRecord},

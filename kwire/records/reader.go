@@ -10,11 +10,11 @@ import (
 // 128 MiB. By default, brokers accept batches of up to 1 MiB.
 const DefaultMaxDecompressedSize = 128 << 20
 
-// Options are the options for reading batches. The zero value and a nil pointer
+// Options configure how batches are read. The zero value and a nil pointer
 // mean the defaults.
 type Options struct {
 	// StartOffset is the first offset to read. Records with lower offsets are
-	// skipped. You need it because brokers send whole batches, so the first
+	// skipped. Brokers send whole batches, so the first
 	// batch may start earlier.
 	//
 	// With 0, no record is skipped, not even one with a negative offset. Such
@@ -71,7 +71,7 @@ func Iterate(src []byte, o *Options) iter.Seq2[Record, error] {
 
 // A Reader reads the batches in the records field of a fetch response. Each
 // call of [Reader.Batches] or [Reader.Records] starts at the beginning. A
-// Reader must not be used by several goroutines at the same time.
+// Reader is not safe for concurrent use.
 type Reader struct {
 	src        []byte
 	options    *Options
@@ -105,8 +105,8 @@ func (p Partial) String() string {
 }
 
 // NewReader returns a Reader for src, the records field of a partition in a
-// fetch response. If o is nil, it uses the defaults. Do not change src and o
-// while you use the Reader.
+// fetch response. If o is nil, it uses the defaults. Neither src nor o may be
+// modified while the Reader is in use.
 func NewReader(src []byte, o *Options) *Reader {
 	return &Reader{src: src, options: o, nextOffset: o.startOffset()}
 }
@@ -151,8 +151,8 @@ func (r *Reader) Records() iter.Seq2[Record, error] {
 		lowest := r.options.lowestOffset()
 		for r.advance(&b) {
 			// A compressed message of magic 0 or 1 can end after its own offset.
-			skip := b.LastOffset() < lowest && b.Count >= 0 ||
-				b.Attributes.IsControl() && !r.options.controlRecords()
+			isBeforeStart := b.LastOffset() < lowest && b.Count >= 0
+			skip := isBeforeStart || (b.Attributes.IsControl() && !r.options.controlRecords())
 			if !skip && !b.each(lowest, yield) {
 				return
 			}
@@ -178,14 +178,16 @@ func (r *Reader) done(last int64) { r.nextOffset = max(r.nextOffset, last+1) }
 func (r *Reader) advance(b *Batch) bool {
 	src, at := r.src[r.pos:], location{batch: r.pos, origin: r.pos}
 	var size int64
-	if size, r.err = batchSize(src, at); r.err != nil {
+	size, r.err = batchSize(src, at)
+	if r.err != nil {
 		return false
 	}
 	if size == 0 || size > int64(len(src)) {
 		r.partial = Partial{Bytes: len(src), Needs: size}
 		return false
 	}
-	if *b, r.err = readBatch(src[:size], at, r.options); r.err != nil {
+	*b, r.err = readBatch(src[:size], at, r.options)
+	if r.err != nil {
 		return false
 	}
 	r.pos += int(size)

@@ -191,7 +191,7 @@ func (p location) errorf(pos int, kind error, format string, args ...any) error 
 // value that the reader has returned instead of a position.
 func (p location) varintError(pos, code int, what string) error {
 	if code == varintShort {
-		return p.errorf(pos, kwire.ErrShortBuffer, "%s is cut off", what)
+		return p.errorf(pos, kwire.ErrShortBuffer, "%s is truncated", what)
 	}
 	return p.errorf(pos, kwire.ErrBadVarint, "%s has too many bits", what)
 }

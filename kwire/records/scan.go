@@ -18,7 +18,7 @@ import (
 // returns only an incomplete batch, the error wraps [kwire.ErrShortBuffer];
 // fetch must then ask the broker for more bytes.
 //
-// The records share memory with the data that fetch returns.
+// The records alias the data that fetch returns.
 func Scan(offset int64, fetch func(offset int64) ([]byte, error)) iter.Seq2[Record, error] {
 	return func(yield func(Record, error) bool) {
 		for from := offset; ; {

@@ -36,7 +36,8 @@ func newTrial(t *testing.T, script *framing.Script, index int) trial {
 	parts := script.Compress(codec, records)
 	payload := script.Corrupt(parts)
 	limit := []int{1 << 20, 1 << 20, len(records), len(records) / 2}[script.Choose(4)]
-	if limit < len(records) || !bytes.Equal(payload, slices.Concat(parts...)) {
+	mayBeS2 := Codec(codec) == Snappy // which can exceed the compression ratio of snappy
+	if mayBeS2 || limit < len(records) || !bytes.Equal(payload, slices.Concat(parts...)) {
 		records = nil
 	}
 	return trial{seal(Attributes(codec), 1, payload), limit, records}

@@ -29,7 +29,7 @@ func unsnappy(src []byte, limit int) ([]byte, error) {
 		return snappy.Decode(make([]byte, size), src)
 	}
 	if len(src) < snappyHeaderSize {
-		return nil, errors.New("stream header is cut off")
+		return nil, errors.New("stream header is truncated")
 	}
 	// Each block starts with its decompressed size. Add them up first, so that all
 	// blocks can be decompressed into one buffer. A record can span two blocks.
@@ -64,7 +64,7 @@ func unsnappy(src []byte, limit int) ([]byte, error) {
 // next one.
 func snappyBlock(src []byte, pos int) (block []byte, next int, err error) {
 	if len(src)-pos < 4 {
-		return nil, 0, fmt.Errorf("block length at byte %d is cut off", pos)
+		return nil, 0, fmt.Errorf("block length at byte %d is truncated", pos)
 	}
 	length := int32(binary.BigEndian.Uint32(src[pos:]))
 	start := pos + 4

@@ -9,7 +9,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// SetOffsets must refuse a batch that is cut off anywhere, and leave the data unchanged.
+// SetOffsets must reject a batch that is truncated anywhere, and leave the data unchanged.
 func TestSetOffsetsTruncated(t *testing.T) {
 	batch, err := Build(nil, Record{Value: []byte("v")})
 	if err != nil {

@@ -5,7 +5,7 @@ package records
 // message set in a compressed message, or the Payload of a message that is not
 // compressed.
 //
-// The result shares memory with Payload if the batch is not compressed.
+// The result aliases Payload if the batch is not compressed.
 // Uncompressed does not check the records. Errors have type [*Error].
 func (b *Batch) Uncompressed() ([]byte, error) {
 	compressed := b.Payload

@@ -84,9 +84,9 @@ func TestUncompressed(t *testing.T) {
 	if got, err := emptied.Uncompressed(); !errors.Is(err, records.ErrDecompress) {
 		t.Errorf("batch with count 0 but with data: got %x, %v", got, err)
 	}
-	damaged := batch(records.Gzip)
-	damaged.Payload = damaged.Payload[:10]
-	if _, err := damaged.Uncompressed(); !errors.Is(err, records.ErrDecompress) {
+	corrupt := batch(records.Gzip)
+	corrupt.Payload = corrupt.Payload[:10]
+	if _, err := corrupt.Uncompressed(); !errors.Is(err, records.ErrDecompress) {
 		t.Errorf("incomplete gzip data: got error %v, want ErrDecompress", err)
 	}
 }

@@ -69,8 +69,8 @@ func decodeZstd(src, dst []byte) ([]byte, error) {
 // limit. exact reports whether all frames contain their size. It returns an
 // error if a frame claims to be larger than its blocks can be.
 //
-// For damaged frames, it returns the size of the valid part, because
-// decompressing them will report the damage. The size has 64 bits because 48
+// For corrupt frames, it returns the size of the valid part, because
+// decompressing them will report the error. The size has 64 bits because 48
 // KiB of blocks can contain 2 GiB.
 func zstdSize(src []byte) (size int64, exact bool, err error) {
 	exact = true

@@ -49,7 +49,7 @@ var decoders = []decoder{
 		func(b []byte) error { return kafka.NewListConfigResourcesResponse().Decode(b, 0) }, 0,
 	},
 	{
-		"`DecodeWith`, `kwire.Lenient`", "unknown tagged fields in falling order",
+		"`DecodeWith`, `kwire.Lenient`", "unknown tagged fields in descending order",
 		func(testing.TB) []byte {
 			const n = megabyte / 4
 			b := binary.AppendUvarint([]byte{1, 1}, n) // two empty strings before them
@@ -61,7 +61,7 @@ var decoders = []decoder{
 		func(b []byte) error { return kafka.NewApiVersionsRequest().DecodeWith(b, 3, kwire.Lenient) }, 0,
 	},
 	{
-		"`kapi.Server`", "a request for small items, each of which gets an answer",
+		"`kapi.Server`", "a request for small items, each of which gets a result",
 		func(t testing.TB) []byte {
 			req := &kafka.StreamsGroupDescribeRequest{GroupIds: make([]string, megabyte/16)}
 			frame, err := kafka.AppendRequest(nil, 0, "", req, 0)
@@ -76,7 +76,7 @@ var decoders = []decoder{
 		}, 0,
 	},
 	{
-		"`kwire.ReadFrame`", "a frame of 2 GiB that ends early",
+		"`kwire.ReadFrame`", "a truncated frame of 2 GiB",
 		func(testing.TB) []byte {
 			return append(binary.BigEndian.AppendUint32(nil, math.MaxInt32), make([]byte, megabyte)...)
 		},
@@ -84,6 +84,16 @@ var decoders = []decoder{
 			_, err := kwire.ReadFrame(bytes.NewReader(b), nil, math.MaxInt32)
 			return unless(errors.Is(err, io.ErrUnexpectedEOF), err)
 		}, 0,
+	},
+	{
+		"`kframe.Stream`", "a subscription to empty topic names",
+		func(t testing.TB) []byte { return emptySubscribed(t, megabyte/4) },
+		func(b []byte) error { return stream(kapi.TopicNames(), b, 1460) }, 0,
+	},
+	{
+		"`kframe`, `Replace` and `Copy`", "empty topic names, all rewritten",
+		func(t testing.TB) []byte { return emptyTopics(t, megabyte/4) },
+		func(b []byte) error { return copying(kapi.TopicNames(), rename)(b, 1460) }, 0,
 	},
 	{
 		"`records.Iterate`", "a record of empty headers",
@@ -102,7 +112,7 @@ var decoders = []decoder{
 		func(b []byte) error { return kreflect.ParseJSON(kafka.NewFindCoordinatorResponse(), b, 0) }, 0,
 	},
 	{
-		"`kgen decode`, pastes", "a dump with one byte a line",
+		"`kgen decode`, pastes", "a dump with one byte per line",
 		func(testing.TB) []byte {
 			var dump []byte
 			for at := range 1 << 16 {
@@ -116,7 +126,7 @@ var decoders = []decoder{
 		}, 0,
 	},
 	{
-		"`kgen`, schemas", "fields of which each is a mistake",
+		"`kgen`, schemas", "an error in every field",
 		text(`{"name": "A", "type": "data", "validVersions": "0", "flexibleVersions": "0+", "fields": [`, "{},", "{}]}"),
 		func(b []byte) error {
 			file, findings := schema.Parse("A.json", "A.json", b)

@@ -110,8 +110,8 @@ var passes = []struct {
 	{"Stream/names", emptyTopics, streaming(kapi.TopicNames()), 0},
 	{"Stream/embedded", emptySubscribed, streaming(kapi.TopicNames()), 50},
 	{"Copy/records", twoPartitions, copying(produced, func(*[]byte) {}), 3},
-	{"Copy/names", emptyTopics, copying(kapi.TopicNames(), rename), 200},
-	{"Copy/embedded", emptySubscribed, copying(kapi.TopicNames(), rename), 200},
+	{"Copy/names", emptyTopics, copying(kapi.TopicNames(), rename), 150},
+	{"Copy/embedded", emptySubscribed, copying(kapi.TopicNames(), rename), 150},
 }
 
 // kframe allocates in proportion to the frame, however the frame is split.
