@@ -61,7 +61,7 @@ func TestSetOffsets(t *testing.T) {
 	}{
 		"corrupt":                   {func(b []byte) []byte { b[len(b)-1] ^= 1; return b }, records.ErrChecksum},
 		"only its first byte":       {func(b []byte) []byte { return b[:1] }, kwire.ErrShortBuffer},
-		"truncated":                   {func(b []byte) []byte { return b[:len(b)-1] }, kwire.ErrShortBuffer},
+		"truncated":                 {func(b []byte) []byte { return b[:len(b)-1] }, kwire.ErrShortBuffer},
 		"backwards":                 {func(b []byte) []byte { b[23] = 0xff; return sealed(b) }, kwire.ErrBadLength},
 		"more records than offsets": {func(b []byte) []byte { b[60]++; return sealed(b) }, kwire.ErrBadLength},
 		"magic 1":                   {func(b []byte) []byte { b[16] = 1; return b }, records.ErrMagic},

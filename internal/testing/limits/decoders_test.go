@@ -10,6 +10,7 @@ import (
 	"io"
 	"math"
 	"math/bits"
+	"runtime"
 	"strconv"
 	"strings"
 	"testing"
@@ -91,8 +92,8 @@ var decoders = []decoder{
 		func(b []byte) error { return stream(kapi.TopicNames(), b, 1460) }, 0,
 	},
 	{
-		"`kframe`, `Replace` and `Copy`", "empty topic names, all rewritten",
-		func(t testing.TB) []byte { return emptyTopics(t, megabyte/4) },
+		"`kframe`, `Replace` and `Copy`", "a subscription to empty topic names, all rewritten",
+		func(t testing.TB) []byte { return emptySubscribed(t, megabyte/4) },
 		func(b []byte) error { return copying(kapi.TopicNames(), rename)(b, 1460) }, 0,
 	},
 	{
@@ -194,6 +195,8 @@ func TestMemory(t *testing.T) {
 			t.Errorf("%s: %v", d.name, err)
 		}
 		b := d.input(t)
+		runtime.GC()
+		runtime.GC() // the second collection empties the pools, which is the worst case
 		allocated := float64(alloc.Bytes(func() { err = d.decode(b) })) / float64(max(len(b), d.decompressed))
 		if err != nil {
 			t.Errorf("%s: %v", d.name, err)

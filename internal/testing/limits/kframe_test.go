@@ -35,13 +35,13 @@ func twoPartitions(t testing.TB, size int) []byte {
 	}}})
 }
 
-// emptySubscribed returns a JoinGroup request with two subscriptions to empty names.
+// emptySubscribed returns a JoinGroup request with a subscription to empty names.
 func emptySubscribed(t testing.TB, size int) []byte {
-	data, err := kapi.AppendVersioned(nil, &kafka.ConsumerProtocolSubscription{Topics: make([]string, size/4)}, 0)
+	data, err := kapi.AppendVersioned(nil, &kafka.ConsumerProtocolSubscription{Topics: make([]string, size/2)}, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
-	protocols := []kafka.JoinGroupRequestProtocol{{Metadata: data}, {Metadata: data}}
+	protocols := []kafka.JoinGroupRequestProtocol{{Metadata: data}}
 	return requestFrame(t, &kafka.JoinGroupRequest{ProtocolType: "consumer", Protocols: protocols})
 }
 
@@ -108,10 +108,10 @@ var passes = []struct {
 }{
 	{"Stream/records", twoPartitions, streaming(produced), 3},
 	{"Stream/names", emptyTopics, streaming(kapi.TopicNames()), 0},
-	{"Stream/embedded", emptySubscribed, streaming(kapi.TopicNames()), 50},
+	{"Stream/embedded", emptySubscribed, streaming(kapi.TopicNames()), 55},
 	{"Copy/records", twoPartitions, copying(produced, func(*[]byte) {}), 3},
 	{"Copy/names", emptyTopics, copying(kapi.TopicNames(), rename), 150},
-	{"Copy/embedded", emptySubscribed, copying(kapi.TopicNames(), rename), 150},
+	{"Copy/embedded", emptySubscribed, copying(kapi.TopicNames(), rename), 210},
 }
 
 // kframe allocates in proportion to the frame, however the frame is split.
