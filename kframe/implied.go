@@ -57,7 +57,7 @@ func (c *cursor) readImplied(l *level, i int) event {
 		}
 		if c.nested.next() == found {
 			c.place = c.nested.place
-			c.nullRecords()
+			c.setImpliedDefaults()
 			return found
 		}
 		if c.edit != nil && !c.insertImplied(l, t, i) {
@@ -68,12 +68,12 @@ func (c *cursor) readImplied(l *level, i int) event {
 	return done
 }
 
-// nullRecords sets the records of an implied row to their default. That is null even if
-// the field is not nullable, which a stand-in cannot express.
-func (c *cursor) nullRecords() {
+// setImpliedDefaults gives an implied row its exact defaults. That of a []byte can be nil
+// even if the field is not nullable, which a stand-in cannot express.
+func (c *cursor) setImpliedDefaults() {
 	for _, s := range c.program.places[c.place].sources {
-		if s.state == untagged && s.field.Kind == kreflect.Records {
-			s.set(c.rows, nil)
+		if s.state == untagged {
+			s.set(c.rows, defaultOf(s.field))
 		}
 	}
 }
