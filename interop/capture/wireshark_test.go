@@ -177,7 +177,7 @@ func kgenMessages(t *testing.T, out string, byDissector []map[string]string) []m
 			}
 			m := map[string]string{"message": fmt.Sprintf("%s v%d #%v", p.Message, p.Version, p.Header["correlationId"])}
 			if id, found := p.Header["clientId"]; found {
-				m["client ID"] = fmt.Sprint(id)
+				m["client id"] = fmt.Sprint(id)
 			}
 			f.flatten(m, "", p.Body)
 			messages = append(messages, m)
