@@ -56,11 +56,7 @@ func (opts *docsOptions) Complete(args []string) error {
 }
 
 func (opts *docsOptions) Run(std base.Stdio) error {
-	dir, err := sandbox.Current().Redirect(opts.out)
-	if err != nil {
-		return err
-	}
-	if err := checkSiteDir(dir); err != nil {
+	if err := checkSiteDir(opts.out); err != nil {
 		return err
 	}
 	catalog, err := LoadCatalog(opts.schemas, std)
@@ -77,15 +73,24 @@ func (opts *docsOptions) Run(std base.Stdio) error {
 	if err != nil {
 		return err
 	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return err
-	}
 	for _, file := range files {
-		if err := os.WriteFile(filepath.Join(dir, file.Name), file.Content, 0o644); err != nil {
+		if err := writeSiteFile(opts.out, file); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// writeSiteFile writes file to dir, or to the sandbox during a check.
+func writeSiteFile(dir string, file site.File) error {
+	path, err := sandbox.Current().Redirect(filepath.Join(dir, file.Name))
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+		return err
+	}
+	return os.WriteFile(path, file.Content, 0o644)
 }
 
 // checkSiteDir returns an error if dir has an index.html that kgen did not generate.
