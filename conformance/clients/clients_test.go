@@ -81,6 +81,7 @@ offsets.topic.replication.factor=3
 quota.window.num=2
 controller.quota.window.num=2
 rsm.config.delay=1500
+max.request.partition.size.limit=2
 `
 
 func TestCluster(t *testing.T) {
@@ -100,6 +101,9 @@ func TestCluster(t *testing.T) {
 	t.Run("groups", func(t *testing.T) { testGroups(t, c, java) })
 	t.Run("configs", func(t *testing.T) { testConfigs(t, c, java) })
 	t.Run("log directories", func(t *testing.T) { testLogDirs(t, c, java) })
+	createSpreadTopics(t, c)
+	t.Run("split by leader", func(t *testing.T) { testSplitByLeader(t, c, java, 0) })
+	t.Run("pages", func(t *testing.T) { testPages(t, c, java) })
 	t.Run("remote storage", func(t *testing.T) { testRemoteStorage(t, c, java) })
 	t.Run("quotas", func(t *testing.T) { testQuotas(t, c, java) })
 	t.Run("transactions", func(t *testing.T) { testTransactions(t, addr, java) })
@@ -204,11 +208,7 @@ func testRemoteStorage(t *testing.T, c *kapi.Cluster, java func(string) string) 
 	fill(t, c, "tiered", count, 400_000)
 	err := cluster.Within(func() error { // until the broker has deleted local segments
 		const earliestLocal = -4
-		leader, err := c.Broker(t.Context(), leaderOf(t, c, "tiered"))
-		if err != nil {
-			return err
-		}
-		resp, err := kapi.Call(leader, &kafka.ListOffsetsRequest{ReplicaId: -1, Topics: []kafka.ListOffsetsRequestTopic{{
+		resp, err := kapi.Ask(t.Context(), c, &kafka.ListOffsetsRequest{ReplicaId: -1, Topics: []kafka.ListOffsetsRequestTopic{{
 			Name: "tiered", Partitions: []kafka.ListOffsetsRequestPartition{{CurrentLeaderEpoch: -1, Timestamp: earliestLocal}},
 		}}})
 		if err == nil && resp.Topics[0].Partitions[0].Offset <= 0 {

@@ -161,7 +161,9 @@ func testStoppedBroker(t *testing.T, c *kapi.Cluster, brokers *cluster.Cluster, 
 		t.Errorf("groups: %v", err)
 	}
 	found, err := read(t, c, "kept")
-	same(t, java, "bootstrap.servers="+relays[leader%3].addr+" read kept 2", found, err)
+	viaSurvivor := func(command string) string { return java("bootstrap.servers=" + relays[leader%3].addr + " " + command) }
+	same(t, viaSurvivor, "read kept 2", found, err)
+	testSplitByLeader(t, c, viaSurvivor, 1)
 }
 
 // A new member of a group waits for the others, up to their rebalance timeout. This

@@ -39,6 +39,7 @@ ssl.keystore.location=%s
 connections.max.reauth.ms=3000
 connections.max.idle.ms=2000
 authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+delegation.token.secret.key=test
 super.users=User:ANONYMOUS
 sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256,SCRAM-SHA-512,OAUTHBEARER
 listener.name.plaintext.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required user_alice="secret";
@@ -127,8 +128,45 @@ func testIdle(t *testing.T, config kapi.Config) {
 	if _, err := c.Metadata(t.Context()); err != nil {
 		t.Errorf("after a pause: %v", err)
 	}
+	if _, err := c.Any(t.Context()); err != nil {
+		t.Error(err)
+	}
 	if _, err := conn.Write(nil); !errors.Is(err, net.ErrClosed) {
 		t.Errorf("the broker has not closed the idle connection (error %v)", err)
+	}
+}
+
+// testDelegationToken creates a token and authenticates with it.
+func testDelegationToken(t *testing.T, config kapi.Config) {
+	t.Helper()
+	c, err := config.Connect(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	created, err := kapi.Ask(t.Context(), c, &kafka.CreateDelegationTokenRequest{MaxLifetimeMs: -1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	config.SASL = kapi.SASL{
+		Mechanism: "SCRAM-SHA-256", User: created.TokenId, Password: base64.StdEncoding.EncodeToString(created.Hmac),
+		Extensions: map[string]string{"tokenauth": "true"},
+	}
+	authenticate := func() error {
+		conn, err := config.Open(t.Context(), config.Addrs[0])
+		if err != nil {
+			return err
+		}
+		defer conn.Close()
+		_, err = kapi.Call(conn, kafka.NewMetadataRequest())
+		return err
+	}
+	if err := cluster.Within(authenticate); err != nil {
+		t.Errorf("delegation token: %v", err)
+	}
+	config.SASL.Extensions = nil
+	if err := authenticate(); !errors.Is(err, kerror.SaslAuthenticationFailed.Err()) {
+		t.Errorf("delegation token without tokenauth: got error %v, want SASL_AUTHENTICATION_FAILED", err)
 	}
 }
 
@@ -175,7 +213,7 @@ func TestSecured(t *testing.T) {
 		{Mechanism: "PLAIN", User: "alice", Password: "secret"},
 		{Mechanism: "SCRAM-SHA-256", User: "alice", Password: "secret"},
 		{Mechanism: "SCRAM-SHA-512", User: "alice", Password: "secret"},
-		{Mechanism: "OAUTHBEARER", Token: token},
+		{Mechanism: "OAUTHBEARER", Token: token, Extensions: map[string]string{"logicalCluster": "a-1"}},
 	} {
 		config.SASL = login
 		c, err := config.Connect(t.Context())
@@ -198,6 +236,7 @@ func TestSecured(t *testing.T) {
 	}
 
 	testIdle(t, config)
+	testDelegationToken(t, config)
 	testWithheldConfig(t, broker.Internal, config)
 
 	properties := func(mechanism, module, password string) string {

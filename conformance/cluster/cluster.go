@@ -65,7 +65,7 @@ type Broker struct {
 	// Internal is the address for other brokers. It needs no password, even if the
 	// settings of a test secure the listener for clients, which is named PLAINTEXT.
 	Internal string
-	Data     string // the folder with its logs (log.dirs)
+	Data     string // the directory with its logs (log.dirs)
 
 	exit, kill, stop func()
 }
@@ -77,9 +77,9 @@ func (b *Broker) Exit() { b.exit() }
 func (b *Broker) Kill() { b.kill() }
 
 // Start starts a cluster of n nodes on free loopback ports, with their files in
-// temporary folders. If advertised is not nil, the brokers direct clients to
+// temporary directories. If advertised is not nil, the brokers direct clients to
 // advertised(addr) instead of their own address, for example to a proxy. It is
-// called for each broker in the order of their node ids, before any broker starts.
+// called for each broker in the order of their node IDs, before any broker starts.
 func Start(n int, advertised func(addr string) string) (*Cluster, error) {
 	return StartWith(n, advertised, "")
 }

@@ -17,5 +17,5 @@ log.initial.task.delay.ms=200
 `
 
 // RemoteStorage returns the settings for tiered storage, for [StartWith]. Remote
-// segments are copied to the given folder soon after they are complete.
+// segments are copied to the given directory soon after they are complete.
 func RemoteStorage(folder string) string { return fmt.Sprintf(remoteStorage, folder) }

@@ -13,10 +13,13 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -96,6 +99,18 @@ public final class ClientTool {
                 case "logdirs":
                     return new TreeMap<>(admin.describeLogDirs(names.stream().map(Integer::valueOf).toList()).allDescriptions().get())
                         .entrySet().stream().map(e -> e.getKey() + "=" + e.getValue().keySet()).toList().toString();
+                case "partitions":
+                    return results(admin.describeTopics(names).topicNameValues(), t -> Integer.toString(t.partitions().size()));
+                case "offsets":
+                    return results(byPartition(names, p -> admin.listOffsets(Map.of(p, OffsetSpec.latest())).partitionResult(p)),
+                        r -> Long.toString(r.offset()));
+                case "producers":
+                    return results(byPartition(names, p -> admin.describeProducers(List.of(p)).partitionResult(p)),
+                        r -> r.activeProducers().stream().map(p -> p.producerId()).toList().toString());
+                case "truncate":
+                    RecordsToDelete before = RecordsToDelete.beforeOffset(Long.parseLong(names.get(0)));
+                    return results(byPartition(names.subList(1, names.size()), p -> admin.deleteRecords(Map.of(p, before)).lowWatermarks().get(p)),
+                        r -> Long.toString(r.lowWatermark()));
                 default:
                     return "unknown command " + command;
             }
@@ -138,6 +153,18 @@ public final class ClientTool {
             }
         }
         return String.join(" ", all.values());
+    }
+
+    /** Starts a call for each of the first three partitions of the topics. */
+    private static <T> Map<String, KafkaFuture<T>> byPartition(List<String> topics, Function<TopicPartition, KafkaFuture<T>> call) {
+        Map<String, KafkaFuture<T>> futures = new TreeMap<>();
+        for (String topic : topics) {
+            for (int index = 0; index < 3; index++) {
+                TopicPartition partition = new TopicPartition(topic, index);
+                futures.put(partition.toString(), call.apply(partition));
+            }
+        }
+        return futures;
     }
 
     private interface Text<T> {

@@ -106,8 +106,8 @@ func send(t *testing.T, conn *kapi.Conn, req kwire.Message) error {
 	return kapi.Err(resp)
 }
 
-// prepare creates a topic with one record, a group and a transactional id, and
-// returns the id of the topic. kapi.Cluster sends the requests to the brokers
+// prepare creates a topic with one record, a group and a transactional ID, and
+// returns the ID of the topic. kapi.Cluster sends the requests to the brokers
 // that Route names.
 func prepare(t *testing.T, c *kapi.Cluster) kwire.UUID {
 	t.Helper()

@@ -7,11 +7,11 @@
 //	conn, err := kapi.Dial(ctx, broker.Addr().String(), "test")
 //
 // Clients can create, describe and delete topics, produce and fetch records,
-// consume in a group of one member, and commit offsets. The command in the folder cmd
+// consume in a group of one member, and commit offsets. The command in directory cmd
 // starts a broker without a program.
 //
 // A broker from [NewUnstarted] can be changed before it starts: [Broker.Before] makes
-// single requests fail, and [kapi.Handle] on its Server replaces all answers of an API.
+// single requests fail, and [kapi.Handle] on its Server replaces the handler for an API.
 package fakebroker
 
 import (
@@ -32,13 +32,13 @@ type Broker struct {
 	kapi.Server
 
 	// Before is called before each request is answered, except for ApiVersions and
-	// FindCoordinator. If it returns an error, this is the answer, as described for
+	// FindCoordinator. If it returns an error, the request fails, as described for
 	// [kapi.Handle]. It may be nil. Only one call runs at a time.
 	Before func(h *kafka.RequestHeader, req kwire.Message) error
 
 	mu          sync.Mutex // held while a handler runs
 	topics      []*topic
-	created     int                  // number of topics created so far; the last topic id
+	created     int                  // number of topics created so far; the last topic ID
 	lastID      int64                // of producers and of group generations
 	assignments map[string][]byte    // by group
 	commits     map[commitKey]commit // offsets that groups have committed
@@ -130,7 +130,7 @@ func (b *Broker) addTopic(name string, partitions int) *topic {
 }
 
 // topicIndex returns the index of a topic, or -1. Old versions of requests name
-// the topic, new versions have its id.
+// the topic, new versions have its ID.
 func (b *Broker) topicIndex(name string, id kwire.UUID) int {
 	return slices.IndexFunc(b.topics, func(t *topic) bool { return t.name == name || name == "" && t.id == id })
 }

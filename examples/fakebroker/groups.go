@@ -13,7 +13,7 @@ import (
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
-// memberID is the id of every group's only member.
+// memberID is the ID of every group's only member.
 const memberID = "member"
 
 // offsetsTopic is the topic in which Kafka keeps committed offsets. It appears
@@ -53,7 +53,7 @@ func (b *Broker) sync(_ *kafka.RequestHeader, req *kafka.SyncGroupRequest, resp 
 	return nil
 }
 
-// heartbeat answers without an error.
+// heartbeat always succeeds.
 func (b *Broker) heartbeat(*kafka.RequestHeader, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error {
 	return nil
 }

@@ -89,7 +89,7 @@ func (b *Broker) listOffsets(_ *kafka.RequestHeader, req *kafka.ListOffsetsReque
 func firstSince(p *records.Log, timestamp int64) (offset, found int64) {
 	for rec, err := range records.Scan(0, func(offset int64) ([]byte, error) { return p.From(offset, 1<<20), nil }) {
 		if err != nil {
-			break // a compressed batch that a client has damaged
+			break // a corrupt compressed batch
 		}
 		if rec.Timestamp >= timestamp {
 			return rec.Offset, rec.Timestamp

@@ -38,18 +38,29 @@ func TestUnusedMessagesAreNotLinked(t *testing.T) {
 	}
 }
 
-// Importing kapi must not link messages that only proxies and servers need.
+const maxClientSize = 6_000_000
+
+// A program that only calls kapi.Dial must not link other messages, TLS, SASL or the server.
 func TestClientLinksOnlyItsMessages(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
-	binary := build(t, "client")
-	if !links(binary, "MetadataRequest") {
-		t.Fatal("MetadataRequest not found in the binary that uses it")
+	binary := build(t, "client", "-ldflags=") // with symbols, as go build leaves it
+	t.Logf("the client has %d bytes", len(binary))
+	if len(binary) > maxClientSize {
+		t.Errorf("the client has %d bytes, limit %d", len(binary), maxClientSize)
 	}
-	for _, name := range []string{"CreateAclsRequest", "VoteResponse", "JoinGroupRequest"} {
-		if links(binary, name) {
-			t.Errorf("the binary contains methods of %s, which it does not use", name)
+	for _, key := range kafka.Keys() {
+		want := key == kafka.KeyMetadata || key == kafka.KeyApiVersions
+		for _, name := range []string{key.String() + "Request", key.String() + "Response"} {
+			if got := links(binary, name); got != want {
+				t.Errorf("links(%s) = %v, want %v", name, got, want)
+			}
+		}
+	}
+	for _, symbol := range []string{"crypto/tls.(*Conn).clientHandshake", "kapi.scram.", "kapi.(*Server).", "kapi.(*session)."} {
+		if bytes.Contains(binary, []byte(symbol)) {
+			t.Errorf("the binary contains %s, which it does not use", symbol)
 		}
 	}
 }
