@@ -26,17 +26,20 @@ type api struct {
 	// Timing.
 	lane         lane
 	wait         func(req reflect.Value) time.Duration // how long the broker may hold a request
-	throttleFrom int16                                 // before this version, the broker waits instead of the client (KIP-219)
+	throttleFrom int16                                 // the first version in which the client waits (KIP-219)
 
 	// Versions.
-	needs     func(req reflect.Value, v versionNeed) versionNeed // narrows v to suit the request's values
-	lastTxnV1 int16                                              // if not 0, the highest version while transaction.version is below 2
+	needs     needsFunc // may be nil
+	lastTxnV1 int16     // if not 0, the highest version while transaction.version is below 2
 	legacy    *legacyForm
 
 	// unknown lists the fields that Kafka resets in an error response: numbers to
 	// -1, records to empty and anything else to null.
 	unknown []string
 }
+
+// A needsFunc narrows v to the versions that suit the values in req.
+type needsFunc func(req reflect.Value, v versionNeed) versionNeed
 
 // otherAPI describes any API that is not in the table.
 var otherAPI api

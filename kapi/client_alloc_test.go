@@ -14,7 +14,7 @@ import (
 )
 
 // A request on an open connection must not allocate more than in the first
-// release, although connections also handle throttling and logins.
+// release, although connections also handle throttling and authentications.
 func TestRequestAllocations(t *testing.T) {
 	if alloc.Race {
 		t.Skip("the race detector allocates, too")

@@ -3,7 +3,6 @@ package kapi_test
 import (
 	"context"
 	"errors"
-	"net"
 	"os"
 	"strings"
 	"testing"
@@ -101,12 +100,11 @@ func TestReconnects(t *testing.T) {
 		if err := ask(); err != nil {
 			t.Fatal(name, err)
 		}
-		addr := p.second.Addr().String()
 		p.second.Close()
 		if err := ask(); err == nil {
 			t.Errorf("%s: got a response from a closed broker", name)
 		}
-		if err := p.second.Start(addr); err != nil {
+		if err := p.second.Start("127.0.0.1:0"); err != nil {
 			t.Fatal(err)
 		}
 		if err := ask(); err != nil {
@@ -132,14 +130,10 @@ func TestReconnectsAfterContext(t *testing.T) {
 // Timeout must also limit the first response of a broker that accepts the
 // connection but does not answer.
 func TestTimeoutOfSilentBroker(t *testing.T) {
-	p, c := startPair(t)
-	addr := p.second.Addr().String()
-	p.second.Close()
-	l, err := net.Listen("tcp", addr) // never accepts
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
+	n, g := newNetwork(), newGate(t)
+	kapi.Handle(&n.brokers[1], func(*header, *kafka.ApiVersionsRequest, *kafka.ApiVersionsResponse) error { return g.hold() })
+	n.shift.Store(1)
+	c := n.connect(t, 0)
 	c.Timeout, c.Patience = 10*time.Millisecond, -1
 	if _, err := kapi.Ask(t.Context(), c, create); !errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, os.ErrDeadlineExceeded) {
 		t.Errorf("got error %v, want a timeout", err)

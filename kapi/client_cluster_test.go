@@ -83,12 +83,7 @@ func startPair(t *testing.T) (*pair, *kapi.Cluster) {
 		}
 		t.Cleanup(func() { s.Close() })
 	}
-	c, err := kapi.Connect(t.Context(), p.first.Addr().String(), "test")
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { c.Close() })
-	return p, c
+	return p, connect(t, &p.first, &p.second)
 }
 
 // refuse returns the error for the next request to the second broker, or nil if

@@ -86,7 +86,7 @@ func TestTLS(t *testing.T) {
 	if _, err := kapi.Ask(t.Context(), c, create); err != nil {
 		t.Error(err)
 	}
-	// Checking whether an idle connection is open must not damage it.
+	// Checking whether an idle connection is open must not corrupt it.
 	used, err := c.Any(t.Context())
 	if err != nil {
 		t.Fatal(err)

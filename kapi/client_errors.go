@@ -20,6 +20,13 @@ import (
 // The error names the field and includes the broker's message, if any. Use [errors.Is]
 // or [errors.As] to get the code as a [*kerror.Error].
 func Err(resp kwire.Message) error {
+	if tallyOf(resp).failed == 0 {
+		return nil
+	}
+	return firstError(resp)
+}
+
+func firstError(resp kwire.Message) error {
 	for e := range kreflect.Errors(resp) {
 		return fmt.Errorf("%s: %s: %w", resp.Info().Name, e.Path, codeError(e.Code, e.Message))
 	}

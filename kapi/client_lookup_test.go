@@ -2,7 +2,6 @@ package kapi_test
 
 import (
 	"errors"
-	"net"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -58,7 +57,7 @@ func TestUnreachableAddress(t *testing.T) {
 		defer s.Close()
 	}
 	gone.Close()
-	c := start(t, &first)
+	c := start(t, &first, &second, &gone)
 	c.Timeout = time.Minute
 	if _, err := c.Broker(t.Context(), 2); err == nil || errors.Is(err, kerror.BrokerNotAvailable.Err()) {
 		t.Errorf("got error %v, want a network error", err)
@@ -80,78 +79,27 @@ func TestUnreachableAddress(t *testing.T) {
 // If the right broker for a request has stopped, the cluster must look up the one that
 // has taken over its tasks.
 func TestStoppedBroker(t *testing.T) {
-	var servers [2]kapi.Server
-	var right atomic.Int32 // the broker for all requests
-	for i := range servers {
-		s := &servers[i]
-		kapi.Handle(s, func(_ *kafka.RequestHeader, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
-			resp.ControllerId = right.Load()
-			for i := range servers {
-				resp.Brokers = append(resp.Brokers, kafka.MetadataResponseBroker{NodeId: int32(i), Host: "127.0.0.1", Port: int32(servers[i].Addr().Port)})
-			}
-			for i := range resp.Topics {
-				resp.Topics[i].Partitions = []kafka.MetadataResponsePartition{{LeaderId: right.Load()}}
-			}
-			return nil
-		})
-		kapi.Handle(s, func(_ *kafka.RequestHeader, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
-			resp.Coordinators[0].Host, resp.Coordinators[0].Port = "127.0.0.1", int32(servers[right.Load()].Addr().Port)
-			return nil
-		})
-		kapi.Handle(s, func(*kafka.RequestHeader, *kafka.CreateTopicsRequest, *kafka.CreateTopicsResponse) error { return nil })
-		kapi.Handle(s, func(*kafka.RequestHeader, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error { return nil })
-		kapi.Handle(s, func(*kafka.RequestHeader, *kafka.FetchRequest, *kafka.FetchResponse) error { return nil })
-	}
-	if err := servers[1].Start("127.0.0.1:0"); err != nil {
-		t.Fatal(err)
-	}
-	defer servers[1].Close()
-	c := start(t, &servers[0])
-	for name, ask := range map[string]func() error{
-		"controller":  func() error { _, err := kapi.Ask(t.Context(), c, create); return err },
-		"coordinator": func() error { _, err := kapi.Ask(t.Context(), c, &kafka.HeartbeatRequest{GroupId: "g"}); return err },
-		"leader":      func() error { _, err := c.Fetch(t.Context(), "t", 0, 0); return err },
+	for role, ask := range map[string]func(*kapi.Cluster) error{
+		"controller":  func(c *kapi.Cluster) error { return errOf(kapi.Ask(t.Context(), c, create)) },
+		"coordinator": func(c *kapi.Cluster) error { return errOf(kapi.Ask(t.Context(), c, heartbeat)) },
+		"leader":      func(c *kapi.Cluster) error { return errOf(c.Fetch(t.Context(), "t", 0, 0)) },
 	} {
-		right.Store(1)
-		if err := ask(); err != nil {
-			t.Fatal(err)
-		}
-		addr := servers[1].Addr().String()
-		servers[1].Close()
-		stop := func() {}
-		if name == "leader" {
-			stop = closeConnections(t, addr)
-		}
-		c.MakeIdle(time.Hour) // long enough that the cluster reconnects
-		right.Store(0)
-		if err := ask(); err != nil {
-			t.Errorf("%s: %v", name, err)
-		}
-		stop()
-		if err := servers[1].Start(addr); err != nil {
-			t.Fatal(err)
-		}
-	}
-}
-
-// closeConnections accepts connections and closes them, as a proxy does whose broker
-// has stopped. It returns a function that ends this.
-func closeConnections(t *testing.T, addr string) (stop func()) {
-	t.Helper()
-	l, err := net.Listen("tcp", addr)
-	if err != nil {
-		t.Fatal(err)
-	}
-	go func() {
-		for {
-			conn, err := l.Accept()
-			if err != nil {
-				return
+		for _, proxied := range []bool{false, true} {
+			n := newNetwork()
+			on(n, func(int32, *kafka.CreateTopicsRequest, *kafka.CreateTopicsResponse) error { return nil })
+			on(n, func(int32, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error { return nil })
+			on(n, func(int32, *kafka.FetchRequest, *kafka.FetchResponse) error { return nil })
+			n.proxied = proxied
+			c := n.connect(t, 0)
+			wantError(t, ask(c), nil)
+			n.down[0].Store(true)
+			n.shift.Store(1)
+			c.MakeIdle(time.Hour)
+			if err := ask(c); err != nil {
+				t.Errorf("%s, proxied=%v: %v", role, proxied, err)
 			}
-			conn.Close()
 		}
-	}()
-	return func() { l.Close() }
+	}
 }
 
 // The addresses of the configuration may belong to a load balancer, which is not in
@@ -167,7 +115,7 @@ func TestConfiguredAddress(t *testing.T) {
 	if err := broker.Start("127.0.0.1:0"); err != nil {
 		t.Fatal(err)
 	}
-	c := start(t, &front)
+	c := start(t, &front, &broker)
 	c.Use(broker.Addr().String())
 	if _, err := c.Metadata(t.Context()); err != nil {
 		t.Fatal(err)

@@ -14,7 +14,7 @@ import (
 // A resultIndex finds the result of each item in one response.
 type resultIndex struct {
 	results []entry
-	byKey   map[entryKey]entry // built only if the results are out of order
+	byKey   map[entryKey]*entry // built only if the results are out of order
 }
 
 // claim assigns the only result to the only item. Legacy responses do not name it.
@@ -30,14 +30,15 @@ func (x *resultIndex) claim(key entryKey, shape *listShape) {
 }
 
 // find returns the result for the item at the given position in its request.
-func (x *resultIndex) find(key entryKey, position int) (result entry, found bool) {
+func (x *resultIndex) find(key entryKey, position int) (result *entry, found bool) {
 	key = key.primary()
 	if position < len(x.results) && x.results[position].key.primary() == key {
-		return x.results[position], true
+		return &x.results[position], true
 	}
 	if x.byKey == nil {
-		x.byKey = make(map[entryKey]entry, len(x.results))
-		for _, r := range x.results {
+		x.byKey = make(map[entryKey]*entry, len(x.results))
+		for i := range x.results {
+			r := &x.results[i]
 			x.byKey[r.key.primary()] = r
 			if r.key.topicID != (kwire.UUID{}) {
 				x.byKey[entryKey{topicID: r.key.topicID, number: r.key.number}] = r
@@ -63,9 +64,10 @@ func (c *splitCall) merge() kwire.Message {
 	}
 	results := make([]entry, len(c.items))
 	for i, it := range c.items {
-		results[i] = it.result
 		if it.err != nil {
 			results[i] = c.errorResult(it)
+		} else {
+			results[i] = *it.result
 		}
 	}
 	return c.api.items.response.with(cmp.Or(base, c.resp), results...)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"math/rand/v2"
-	"reflect"
 	"strings"
 	"time"
 
@@ -82,34 +81,7 @@ func (a *api) mayRetry(resp kwire.Message) bool {
 	if a.readOnly {
 		return seen[rejected] || seen[uncertain]
 	}
-	_, succeeded := outcomeOf(body(resp))
-	return seen[rejected] && !seen[uncertain] && !succeeded
-}
-
-// outcomeOf reports whether v, a response or a part of one, contains error code fields,
-// and whether any of its innermost results is a success.
-func outcomeOf(v reflect.Value) (hasCodes, succeeded bool) {
-	code := v.FieldByName("ErrorCode")
-	if !code.IsValid() {
-		code = v.FieldByName("PartitionErrorCode")
-	}
-	if isSet(code) {
-		return true, false
-	}
-	for i := range v.NumField() {
-		list := v.Field(i)
-		if list.Kind() != reflect.Slice || list.Type().Elem().Kind() != reflect.Struct {
-			continue
-		}
-		for j := range list.Len() {
-			coded, ok := outcomeOf(list.Index(j))
-			hasCodes, succeeded = hasCodes || coded, succeeded || ok
-		}
-	}
-	if hasCodes {
-		return true, succeeded
-	}
-	return code.IsValid(), code.IsValid()
+	return seen[rejected] && !seen[uncertain] && tallyOf(resp).succeeded == 0
 }
 
 // check is like Err for a response from addr, and drops the routes that the response

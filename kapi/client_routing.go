@@ -29,7 +29,8 @@ func transactionalID(req kwire.Message) string {
 	if list := field(req, "Transactions"); isSet(list) {
 		return list.Index(0).FieldByName("TransactionalId").String()
 	}
-	return cmp.Or(stringValue(field(req, "TransactionalId")).Value, stringValue(field(req, "V3AndBelowTransactionalId")).Value)
+	id, legacyID := field(req, "TransactionalId"), field(req, "V3AndBelowTransactionalId")
+	return cmp.Or(stringValue(id).Value, stringValue(legacyID).Value)
 }
 
 // routeByID returns the routing key for a group or transactional ID, which may be empty.

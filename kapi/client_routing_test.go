@@ -14,7 +14,7 @@ import (
 
 // Ask must find a controller with node ID 0. It must return an error if the cluster has no
 // controller or no coordinator.
-func TestPlacesOfRequests(t *testing.T) {
+func TestMissingControllerOrCoordinator(t *testing.T) {
 	var s kapi.Server
 	controller := int32(0)
 	var coordinators []kafka.FindCoordinatorResponseCoordinator

@@ -73,8 +73,8 @@ func (s SASL) exchange() (exchangeFunc, error) {
 	case s.Mechanism == "OAUTHBEARER":
 		return nil, errors.New("SASL OAUTHBEARER needs a Token function")
 	}
-	return nil, fmt.Errorf("unknown SASL mechanism %q: set Exchange, or use PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER",
-		s.Mechanism)
+	return nil, fmt.Errorf(
+		"unknown SASL mechanism %q: set Exchange, or use PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER", s.Mechanism)
 }
 
 // encodeExtensions returns the extensions in key order, each preceded by separator. It

@@ -20,7 +20,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// A loginServer lets clients log in with the message "\x00u\x00p", and answers
+// A loginServer lets clients authenticate with the message "\x00u\x00p", and answers
 // Metadata requests. Its counters can be read while it runs.
 type loginServer struct {
 	kapi.Server
@@ -190,7 +190,7 @@ func TestBearer(t *testing.T) {
 	}
 }
 
-// A function of the program can log in with any mechanism.
+// A function of the program can authenticate with any mechanism.
 func TestExchange(t *testing.T) {
 	s := newLoginServer("CUSTOM")
 	addr := listen(t, &s.Server, nil)
@@ -233,7 +233,7 @@ func TestMissingLogin(t *testing.T) {
 	}
 }
 
-// A broker can demand 4,096 to 1,048,576 iterations. Each failed message must end the login.
+// A broker can demand 4,096 to 1,048,576 iterations. Each failed message must end authentication.
 func TestScramErrors(t *testing.T) {
 	failed := errors.New("connection lost")
 	for _, test := range []struct {
@@ -263,7 +263,7 @@ func TestScramErrors(t *testing.T) {
 	}
 }
 
-// Open must return the reasons why a login fails.
+// Open must return the reasons why authentication fails.
 func TestLoginErrors(t *testing.T) {
 	var s kapi.Server
 	code, answer := kerror.None, []byte(nil)
@@ -313,7 +313,7 @@ func TestSessionWithoutEnd(t *testing.T) {
 	ask(1)
 }
 
-// If a login cannot be renewed, the request must fail, and the next one use a new
+// If authentication cannot be renewed, the request must fail, and the next one use a new
 // connection.
 func TestRejectedRenewal(t *testing.T) {
 	s := newLoginServer("PLAIN")

@@ -105,7 +105,8 @@ func parseChallenge(text, clientNonce string) (challenge, error) {
 	}
 	iterations, err := strconv.ParseUint(values[2], 10, 32)
 	if err != nil || iterations < minIterations || iterations > maxIterations {
-		return challenge{}, fmt.Errorf("invalid number of iterations %.40q: want %d to %d", values[2], minIterations, maxIterations)
+		return challenge{}, fmt.Errorf("invalid number of iterations %.40q: want %d to %d",
+			values[2], minIterations, maxIterations)
 	}
 	return challenge{nonce, salt, int(iterations)}, nil
 }

@@ -20,14 +20,14 @@ type splitCall struct {
 
 // An item is one entry of a request and the outcome of the last attempt to send it.
 type item struct {
-	entry
+	*entry
 	to routeKey
 	outcome
 }
 
 // An outcome has either a result or an error.
 type outcome struct {
-	result entry
+	result *entry
 	resp   kwire.Message // the response to the item's part of the request, if any
 	failed bool          // resp contains an error code, for this item or another
 	err    error         // why there is no result
@@ -46,7 +46,7 @@ func newSplitCall(s *session, req, resp kwire.Message) (*splitCall, error) {
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", req.Info().Name, err)
 		}
-		items[i] = item{entry: e, to: to}
+		items[i] = item{entry: &entries[i], to: to}
 		c.items[i] = &items[i]
 	}
 	return c, nil
@@ -83,8 +83,13 @@ type part struct {
 
 // split groups items by broker, in their original order, and fails those without one.
 func (c *splitCall) split(ctx context.Context, items []*item) (parts []part) {
+	routes := c.resolve(ctx, items)
+	elsewhere := func(r route) bool { return r.err != nil || r.addr != routes[0].addr }
+	if !slices.ContainsFunc(routes, elsewhere) {
+		return []part{{routes[0].addr, items}}
+	}
 	positions := map[string]int{} // in parts, by address
-	for i, r := range c.resolve(ctx, items) {
+	for i, r := range routes {
 		if r.err != nil {
 			items[i].outcome = failure(r.err)
 			continue
@@ -155,7 +160,7 @@ func (c *splitCall) requestFor(items []*item) kwire.Message {
 	}
 	entries := make([]entry, len(items))
 	for i, it := range items {
-		entries[i] = it.entry
+		entries[i] = *it.entry
 	}
 	return c.api.items.request.with(c.req, entries...)
 }
@@ -175,7 +180,7 @@ func (c *splitCall) record(items []*item, resp kwire.Message, addr string) {
 		case !found:
 			it.err = fmt.Errorf("%s has no result for %s", resp.Info().Name, it.label())
 		case failed:
-			it.retry = c.api.mayRetry(shape.with(resp, result))
+			it.retry = c.api.mayRetry(shape.with(resp, *result))
 		}
 	}
 }

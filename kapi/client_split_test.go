@@ -52,11 +52,7 @@ func startTrio(t *testing.T, prepare func(node int32, s *kapi.Server)) *trio {
 		}
 		t.Cleanup(func() { c.nodes[i].Close() })
 	}
-	var err error
-	if c.Cluster, err = kapi.Connect(t.Context(), c.nodes[0].Addr().String(), "test"); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { c.Cluster.Close() })
+	c.Cluster = connect(t, &c.nodes[0], &c.nodes[1], &c.nodes[2])
 	return c
 }
 
@@ -162,7 +158,7 @@ func TestRepeatRefusedTopics(t *testing.T) {
 	}
 }
 
-// Since version 6, the topics to delete can have ids.
+// Since version 6, the topics to delete can have IDs.
 func TestRepeatTopicIDs(t *testing.T) {
 	c := startTrio(t, func(_ int32, s *kapi.Server) {
 		handle(s, func(_ *kafka.RequestHeader, _ *kafka.DeleteTopicsRequest, resp *kafka.DeleteTopicsResponse) error {

@@ -3,8 +3,10 @@ package kapi_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -15,15 +17,27 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// start starts a server and connects a cluster to it. The server lists itself as
-// the only broker, unless it has another handler for Metadata.
-func start(t *testing.T, s *kapi.Server) *kapi.Cluster {
+// start starts s and connects to it. Pass the other servers that the test will close.
+func start(t *testing.T, s *kapi.Server, others ...*kapi.Server) *kapi.Cluster {
 	t.Helper()
 	if err := s.Start("127.0.0.1:0"); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { s.Close() })
-	c, err := kapi.Connect(t.Context(), s.Addr().String(), "test")
+	return connect(t, append([]*kapi.Server{s}, others...)...)
+}
+
+// connect connects to the first server. The cluster never dials the port of a closed one,
+// which another process may have taken.
+func connect(t *testing.T, servers ...*kapi.Server) *kapi.Cluster {
+	t.Helper()
+	dial := func(ctx context.Context, addr string) (net.Conn, error) {
+		if slices.ContainsFunc(servers, func(s *kapi.Server) bool { return s.StoppedAt(addr) }) {
+			return nil, fmt.Errorf("dial %s: connection refused", addr)
+		}
+		return new(net.Dialer).DialContext(ctx, "tcp", addr)
+	}
+	c, err := kapi.Config{Addrs: []string{servers[0].Addr().String()}, ClientID: "test", Dial: dial}.Connect(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -180,6 +194,7 @@ func TestSilentBrokerIsTriedLast(t *testing.T) {
 	if _, err := kapi.Ask(t.Context(), c, kafka.NewDescribeClusterRequest()); err == nil {
 		t.Error("got a response from the silent broker")
 	}
+	c.Timeout = 0
 	if conn, err := c.Any(t.Context()); err != nil || conn.RemoteAddr().String() != addr {
 		t.Errorf("got a connection to %v, %v, want %s", conn.RemoteAddr(), err, addr)
 	}

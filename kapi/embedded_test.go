@@ -12,7 +12,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/kafkadata/embedded"
+	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/testing/hextest"
+	"github.com/kgen-go/kgen/internal/testing/messages"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -216,5 +218,24 @@ func TestEmbedded(t *testing.T) {
 	}
 	for range kapi.Embedded((*kafka.JoinGroupResponse)(nil)) {
 		t.Error("found data in a nil message")
+	}
+}
+
+func TestEmbeddedPathsExist(t *testing.T) {
+	for _, f := range embedded.Fields {
+		fields := messages.Schema(f.Message).Body.Fields
+		for name := range strings.SplitSeq(strings.TrimPrefix(f.Path+"."+f.Name, "."), ".") {
+			i := slices.IndexFunc(fields, func(field *model.Field) bool { return field.Name == name })
+			if i < 0 {
+				t.Fatalf("%+v: no field %s", f, name)
+			}
+			typ := fields[i].Type
+			if typ.Elem != nil {
+				typ = *typ.Elem
+			}
+			if typ.Struct != nil {
+				fields = typ.Struct.Fields
+			}
+		}
 	}
 }

@@ -77,3 +77,10 @@ func (c *Cluster) SweepSoon() {
 
 // Throttled returns how long the next request would wait.
 func (c *Conn) Throttled() time.Duration { return c.peer.throttle.remaining() }
+
+// StoppedAt reports whether s listened on addr and is now closed.
+func (s *Server) StoppedAt(addr string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.closed && s.addr.String() == addr
+}

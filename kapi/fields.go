@@ -188,3 +188,29 @@ func fieldPointer[T any](of reflect.Value, name string) *T {
 	p, _ := f.Addr().Interface().(*T)
 	return p
 }
+
+// fieldIndex returns the index of a field, or -1 if it is missing.
+func fieldIndex(t reflect.Type, name string) int {
+	if f, found := t.FieldByName(name); found {
+		return f.Index[0]
+	}
+	return -1
+}
+
+// A column reads one field from many structs of the same type, looking up its name once.
+type column struct {
+	name  string
+	index []int
+}
+
+// of is like fieldOrSelf. A struct must have the field.
+func (c *column) of(v reflect.Value) reflect.Value {
+	if v.Kind() != reflect.Struct {
+		return v
+	}
+	if c.index == nil {
+		f, _ := v.Type().FieldByName(c.name)
+		c.index = f.Index
+	}
+	return v.FieldByIndex(c.index)
+}

@@ -62,7 +62,8 @@ type entryKey struct {
 // entries returns the items or results in m.
 func (s *listShape) entries(m kwire.Message) []entry {
 	list := field(m, s.list)
-	all := make([]entry, 0, length(list))
+	index := column{name: s.index}
+	var all []entry
 	for i := range length(list) {
 		elem := list.Index(i)
 		key := s.keyOf(elem)
@@ -73,7 +74,7 @@ func (s *listShape) entries(m kwire.Message) []entry {
 		partitions := elem.FieldByName(s.partitions)
 		all = slices.Grow(all, partitions.Len())
 		for j := range partitions.Len() {
-			key.number = int32(fieldOrSelf(partitions.Index(j), s.index).Int())
+			key.number = int32(index.of(partitions.Index(j)).Int())
 			all = append(all, entry{key, partitions.Index(j), elem})
 		}
 	}

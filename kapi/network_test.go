@@ -25,6 +25,7 @@ type header = kafka.RequestHeader
 type network struct {
 	brokers [3]kapi.Server
 	down    [3]atomic.Bool // dialing fails
+	proxied bool           // dialing a broker that is down succeeds, but the peer hangs up
 	shift   atomic.Int32
 
 	// These may be nil. An error from onLookup or onWrite breaks the connection.
@@ -105,13 +106,16 @@ func (n *network) connect(t *testing.T, maxConns int) *kapi.Cluster {
 
 func (n *network) dial(_ context.Context, addr string) (net.Conn, error) {
 	node := int(addr[len(addr)-1] - '0')
-	if n.down[node].Load() {
-		return nil, errors.New("proxy: connection refused")
+	down := n.down[node].Load()
+	if down && !n.proxied {
+		return nil, errors.New("connection refused")
 	}
 	client, server := net.Pipe()
 	go func() {
 		defer server.Close()
-		n.brokers[node].ServeConn(server)
+		if !down {
+			n.brokers[node].ServeConn(server)
+		}
 	}()
 	n.dials.Add(1)
 	n.count(node, 1)

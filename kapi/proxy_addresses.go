@@ -90,7 +90,8 @@ func addressStructs(m kwire.Message) []addressStruct {
 	var find func(s *kreflect.Struct, path []*kreflect.Field)
 	find = func(s *kreflect.Struct, path []*kreflect.Field) {
 		host, port := s.Field("Host"), s.Field("Port")
-		hasAddress := host != nil && host.Type() == "string" && host.Nullable.Empty() && port != nil && port.Type() == "int32"
+		hasAddress := host != nil && host.Type() == "string" && host.Nullable.Empty() &&
+			port != nil && port.Type() == "int32"
 		for _, f := range s.Fields {
 			if f.Struct != nil {
 				find(f.Struct, append(path[:len(path):len(path)], f))

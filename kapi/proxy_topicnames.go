@@ -76,7 +76,9 @@ type memberAssignment struct {
 }
 
 // inMembers selects names in the data of group members.
-func inMembers[T any](names *kframe.Selection[string], f memberField, convert func(*T) *memberData) *kframe.Selection[string] {
+func inMembers[T any](
+	names *kframe.Selection[string], f memberField, convert func(*T) *memberData,
+) *kframe.Selection[string] {
 	data := f.newMessage()
 	fields := kframe.Must(kframe.Fields[T](kafka.NewMessage(f.Message), f.Path))
 	return kframe.Inside(names, fields, func(o *T) (*[]byte, kframe.Frame) {

@@ -238,11 +238,3 @@ func newCopiedField(result, item reflect.Type, word string) (c copiedField, foun
 	}
 	return c, c.index >= 0 && (from == "*" || c.from >= 0)
 }
-
-// fieldIndex returns the index of a field, or -1 if it is missing.
-func fieldIndex(t reflect.Type, name string) int {
-	if f, found := t.FieldByName(name); found {
-		return f.Index[0]
-	}
-	return -1
-}

@@ -76,7 +76,7 @@ func (v Versions) pick(req kwire.Message, limits Versions, need versionNeed) (in
 	key := kafka.Key(info.APIKey)
 	theirs, found := v[key]
 	if !found && v.isController() {
-		return 0, fmt.Errorf("%s: the server is a KRaft controller, which does not support this API; connect to a broker: %w",
+		return 0, fmt.Errorf("%s: the server is a KRaft controller; this API needs a broker: %w",
 			info.Name, kwire.ErrUnsupportedVersion)
 	}
 	if !found {

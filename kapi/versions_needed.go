@@ -160,8 +160,9 @@ func addPartitionsToTxnNeeds(req reflect.Value, v versionNeed) versionNeed {
 }
 
 func listOffsetsNeeds(req reflect.Value, v versionNeed) versionNeed {
+	timestamp := column{name: "Timestamp"}
 	forEach(req, "Topics.Partitions", func(p reflect.Value) {
-		switch intValue(p.FieldByName("Timestamp")) {
+		switch intValue(timestamp.of(p)) {
 		case -3:
 			v = v.atLeast(7, "timestamp -3")
 		case -4:
