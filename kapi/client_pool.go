@@ -140,7 +140,7 @@ func (s *session) pushIdle(p *pool, conn *Conn) bool {
 	const limitedLanes = 2
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.life.Err() != nil || len(p.idle)/limitedLanes >= s.cluster.maxConns {
+	if s.closed.Load() || len(p.idle)/limitedLanes >= s.cluster.maxConns {
 		return false
 	}
 	p.idle = append(p.idle, conn)
@@ -158,7 +158,7 @@ func (s *session) sweep() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, p := range s.pools {
-		if len(p.idle) > 0 && s.life.Err() == nil {
+		if len(p.idle) > 0 && !s.closed.Load() {
 			s.sweeper.Reset(sweepInterval)
 			return
 		}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -14,6 +15,7 @@ import (
 // the session in which it started, so Close ends running calls but not later ones.
 type session struct {
 	cluster *Cluster
+	closed  atomic.Bool     // set under mu
 	life    context.Context // canceled by close
 	end     context.CancelFunc
 
@@ -30,8 +32,12 @@ func newSession(c *Cluster) *session {
 }
 
 func (s *session) close() error {
+	defer s.end() // last, so that waiting calls return after the connections are closed
 	s.mu.Lock()
-	s.end()
+	s.closed.Store(true)
+	for _, p := range s.pools {
+		p.idle, p.shared = nil, nil
+	}
 	conns := s.conns
 	s.conns = nil
 	if s.sweeper != nil {
@@ -49,7 +55,7 @@ func (s *session) close() error {
 
 // interrupted returns an error if ctx is canceled or the session is closed.
 func (s *session) interrupted(ctx context.Context) error {
-	if s.life.Err() != nil {
+	if s.closed.Load() {
 		return errClusterClosed
 	}
 	return ctx.Err()
@@ -213,7 +219,7 @@ func (s *session) open(ctx context.Context, p *pool, to endpoint) (*Conn, error)
 func (s *session) track(conn *Conn) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.life.Err() != nil {
+	if s.closed.Load() {
 		return false
 	}
 	s.conns[conn] = true

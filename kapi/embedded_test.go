@@ -229,12 +229,8 @@ func TestEmbeddedPathsExist(t *testing.T) {
 			if i < 0 {
 				t.Fatalf("%+v: no field %s", f, name)
 			}
-			typ := fields[i].Type
-			if typ.Elem != nil {
-				typ = *typ.Elem
-			}
-			if typ.Struct != nil {
-				fields = typ.Struct.Fields
+			if s := fields[i].Type.Inner(); s != nil {
+				fields = s.Fields
 			}
 		}
 	}
