@@ -318,6 +318,7 @@ func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version 
 	}
 	if version <= 7 {
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
+		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = codec.MakeOuter[OffsetCommitRequestTopic](n, &slabs.offsetCommitRequestPartitionList)
 		} else if n > len(m.Topics) {
@@ -331,6 +332,7 @@ func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version 
 		}
 	} else {
 		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
+		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = codec.MakeOuter[OffsetCommitRequestTopic](n, &slabs.offsetCommitRequestPartitionList)
 		} else if n > len(m.Topics) {

@@ -209,6 +209,7 @@ func (m *OffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, version
 	}
 	if version <= 7 {
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
+		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = codec.MakeOuter[OffsetCommitResponseTopic](n, &slabs.offsetCommitResponsePartitionList)
 		} else if n > len(m.Topics) {
@@ -222,6 +223,7 @@ func (m *OffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, version
 		}
 	} else {
 		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
+		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = codec.MakeOuter[OffsetCommitResponseTopic](n, &slabs.offsetCommitResponsePartitionList)
 		} else if n > len(m.Topics) {

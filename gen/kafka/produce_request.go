@@ -262,6 +262,7 @@ func (m *ProduceRequest) decode(d *codec.Decoder, b []byte, i int, version int16
 	i += 6
 	if version <= 8 {
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "TopicData")
+		d.ExpectTopics(n)
 		if n > cap(m.TopicData) || m.TopicData == nil {
 			m.TopicData = codec.MakeOuter[ProduceRequestTopicProduceData](n, &slabs.produceRequestPartitionProduceDataList)
 		} else if n > len(m.TopicData) {
@@ -275,6 +276,7 @@ func (m *ProduceRequest) decode(d *codec.Decoder, b []byte, i int, version int16
 		}
 	} else {
 		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "TopicData")
+		d.ExpectTopics(n)
 		if n > cap(m.TopicData) || m.TopicData == nil {
 			m.TopicData = codec.MakeOuter[ProduceRequestTopicProduceData](n, &slabs.produceRequestPartitionProduceDataList)
 		} else if n > len(m.TopicData) {

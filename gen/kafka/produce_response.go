@@ -421,6 +421,7 @@ func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int1
 	var n int
 	if version <= 8 {
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Responses")
+		d.ExpectTopics(n)
 		if n > cap(m.Responses) || m.Responses == nil {
 			m.Responses = codec.MakeOuter[ProduceResponseTopicProduceResponse](n, &slabs.produceResponsePartitionProduceResponseList)
 		} else if n > len(m.Responses) {
@@ -434,6 +435,7 @@ func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int1
 		}
 	} else {
 		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Responses")
+		d.ExpectTopics(n)
 		if n > cap(m.Responses) || m.Responses == nil {
 			m.Responses = codec.MakeOuter[ProduceResponseTopicProduceResponse](n, &slabs.produceResponsePartitionProduceResponseList)
 		} else if n > len(m.Responses) {

@@ -261,6 +261,7 @@ func (m *ShareAcknowledgeRequest) decode(d *codec.Decoder, b []byte, i int, vers
 		m.IsRenewAck = false
 	}
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ShareAcknowledgeRequestAcknowledgeTopic](n, &slabs.shareAcknowledgeRequestAcknowledgePartitionList)
 	} else if n > len(m.Topics) {

@@ -310,6 +310,7 @@ func (m *ShareAcknowledgeResponse) decode(d *codec.Decoder, b []byte, i int, ver
 		m.AcquisitionLockTimeoutMs = 0
 	}
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Responses")
+	d.ExpectTopics(n)
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = codec.MakeOuter[ShareAcknowledgeResponseTopicResponse](n, &slabs.shareAcknowledgeResponsePartitionDataList)
 	} else if n > len(m.Responses) {

@@ -352,6 +352,7 @@ func (m *ShareFetchRequest) decode(d *codec.Decoder, b []byte, i int, version in
 		m.IsRenewAck = false
 	}
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ShareFetchRequestFetchTopic](n, &slabs.shareFetchRequestFetchPartitionList)
 	} else if n > len(m.Topics) {

@@ -361,6 +361,7 @@ func (m *ShareFetchResponse) decode(d *codec.Decoder, b []byte, i int, version i
 	m.AcquisitionLockTimeoutMs = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Responses")
+	d.ExpectTopics(n)
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = codec.MakeOuter[ShareFetchResponseShareFetchableTopicResponse](n, &slabs.shareFetchResponsePartitionDataList)
 	} else if n > len(m.Responses) {

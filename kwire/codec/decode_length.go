@@ -67,7 +67,6 @@ func (d *Decoder) CompactArrayLen(b []byte, i int, form Form, size int, name str
 	if uint(i) < uint(len(b)) && b[i] < 0x80 {
 		n, next = int(b[i])-1, i+1
 		if (n >= 0 || form&Nullable != 0) && n*size <= len(b)-next {
-			d.longest = max(d.longest, n)
 			return n, next
 		}
 	}
@@ -78,9 +77,10 @@ func (d *Decoder) CompactArrayLen(b []byte, i int, form Form, size int, name str
 func (d *Decoder) ClassicArrayLen(b []byte, i int, form Form, size int, name string) (n, next int) {
 	if i >= 0 && len(b)-i >= 4 {
 		n, next = int(int32(binary.BigEndian.Uint32(b[i:]))), i+4
-		allowed := n >= 0 || (n == -1 && form&Nullable != 0)
-		if allowed && int64(n)*int64(size) <= int64(len(b)-next) {
-			d.longest = max(d.longest, n)
+		if n >= 0 && int64(n)*int64(size) <= int64(len(b)-next) {
+			return n, next
+		}
+		if n == -1 && form&Nullable != 0 {
 			return n, next
 		}
 	}
@@ -101,7 +101,6 @@ func (d *Decoder) arrayLen(b []byte, i int, form Form, size int, name string) (n
 	case n > 0 && n > (len(b)-next)/size:
 		err = tooMany(b, i, next, n, size)
 	default:
-		d.longest = max(d.longest, n)
 		return n, next
 	}
 	return 0, d.fail(i, err, name)

@@ -202,9 +202,8 @@ func (d *Decoder) setString(b []byte, i, n int, s *string) {
 
 // These are the sizes of the chunks to which strings are copied, in bytes.
 const (
-	smallTextChunk = 128
-	minTextChunk   = 512
-	maxTextChunk   = 4 << 10
+	minTextChunk = 512
+	maxTextChunk = 4 << 10
 )
 
 // copyText sets s to a copy of the n bytes at b[i].
@@ -217,28 +216,22 @@ func (d *Decoder) copyText(b []byte, i, n int, s *string) {
 		*s = d.intoChunk(text)
 	case n > maxTextChunk/4:
 		*s = string(text)
-	case d.longest == 1 && !d.copied:
-		// This is typically the name of the only topic, and no strings follow.
-		d.copied = true
+	case d.loneString:
+		d.loneString = false
 		*s = string(text)
 	default:
 		// The remaining strings cannot be longer than the rest of the input.
-		chunk := make([]byte, min(max(n, d.nextChunkSize()), len(b)-i))
+		chunk := make([]byte, min(max(n, minTextChunk, 4*len(d.chunk)), maxTextChunk, len(b)-i))
 		copy(chunk, text)
 		d.chunk, d.used = chunk, n
 		*s = unsafe.String(unsafe.SliceData(chunk), n)
 	}
 }
 
-// nextChunkSize returns the preferred size of a new chunk. Only arrays of several
-// elements bring many strings, so chunks start small until there is one.
-func (d *Decoder) nextChunkSize() int {
-	least := minTextChunk
-	if d.longest <= 1 {
-		least = smallTextChunk
-	}
-	return min(max(least, 4*len(d.chunk)), maxTextChunk)
-}
+// ExpectTopics hints that an array of n topics follows. The name of a single topic
+// is usually the last string, even if many bytes of records follow, so it does not
+// justify a new chunk.
+func (d *Decoder) ExpectTopics(n int) { d.loneString = n == 1 }
 
 // hasRoom reports whether n bytes fit into the current chunk. For n = 0 it
 // returns false.

@@ -15,13 +15,13 @@ import (
 // returned offset is negative.
 type Decoder struct {
 	// text is the input if strings alias it, and empty otherwise.
-	text    string
-	chunk   []byte // strings are copied to this chunk
-	used    int    // number of bytes used in chunk
-	longest int    // length of the longest array so far; a hint for sizing chunks
-	copied  bool   // whether copyText has bet on a string being the only one
-	flags   kwire.DecodeFlags
-	err     *kwire.Error // the first error
+	text  string
+	chunk []byte // strings are copied to this chunk
+	used  int    // number of bytes used in chunk
+	// loneString is set if the next string to be copied is probably the last.
+	loneString bool
+	flags      kwire.DecodeFlags
+	err        *kwire.Error // the first error
 	// lists provides the memory for unknown tagged fields. It is nil until the
 	// first one.
 	lists *Slab[taglist.List]

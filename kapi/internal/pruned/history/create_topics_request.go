@@ -32,6 +32,9 @@ import (
 // Version 7 keeps the layout; it asks for the topic ID in the response
 // (KIP-516).
 //
+// The zero value differs from the defaults in TimeoutMs; see
+// [NewCreateTopicsRequest].
+//
 //	field         versions  wire type
 //	Topics        0+        []CreatableTopic
 //	timeoutMs     0+        int32
@@ -49,109 +52,6 @@ type CreateTopicsRequest struct {
 	//
 	// Versions 1+ (omitted in others).
 	ValidateOnly bool
-}
-
-// NewCreateTopicsRequest returns a CreateTopicsRequest with all fields set to
-// their defaults.
-func NewCreateTopicsRequest() *CreateTopicsRequest {
-	m := new(CreateTopicsRequest)
-	m.SetDefaults()
-	return m
-}
-
-var createTopicsRequestInfo = kwire.Info{
-	Name:           "CreateTopicsRequest",
-	Kind:           kwire.KindRequest,
-	APIKey:         19,
-	Lowest:         0,
-	Highest:        1,
-	FirstFlexible:  2,
-	Listeners:      "broker,controller",
-	HeaderVersions: "\x01",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*CreateTopicsRequest) Info() kwire.Info { return createTopicsRequestInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *CreateTopicsRequest) SetDefaults() {
-	*m = CreateTopicsRequest{
-		TimeoutMs: 60000,
-	}
-}
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-// It omits fields that the version lacks, even if they are set.
-func (m *CreateTopicsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&createTopicsRequestInfo, version) {
-		return dst, codec.Unsupported(&createTopicsRequestInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &createTopicsRequestInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *CreateTopicsRequest) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *CreateTopicsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *CreateTopicsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&createTopicsRequestInfo, version) {
-		return codec.Unsupported(&createTopicsRequestInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs createTopicsRequestSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &createTopicsRequestInfo, version)
-}
-
-// createTopicsRequestSlabs allocates the slices inside array elements, many at once.
-type createTopicsRequestSlabs struct {
-	createTopicsRequestCreatableReplicaAssignmentList codec.Slab[CreateTopicsRequestCreatableReplicaAssignment]
-	createTopicsRequestCreatableTopicConfigList       codec.Slab[CreateTopicsRequestCreatableTopicConfig]
-	int32s                                            codec.Slab[int32]
-}
-
-func (m *CreateTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendClassicLen(b, len(m.Topics))
-	for j := range m.Topics {
-		if b = m.Topics[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Topics", j)
-		}
-	}
-	b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
-	if version >= 1 {
-		b = append(b, codec.BoolByte(m.ValidateOnly))
-	}
-	return b
-}
-
-func (m *CreateTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsRequestSlabs) int {
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Topics")
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]CreateTopicsRequestCreatableTopic, n)
-	}
-	m.Topics = m.Topics[:n]
-	for j := range m.Topics {
-		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-			return d.InElement(i, "Topics", j)
-		}
-	}
-	m.TimeoutMs, i = d.Int32(b, i, "timeoutMs")
-	if version >= 1 {
-		m.ValidateOnly, i = d.Bool(b, i, "validateOnly")
-	} else {
-		m.ValidateOnly = false
-	}
-	return i
 }
 
 // CreateTopicsRequestCreatableTopic is an element of
@@ -188,6 +88,105 @@ type CreateTopicsRequestCreatableTopic struct {
 	Configs []CreateTopicsRequestCreatableTopicConfig
 }
 
+// CreateTopicsRequestCreatableReplicaAssignment is an element of
+// CreateTopicsRequestCreatableTopic.Assignments.
+//
+//	field           versions  wire type
+//	PartitionIndex  0+        int32
+//	BrokerIds       0+        []int32
+type CreateTopicsRequestCreatableReplicaAssignment struct {
+	// Partition number within the topic, counted from 0.
+	//
+	// Key of the element.
+	PartitionIndex int32
+
+	// Node IDs of the brokers that get a replica, preferred leader first.
+	BrokerIds []int32
+}
+
+// CreateTopicsRequestCreatableTopicConfig is an element of
+// CreateTopicsRequestCreatableTopic.Configs.
+//
+// The zero value differs from the defaults in Value; see
+// [NewCreateTopicsRequestCreatableTopicConfig].
+//
+//	field  versions  wire type
+//	Name   0+        string
+//	Value  0+        string, nullable
+type CreateTopicsRequestCreatableTopicConfig struct {
+	// Key of the setting, such as retention.ms.
+	//
+	// Key of the element.
+	Name string
+
+	// New value as text; null is not allowed.
+	//
+	// Can be null, default "".
+	Value kwire.NullString
+}
+
+// NewCreateTopicsRequest returns a CreateTopicsRequest with all fields set to
+// their defaults.
+func NewCreateTopicsRequest() *CreateTopicsRequest {
+	m := new(CreateTopicsRequest)
+	m.SetDefaults()
+	return m
+}
+
+var createTopicsRequestInfo = kwire.Info{
+	Name:           "CreateTopicsRequest",
+	Kind:           kwire.KindRequest,
+	APIKey:         19,
+	Lowest:         0,
+	Highest:        1,
+	FirstFlexible:  2,
+	Listeners:      "broker,controller",
+	HeaderVersions: "\x01", // header v1
+}
+
+// Info returns the name, API key and versions of the message.
+func (*CreateTopicsRequest) Info() kwire.Info { return createTopicsRequestInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *CreateTopicsRequest) SetDefaults() {
+	*m = CreateTopicsRequest{
+		TimeoutMs: 60000,
+	}
+}
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+// It omits fields that the version lacks, even if they are set.
+func (m *CreateTopicsRequest) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 0 || version > 1 {
+		return dst, codec.Unsupported(&createTopicsRequestInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &createTopicsRequestInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *CreateTopicsRequest) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *CreateTopicsRequest) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *CreateTopicsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 0 || version > 1 {
+		return codec.Unsupported(&createTopicsRequestInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs createTopicsRequestSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &createTopicsRequestInfo, version)
+}
+
 // NewCreateTopicsRequestCreatableTopic returns a
 // CreateTopicsRequestCreatableTopic with all fields set to their defaults.
 func NewCreateTopicsRequestCreatableTopic() *CreateTopicsRequestCreatableTopic {
@@ -196,6 +195,77 @@ func NewCreateTopicsRequestCreatableTopic() *CreateTopicsRequestCreatableTopic {
 
 // SetDefaults sets all fields to their defaults.
 func (m *CreateTopicsRequestCreatableTopic) SetDefaults() { *m = CreateTopicsRequestCreatableTopic{} }
+
+// NewCreateTopicsRequestCreatableReplicaAssignment returns a
+// CreateTopicsRequestCreatableReplicaAssignment with all fields set to their
+// defaults.
+func NewCreateTopicsRequestCreatableReplicaAssignment() *CreateTopicsRequestCreatableReplicaAssignment {
+	return new(CreateTopicsRequestCreatableReplicaAssignment)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *CreateTopicsRequestCreatableReplicaAssignment) SetDefaults() {
+	*m = CreateTopicsRequestCreatableReplicaAssignment{}
+}
+
+// NewCreateTopicsRequestCreatableTopicConfig returns a
+// CreateTopicsRequestCreatableTopicConfig with all fields set to their
+// defaults.
+func NewCreateTopicsRequestCreatableTopicConfig() *CreateTopicsRequestCreatableTopicConfig {
+	m := new(CreateTopicsRequestCreatableTopicConfig)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *CreateTopicsRequestCreatableTopicConfig) SetDefaults() {
+	*m = CreateTopicsRequestCreatableTopicConfig{
+		Value: kwire.StringOf(""),
+	}
+}
+
+// createTopicsRequestSlabs batches the allocations of nested slices.
+type createTopicsRequestSlabs struct {
+	createTopicsRequestCreatableReplicaAssignmentList codec.Slab[CreateTopicsRequestCreatableReplicaAssignment]
+	createTopicsRequestCreatableTopicConfigList       codec.Slab[CreateTopicsRequestCreatableTopicConfig]
+	int32s                                            codec.Slab[int32]
+}
+
+func (m *CreateTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = codec.AppendClassicLen(b, len(m.Topics))
+	for j := range m.Topics {
+		if b = m.Topics[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
+	if version >= 1 {
+		b = append(b, codec.BoolByte(m.ValidateOnly))
+	}
+	return b
+}
+
+func (m *CreateTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsRequestSlabs) int {
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Topics")
+	if n > cap(m.Topics) || m.Topics == nil {
+		m.Topics = make([]CreateTopicsRequestCreatableTopic, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
+	}
+	m.Topics = m.Topics[:n]
+	for j := range m.Topics {
+		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+			return d.InElement(i, "Topics", j)
+		}
+	}
+	m.TimeoutMs, i = d.Int32(b, i, "timeoutMs")
+	if version >= 1 {
+		m.ValidateOnly, i = d.Bool(b, i, "validateOnly")
+	} else {
+		m.ValidateOnly = false
+	}
+	return i
+}
 
 func (m *CreateTopicsRequestCreatableTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -216,7 +286,7 @@ func (m *CreateTopicsRequestCreatableTopic) encode(e *codec.Encoder, b []byte, v
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
-		b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value.Value...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
 		if e.Failed() {
 			return e.InElement(b, "Configs", j)
 		}
@@ -236,6 +306,8 @@ func (m *CreateTopicsRequestCreatableTopic) decode(d *codec.Decoder, b []byte, i
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 8, "Assignments")
 	if n > cap(m.Assignments) || m.Assignments == nil {
 		m.Assignments = slabs.createTopicsRequestCreatableReplicaAssignmentList.Make(n, groups, (len(b)-i)/8)
+	} else if n > len(m.Assignments) {
+		clear(m.Assignments[len(m.Assignments):n])
 	}
 	m.Assignments = m.Assignments[:n]
 	assignmentsLeft := codec.Groups(groups, len(m.Assignments))
@@ -265,66 +337,4 @@ func (m *CreateTopicsRequestCreatableTopic) decode(d *codec.Decoder, b []byte, i
 		}
 	}
 	return i
-}
-
-// CreateTopicsRequestCreatableReplicaAssignment is an element of
-// CreateTopicsRequestCreatableTopic.Assignments.
-//
-//	field           versions  wire type
-//	PartitionIndex  0+        int32
-//	BrokerIds       0+        []int32
-type CreateTopicsRequestCreatableReplicaAssignment struct {
-	// Partition number within the topic, counted from 0.
-	//
-	// Key of the element.
-	PartitionIndex int32
-
-	// Node IDs of the brokers that get a replica, preferred leader first.
-	BrokerIds []int32
-}
-
-// NewCreateTopicsRequestCreatableReplicaAssignment returns a
-// CreateTopicsRequestCreatableReplicaAssignment with all fields set to their
-// defaults.
-func NewCreateTopicsRequestCreatableReplicaAssignment() *CreateTopicsRequestCreatableReplicaAssignment {
-	return new(CreateTopicsRequestCreatableReplicaAssignment)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *CreateTopicsRequestCreatableReplicaAssignment) SetDefaults() {
-	*m = CreateTopicsRequestCreatableReplicaAssignment{}
-}
-
-// CreateTopicsRequestCreatableTopicConfig is an element of
-// CreateTopicsRequestCreatableTopic.Configs.
-//
-//	field  versions  wire type
-//	Name   0+        string
-//	Value  0+        string, nullable
-type CreateTopicsRequestCreatableTopicConfig struct {
-	// Key of the setting, such as retention.ms.
-	//
-	// Key of the element.
-	Name string
-
-	// New value as text; null is not allowed.
-	//
-	// Can be null, default "".
-	Value kwire.NullString
-}
-
-// NewCreateTopicsRequestCreatableTopicConfig returns a
-// CreateTopicsRequestCreatableTopicConfig with all fields set to their
-// defaults.
-func NewCreateTopicsRequestCreatableTopicConfig() *CreateTopicsRequestCreatableTopicConfig {
-	m := new(CreateTopicsRequestCreatableTopicConfig)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *CreateTopicsRequestCreatableTopicConfig) SetDefaults() {
-	*m = CreateTopicsRequestCreatableTopicConfig{
-		Value: kwire.StringOf(""),
-	}
 }

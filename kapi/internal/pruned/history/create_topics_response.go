@@ -40,6 +40,32 @@ type CreateTopicsResponse struct {
 	Topics []CreateTopicsResponseCreatableTopicResult
 }
 
+// CreateTopicsResponseCreatableTopicResult is an element of
+// CreateTopicsResponse.Topics.
+//
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewCreateTopicsResponseCreatableTopicResult].
+//
+//	field         versions  wire type
+//	Name          0+        string
+//	ErrorCode     0+        int16
+//	ErrorMessage  1+        string, nullable
+type CreateTopicsResponseCreatableTopicResult struct {
+	// Name of the topic that this entry describes.
+	//
+	// Key of the element.
+	Name string
+
+	// Error code that applies to the whole topic; 0 means success.
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null when
+	// there is none.
+	//
+	// Versions 1+ (omitted in others), can be null, default "".
+	ErrorMessage kwire.NullString
+}
+
 // NewCreateTopicsResponse returns a CreateTopicsResponse with all fields set
 // to their defaults.
 func NewCreateTopicsResponse() *CreateTopicsResponse { return new(CreateTopicsResponse) }
@@ -51,7 +77,7 @@ var createTopicsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00",
+	HeaderVersions: "\x00", // header v0
 }
 
 // Info returns the name, API key and versions of the message.
@@ -63,7 +89,7 @@ func (m *CreateTopicsResponse) SetDefaults() { *m = CreateTopicsResponse{} }
 // Encode appends m to dst in the given version. See [kwire.Message].
 // It omits fields that the version lacks, even if they are set.
 func (m *CreateTopicsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&createTopicsResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&createTopicsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -83,13 +109,29 @@ func (m *CreateTopicsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *CreateTopicsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&createTopicsResponseInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&createTopicsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &createTopicsResponseInfo, version)
+}
+
+// NewCreateTopicsResponseCreatableTopicResult returns a
+// CreateTopicsResponseCreatableTopicResult with all fields set to their
+// defaults.
+func NewCreateTopicsResponseCreatableTopicResult() *CreateTopicsResponseCreatableTopicResult {
+	m := new(CreateTopicsResponseCreatableTopicResult)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *CreateTopicsResponseCreatableTopicResult) SetDefaults() {
+	*m = CreateTopicsResponseCreatableTopicResult{
+		ErrorMessage: kwire.StringOf(""),
+	}
 }
 
 func (m *CreateTopicsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -99,7 +141,7 @@ func (m *CreateTopicsResponse) encode(e *codec.Encoder, b []byte, version int16)
 		b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
 		if version >= 1 {
-			b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		}
 		if e.Failed() {
 			return e.InElement(b, "Topics", j)
@@ -132,43 +174,4 @@ func (m *CreateTopicsResponse) decode(d *codec.Decoder, b []byte, i int, version
 		}
 	}
 	return i
-}
-
-// CreateTopicsResponseCreatableTopicResult is an element of
-// CreateTopicsResponse.Topics.
-//
-//	field         versions  wire type
-//	Name          0+        string
-//	ErrorCode     0+        int16
-//	ErrorMessage  1+        string, nullable
-type CreateTopicsResponseCreatableTopicResult struct {
-	// Name of the topic that this entry describes.
-	//
-	// Key of the element.
-	Name string
-
-	// Error code that applies to the whole topic; 0 means success.
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
-	//
-	// Versions 1+ (omitted in others), can be null, default "".
-	ErrorMessage kwire.NullString
-}
-
-// NewCreateTopicsResponseCreatableTopicResult returns a
-// CreateTopicsResponseCreatableTopicResult with all fields set to their
-// defaults.
-func NewCreateTopicsResponseCreatableTopicResult() *CreateTopicsResponseCreatableTopicResult {
-	m := new(CreateTopicsResponseCreatableTopicResult)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *CreateTopicsResponseCreatableTopicResult) SetDefaults() {
-	*m = CreateTopicsResponseCreatableTopicResult{
-		ErrorMessage: kwire.StringOf(""),
-	}
 }

@@ -36,6 +36,34 @@ type DescribeConfigsRequest struct {
 	IncludeSynonyms bool
 }
 
+// DescribeConfigsRequestResource is an element of
+// DescribeConfigsRequest.Resources.
+//
+// The zero value differs from the defaults in ConfigurationKeys; see
+// [NewDescribeConfigsRequestResource].
+//
+//	field              versions  wire type
+//	ResourceType       0+        int8
+//	ResourceName       0+        string
+//	ConfigurationKeys  0+        []string, nullable
+type DescribeConfigsRequestResource struct {
+	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
+	// 32 group.
+	//
+	// See kenum.ConfigResourceType for the values.
+	ResourceType int8
+
+	// Name of the resource: of a topic, group or metrics subscription, or a
+	// node ID in decimal digits; empty for the cluster-wide default of brokers.
+	ResourceName string
+
+	// Names of the settings to return; null or an empty list returns all of
+	// them.
+	//
+	// Can be null, default empty.
+	ConfigurationKeys []string
+}
+
 // NewDescribeConfigsRequest returns a DescribeConfigsRequest with all fields
 // set to their defaults.
 func NewDescribeConfigsRequest() *DescribeConfigsRequest { return new(DescribeConfigsRequest) }
@@ -48,7 +76,7 @@ var describeConfigsRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -60,7 +88,7 @@ func (m *DescribeConfigsRequest) SetDefaults() { *m = DescribeConfigsRequest{} }
 // Encode appends m to dst in the given version. See [kwire.Message].
 // It omits fields that the version lacks, even if they are set.
 func (m *DescribeConfigsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeConfigsRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&describeConfigsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -80,7 +108,7 @@ func (m *DescribeConfigsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *DescribeConfigsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeConfigsRequestInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&describeConfigsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -90,7 +118,25 @@ func (m *DescribeConfigsRequest) DecodeWith(src []byte, version int16, flags kwi
 	return d.End(src, i, &describeConfigsRequestInfo, version)
 }
 
-// describeConfigsRequestSlabs allocates the slices inside array elements, many at once.
+// NewDescribeConfigsRequestResource returns a DescribeConfigsRequestResource
+// with all fields set to their defaults.
+//
+// By default, ConfigurationKeys is an empty array. To send null, which can
+// mean all instead of none, set it to nil.
+func NewDescribeConfigsRequestResource() *DescribeConfigsRequestResource {
+	m := new(DescribeConfigsRequestResource)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeConfigsRequestResource) SetDefaults() {
+	*m = DescribeConfigsRequestResource{
+		ConfigurationKeys: []string{},
+	}
+}
+
+// describeConfigsRequestSlabs batches the allocations of nested slices.
 type describeConfigsRequestSlabs struct {
 	strings codec.Slab[string]
 }
@@ -116,6 +162,8 @@ func (m *DescribeConfigsRequest) decode(d *codec.Decoder, b []byte, i int, versi
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 7, "Resources")
 	if n > cap(m.Resources) || m.Resources == nil {
 		m.Resources = make([]DescribeConfigsRequestResource, n)
+	} else if n > len(m.Resources) {
+		clear(m.Resources[len(m.Resources):n])
 	}
 	m.Resources = m.Resources[:n]
 	for j, list := 0, m.Resources; j < len(list); j++ {
@@ -137,45 +185,4 @@ func (m *DescribeConfigsRequest) decode(d *codec.Decoder, b []byte, i int, versi
 		m.IncludeSynonyms = false
 	}
 	return i
-}
-
-// DescribeConfigsRequestResource is an element of
-// DescribeConfigsRequest.Resources.
-//
-//	field              versions  wire type
-//	ResourceType       0+        int8
-//	ResourceName       0+        string
-//	ConfigurationKeys  0+        []string, nullable
-type DescribeConfigsRequestResource struct {
-	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
-	// 32 group.
-	ResourceType int8
-
-	// Name of the resource: of a topic, group or metrics subscription, or a
-	// node ID in decimal digits; empty for the cluster-wide default of brokers.
-	ResourceName string
-
-	// Names of the settings to return; null or an empty list returns all of
-	// them.
-	//
-	// Can be null, default empty.
-	ConfigurationKeys []string
-}
-
-// NewDescribeConfigsRequestResource returns a DescribeConfigsRequestResource
-// with all fields set to their defaults.
-//
-// By default, ConfigurationKeys is an empty array. To send null, which can
-// mean all instead of none, set it to nil.
-func NewDescribeConfigsRequestResource() *DescribeConfigsRequestResource {
-	m := new(DescribeConfigsRequestResource)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeConfigsRequestResource) SetDefaults() {
-	*m = DescribeConfigsRequestResource{
-		ConfigurationKeys: []string{},
-	}
 }

@@ -39,93 +39,11 @@ type DescribeConfigsResponse struct {
 	Results []DescribeConfigsResponseResult
 }
 
-// NewDescribeConfigsResponse returns a DescribeConfigsResponse with all fields
-// set to their defaults.
-func NewDescribeConfigsResponse() *DescribeConfigsResponse { return new(DescribeConfigsResponse) }
-
-var describeConfigsResponseInfo = kwire.Info{
-	Name:           "DescribeConfigsResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         32,
-	Lowest:         0,
-	Highest:        1,
-	FirstFlexible:  2,
-	HeaderVersions: "\x00",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*DescribeConfigsResponse) Info() kwire.Info { return describeConfigsResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeConfigsResponse) SetDefaults() { *m = DescribeConfigsResponse{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-// It omits fields that the version lacks, even if they are set.
-func (m *DescribeConfigsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&describeConfigsResponseInfo, version) {
-		return dst, codec.Unsupported(&describeConfigsResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &describeConfigsResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *DescribeConfigsResponse) EncodedSize(version int16) (int, error) {
-	return codec.EncodedSize(m, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *DescribeConfigsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
-}
-
-// DecodeWith is like Decode but takes flags.
-func (m *DescribeConfigsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&describeConfigsResponseInfo, version) {
-		return codec.Unsupported(&describeConfigsResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs describeConfigsResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &describeConfigsResponseInfo, version)
-}
-
-// describeConfigsResponseSlabs allocates the slices inside array elements, many at once.
-type describeConfigsResponseSlabs struct {
-	describeConfigsResponseResourceResultList codec.Slab[DescribeConfigsResponseResourceResult]
-	describeConfigsResponseSynonymList        codec.Slab[DescribeConfigsResponseSynonym]
-}
-
-func (m *DescribeConfigsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendClassicLen(b, len(m.Results))
-	for j := range m.Results {
-		if b = m.Results[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Results", j)
-		}
-	}
-	return b
-}
-
-func (m *DescribeConfigsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs) int {
-	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 11, "Results")
-	if n > cap(m.Results) || m.Results == nil {
-		m.Results = make([]DescribeConfigsResponseResult, n)
-	}
-	m.Results = m.Results[:n]
-	for j := range m.Results {
-		if i = m.Results[j].decode(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
-			return d.InElement(i, "Results", j)
-		}
-	}
-	return i
-}
-
 // DescribeConfigsResponseResult is an element of
 // DescribeConfigsResponse.Results.
+//
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewDescribeConfigsResponseResult].
 //
 //	field         versions  wire type
 //	ErrorCode     0+        int16
@@ -145,6 +63,8 @@ type DescribeConfigsResponseResult struct {
 
 	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
 	// 32 group.
+	//
+	// See kenum.ConfigResourceType for the values.
 	ResourceType int8
 
 	// Resource name copied from the request.
@@ -154,67 +74,11 @@ type DescribeConfigsResponseResult struct {
 	Configs []DescribeConfigsResponseResourceResult
 }
 
-// NewDescribeConfigsResponseResult returns a DescribeConfigsResponseResult
-// with all fields set to their defaults.
-func NewDescribeConfigsResponseResult() *DescribeConfigsResponseResult {
-	m := new(DescribeConfigsResponseResult)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeConfigsResponseResult) SetDefaults() {
-	*m = DescribeConfigsResponseResult{
-		ErrorMessage: kwire.StringOf(""),
-	}
-}
-
-func (m *DescribeConfigsResponseResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = append(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage.Value...)
-	b = append(b, byte(m.ResourceType))
-	b = append(e.ClassicStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
-	b = codec.AppendClassicLen(b, len(m.Configs))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.Configs {
-		if b = m.Configs[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Configs", j)
-		}
-	}
-	return b
-}
-
-func (m *DescribeConfigsResponseResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs, groups int) int {
-	if len(b)-i < 2 {
-		return d.ShortRun(b, i, "ErrorCode:2")
-	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
-	i += 2
-	i = d.ClassicNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	if i < 0 || len(b)-i < 1 {
-		return d.ShortRun(b, i, "ResourceType:1")
-	}
-	m.ResourceType = int8(b[i])
-	i++
-	i = d.ClassicString(b, i, &m.ResourceName, "ResourceName")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Configs")
-	if n > cap(m.Configs) || m.Configs == nil {
-		m.Configs = slabs.describeConfigsResponseResourceResultList.Make(n, groups, (len(b)-i)/6)
-	}
-	m.Configs = m.Configs[:n]
-	configsLeft := codec.Groups(groups, len(m.Configs))
-	for j := range m.Configs {
-		if i = m.Configs[j].decode(d, b, i, version, slabs, configsLeft-j); i < 0 {
-			return d.InElement(i, "Configs", j)
-		}
-	}
-	return i
-}
-
 // DescribeConfigsResponseResourceResult is an element of
 // DescribeConfigsResponseResult.Configs.
+//
+// The zero value differs from the defaults in Value and ConfigSource; see
+// [NewDescribeConfigsResponseResourceResult].
 //
 //	field         versions  wire type
 //	Name          0+        string
@@ -246,7 +110,8 @@ type DescribeConfigsResponseResourceResult struct {
 	// of all brokers, 4 broker's file, 5 built-in default, 6 broker logger, 7
 	// client metrics, 8 group; 0 and -1 are unknown.
 	//
-	// Versions 1+ (omitted in others), default -1.
+	// Versions 1+ (omitted in others), default -1, see kenum.ConfigSource for
+	// the values.
 	ConfigSource int8
 
 	// True for secrets such as passwords, whose value is never returned.
@@ -257,6 +122,102 @@ type DescribeConfigsResponseResourceResult struct {
 	//
 	// Versions 1+ (omitted in others).
 	Synonyms []DescribeConfigsResponseSynonym
+}
+
+// DescribeConfigsResponseSynonym is an element of
+// DescribeConfigsResponseResourceResult.Synonyms.
+//
+// The zero value differs from the defaults in Value; see
+// [NewDescribeConfigsResponseSynonym].
+//
+//	field   versions  wire type
+//	Name    1+        string
+//	Value   1+        string, nullable
+//	Source  1+        int8
+type DescribeConfigsResponseSynonym struct {
+	// Key under which this place sets the value, for instance log.retention.ms
+	// for a topic's retention.ms.
+	//
+	// Versions 1+ (omitted in others).
+	Name string
+
+	// Value in this place, as text; null when it is sensitive or unset.
+	//
+	// Versions 1+ (omitted in others), can be null, default "".
+	Value kwire.NullString
+
+	// Kind of place, with the codes of ConfigSource.
+	//
+	// Versions 1+ (omitted in others).
+	Source int8
+}
+
+// NewDescribeConfigsResponse returns a DescribeConfigsResponse with all fields
+// set to their defaults.
+func NewDescribeConfigsResponse() *DescribeConfigsResponse { return new(DescribeConfigsResponse) }
+
+var describeConfigsResponseInfo = kwire.Info{
+	Name:           "DescribeConfigsResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         32,
+	Lowest:         0,
+	Highest:        1,
+	FirstFlexible:  2,
+	HeaderVersions: "\x00", // header v0
+}
+
+// Info returns the name, API key and versions of the message.
+func (*DescribeConfigsResponse) Info() kwire.Info { return describeConfigsResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeConfigsResponse) SetDefaults() { *m = DescribeConfigsResponse{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+// It omits fields that the version lacks, even if they are set.
+func (m *DescribeConfigsResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 0 || version > 1 {
+		return dst, codec.Unsupported(&describeConfigsResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &describeConfigsResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *DescribeConfigsResponse) EncodedSize(version int16) (int, error) {
+	return codec.EncodedSize(m, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *DescribeConfigsResponse) Decode(src []byte, version int16) error {
+	return m.DecodeWith(src, version, 0)
+}
+
+// DecodeWith is like Decode but takes flags.
+func (m *DescribeConfigsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 0 || version > 1 {
+		return codec.Unsupported(&describeConfigsResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs describeConfigsResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &describeConfigsResponseInfo, version)
+}
+
+// NewDescribeConfigsResponseResult returns a DescribeConfigsResponseResult
+// with all fields set to their defaults.
+func NewDescribeConfigsResponseResult() *DescribeConfigsResponseResult {
+	m := new(DescribeConfigsResponseResult)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeConfigsResponseResult) SetDefaults() {
+	*m = DescribeConfigsResponseResult{
+		ErrorMessage: kwire.StringOf(""),
+	}
 }
 
 // NewDescribeConfigsResponseResourceResult returns a
@@ -275,9 +236,104 @@ func (m *DescribeConfigsResponseResourceResult) SetDefaults() {
 	}
 }
 
+// NewDescribeConfigsResponseSynonym returns a DescribeConfigsResponseSynonym
+// with all fields set to their defaults.
+func NewDescribeConfigsResponseSynonym() *DescribeConfigsResponseSynonym {
+	m := new(DescribeConfigsResponseSynonym)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *DescribeConfigsResponseSynonym) SetDefaults() {
+	*m = DescribeConfigsResponseSynonym{
+		Value: kwire.StringOf(""),
+	}
+}
+
+// describeConfigsResponseSlabs batches the allocations of nested slices.
+type describeConfigsResponseSlabs struct {
+	describeConfigsResponseResourceResultList codec.Slab[DescribeConfigsResponseResourceResult]
+	describeConfigsResponseSynonymList        codec.Slab[DescribeConfigsResponseSynonym]
+}
+
+func (m *DescribeConfigsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendClassicLen(b, len(m.Results))
+	for j := range m.Results {
+		if b = m.Results[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Results", j)
+		}
+	}
+	return b
+}
+
+func (m *DescribeConfigsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs) int {
+	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 11, "Results")
+	if n > cap(m.Results) || m.Results == nil {
+		m.Results = make([]DescribeConfigsResponseResult, n)
+	} else if n > len(m.Results) {
+		clear(m.Results[len(m.Results):n])
+	}
+	m.Results = m.Results[:n]
+	for j := range m.Results {
+		if i = m.Results[j].decode(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
+			return d.InElement(i, "Results", j)
+		}
+	}
+	return i
+}
+
+func (m *DescribeConfigsResponseResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = append(b, byte(m.ResourceType))
+	b = append(e.ClassicStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
+	b = codec.AppendClassicLen(b, len(m.Configs))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Configs {
+		if b = m.Configs[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Configs", j)
+		}
+	}
+	return b
+}
+
+func (m *DescribeConfigsResponseResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs, groups int) int {
+	if len(b)-i < 2 {
+		return d.ShortRun(b, i, "ErrorCode:2")
+	}
+	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	i += 2
+	i = d.ClassicNullString(b, i, &m.ErrorMessage, "ErrorMessage")
+	if i < 0 || len(b)-i < 1 {
+		return d.ShortRun(b, i, "ResourceType:1")
+	}
+	m.ResourceType = int8(b[i])
+	i++
+	i = d.ClassicString(b, i, &m.ResourceName, "ResourceName")
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Configs")
+	if n > cap(m.Configs) || m.Configs == nil {
+		m.Configs = slabs.describeConfigsResponseResourceResultList.Make(n, groups, (len(b)-i)/6)
+	} else if n > len(m.Configs) {
+		clear(m.Configs[len(m.Configs):n])
+	}
+	m.Configs = m.Configs[:n]
+	configsLeft := codec.Groups(groups, len(m.Configs))
+	for j := range m.Configs {
+		if i = m.Configs[j].decode(d, b, i, version, slabs, configsLeft-j); i < 0 {
+			return d.InElement(i, "Configs", j)
+		}
+	}
+	return i
+}
+
 func (m *DescribeConfigsResponseResourceResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = append(e.ClassicStringLen(b, codec.NullStringLen(m.Value), "Value"), m.Value.Value...)
+	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.Value), "Value"), m.Value)
 	b = append(b, codec.BoolByte(m.ReadOnly))
 	if version == 0 {
 		b = append(b, codec.BoolByte(m.IsDefault))
@@ -293,7 +349,7 @@ func (m *DescribeConfigsResponseResourceResult) encode(e *codec.Encoder, b []byt
 		for j, list := 0, m.Synonyms; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
-			b = append(e.ClassicStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value.Value...)
+			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
 			b = append(b, byte(elem.Source))
 			if e.Failed() {
 				return e.InElement(b, "Synonyms", j)
@@ -352,44 +408,4 @@ func (m *DescribeConfigsResponseResourceResult) decode(d *codec.Decoder, b []byt
 		m.Synonyms = nil
 	}
 	return i
-}
-
-// DescribeConfigsResponseSynonym is an element of
-// DescribeConfigsResponseResourceResult.Synonyms.
-//
-//	field   versions  wire type
-//	Name    1+        string
-//	Value   1+        string, nullable
-//	Source  1+        int8
-type DescribeConfigsResponseSynonym struct {
-	// Key under which this place sets the value, for instance log.retention.ms
-	// for a topic's retention.ms.
-	//
-	// Versions 1+ (omitted in others).
-	Name string
-
-	// Value in this place, as text; null when it is sensitive or unset.
-	//
-	// Versions 1+ (omitted in others), can be null, default "".
-	Value kwire.NullString
-
-	// Kind of place, with the codes of ConfigSource.
-	//
-	// Versions 1+ (omitted in others).
-	Source int8
-}
-
-// NewDescribeConfigsResponseSynonym returns a DescribeConfigsResponseSynonym
-// with all fields set to their defaults.
-func NewDescribeConfigsResponseSynonym() *DescribeConfigsResponseSynonym {
-	m := new(DescribeConfigsResponseSynonym)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *DescribeConfigsResponseSynonym) SetDefaults() {
-	*m = DescribeConfigsResponseSynonym{
-		Value: kwire.StringOf(""),
-	}
 }

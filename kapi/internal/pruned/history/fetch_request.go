@@ -60,6 +60,9 @@ import (
 // Version 18 adds HighWatermark, with which a KRaft replica reports its own
 // high watermark (KIP-1166).
 //
+// The zero value differs from the defaults in ReplicaId and MaxBytes; see
+// [NewFetchRequest].
+//
 //	field           versions  wire type
 //	ReplicaId       0+        int32
 //	MaxWaitMs       0+        int32
@@ -91,12 +94,44 @@ type FetchRequest struct {
 	// records below the last stable offset only and lists aborted transactions,
 	// whose records the client must skip.
 	//
-	// Versions 4+ (omitted in others).
+	// Versions 4+ (omitted in others), see kenum.IsolationLevel for the values.
 	IsolationLevel int8
 
 	// Partitions to read, grouped by topic. Within a session only those to add
 	// or change are listed.
 	Topics []FetchRequestTopic
+}
+
+// FetchRequestTopic is an element of FetchRequest.Topics.
+//
+//	field       versions  wire type
+//	Topic       0+        string
+//	Partitions  0+        []FetchPartition
+type FetchRequestTopic struct {
+	// Name of the topic that this entry describes; later versions send TopicId
+	// instead.
+	Topic string
+
+	// Partitions of this topic to read and where to start in each.
+	Partitions []FetchRequestPartition
+}
+
+// FetchRequestPartition is an element of FetchRequestTopic.Partitions.
+//
+//	field              versions  wire type
+//	Partition          0+        int32
+//	FetchOffset        0+        int64
+//	PartitionMaxBytes  0+        int32
+type FetchRequestPartition struct {
+	// Partition number within the topic, counted from 0.
+	Partition int32
+
+	// Offset of the first record to return.
+	FetchOffset int64
+
+	// Maximum size in bytes of this partition's share of the response; as with
+	// MaxBytes, one larger batch can exceed it (KIP-74).
+	PartitionMaxBytes int32
 }
 
 // NewFetchRequest returns a FetchRequest with all fields set to their
@@ -115,7 +150,7 @@ var fetchRequestInfo = kwire.Info{
 	Highest:        4,
 	FirstFlexible:  5,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -132,7 +167,7 @@ func (m *FetchRequest) SetDefaults() {
 // Encode appends m to dst in the given version. See [kwire.Message].
 // It omits fields that the version lacks, even if they are set.
 func (m *FetchRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&fetchRequestInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return dst, codec.Unsupported(&fetchRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -148,7 +183,7 @@ func (m *FetchRequest) Decode(src []byte, version int16) error { return m.Decode
 
 // DecodeWith is like Decode but takes flags.
 func (m *FetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&fetchRequestInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&fetchRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -158,7 +193,21 @@ func (m *FetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeF
 	return d.End(src, i, &fetchRequestInfo, version)
 }
 
-// fetchRequestSlabs allocates the slices inside array elements, many at once.
+// NewFetchRequestTopic returns a FetchRequestTopic with all fields set to
+// their defaults.
+func NewFetchRequestTopic() *FetchRequestTopic { return new(FetchRequestTopic) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchRequestTopic) SetDefaults() { *m = FetchRequestTopic{} }
+
+// NewFetchRequestPartition returns a FetchRequestPartition with all fields set
+// to their defaults.
+func NewFetchRequestPartition() *FetchRequestPartition { return new(FetchRequestPartition) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchRequestPartition) SetDefaults() { *m = FetchRequestPartition{} }
+
+// fetchRequestSlabs batches the allocations of nested slices.
 type fetchRequestSlabs struct {
 	fetchRequestPartitionList codec.Slab[FetchRequestPartition]
 }
@@ -185,22 +234,38 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 }
 
 func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchRequestSlabs) int {
-	m.ReplicaId, i = d.Int32(b, i, "ReplicaId")
-	m.MaxWaitMs, i = d.Int32(b, i, "MaxWaitMs")
-	m.MinBytes, i = d.Int32(b, i, "MinBytes")
+	if len(b)-i < 12 {
+		return d.ShortRun(b, i, "ReplicaId:4 MaxWaitMs:4 MinBytes:4")
+	}
+	p := b[i : i+12]
+	m.ReplicaId = int32(binary.BigEndian.Uint32(p))
+	m.MaxWaitMs = int32(binary.BigEndian.Uint32(p[4:]))
+	m.MinBytes = int32(binary.BigEndian.Uint32(p[8:]))
+	i += 12
 	if version >= 3 {
-		m.MaxBytes, i = d.Int32(b, i, "MaxBytes")
+		if len(b)-i < 4 {
+			return d.ShortRun(b, i, "MaxBytes:4")
+		}
+		m.MaxBytes = int32(binary.BigEndian.Uint32(b[i:]))
+		i += 4
 	} else {
 		m.MaxBytes = 2147483647
 	}
 	if version >= 4 {
-		m.IsolationLevel, i = d.Int8(b, i, "IsolationLevel")
+		if len(b)-i < 1 {
+			return d.ShortRun(b, i, "IsolationLevel:1")
+		}
+		m.IsolationLevel = int8(b[i])
+		i++
 	} else {
 		m.IsolationLevel = 0
 	}
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]FetchRequestTopic, n)
+		m.Topics = codec.MakeOuter[FetchRequestTopic](n, &slabs.fetchRequestPartitionList)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -210,27 +275,6 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 	}
 	return i
 }
-
-// FetchRequestTopic is an element of FetchRequest.Topics.
-//
-//	field       versions  wire type
-//	Topic       0+        string
-//	Partitions  0+        []FetchPartition
-type FetchRequestTopic struct {
-	// Name of the topic that this entry describes; later versions send TopicId
-	// instead.
-	Topic string
-
-	// Partitions of this topic to read and where to start in each.
-	Partitions []FetchRequestPartition
-}
-
-// NewFetchRequestTopic returns a FetchRequestTopic with all fields set to
-// their defaults.
-func NewFetchRequestTopic() *FetchRequestTopic { return new(FetchRequestTopic) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchRequestTopic) SetDefaults() { *m = FetchRequestTopic{} }
 
 func (m *FetchRequestTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Topic), "Topic"), m.Topic...)
@@ -269,28 +313,3 @@ func (m *FetchRequestTopic) decode(d *codec.Decoder, b []byte, i int, version in
 	}
 	return i
 }
-
-// FetchRequestPartition is an element of FetchRequestTopic.Partitions.
-//
-//	field              versions  wire type
-//	Partition          0+        int32
-//	FetchOffset        0+        int64
-//	PartitionMaxBytes  0+        int32
-type FetchRequestPartition struct {
-	// Partition number within the topic, counted from 0.
-	Partition int32
-
-	// Offset of the first record to return.
-	FetchOffset int64
-
-	// Maximum size in bytes of this partition's share of the response; as with
-	// MaxBytes, one larger batch can exceed it (KIP-74).
-	PartitionMaxBytes int32
-}
-
-// NewFetchRequestPartition returns a FetchRequestPartition with all fields set
-// to their defaults.
-func NewFetchRequestPartition() *FetchRequestPartition { return new(FetchRequestPartition) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchRequestPartition) SetDefaults() { *m = FetchRequestPartition{} }

@@ -68,108 +68,6 @@ type FetchResponse struct {
 	Responses []FetchResponseFetchableTopicResponse
 }
 
-// NewFetchResponse returns a FetchResponse with all fields set to their
-// defaults.
-func NewFetchResponse() *FetchResponse { return new(FetchResponse) }
-
-var fetchResponseInfo = kwire.Info{
-	Name:           "FetchResponse",
-	Kind:           kwire.KindResponse,
-	APIKey:         1,
-	Lowest:         0,
-	Highest:        4,
-	FirstFlexible:  5,
-	HeaderVersions: "\x00",
-}
-
-// Info returns the name, API key and versions of the message.
-func (*FetchResponse) Info() kwire.Info { return fetchResponseInfo }
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchResponse) SetDefaults() { *m = FetchResponse{} }
-
-// Encode appends m to dst in the given version. See [kwire.Message].
-// It omits fields that the version lacks, even if they are set.
-func (m *FetchResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&fetchResponseInfo, version) {
-		return dst, codec.Unsupported(&fetchResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.Begin(dst), version)
-	return e.End(dst, b, &fetchResponseInfo, version)
-}
-
-// EncodedSize returns the number of bytes that Encode appends.
-func (m *FetchResponse) EncodedSize(version int16) (int, error) {
-	return codec.VectoredSize(m, version)
-}
-
-// EncodeBuffers encodes m without copying its large bytes fields. The returned
-// buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
-func (m *FetchResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&fetchResponseInfo, version) {
-		return nil, codec.Unsupported(&fetchResponseInfo, version, m == nil)
-	}
-	var e codec.Encoder
-	b := m.encode(&e, e.BeginBuffers(v), version)
-	return e.EndBuffers(b, &fetchResponseInfo, version)
-}
-
-// Decode replaces m with the message in src. See [kwire.Message].
-func (m *FetchResponse) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
-
-// DecodeWith is like Decode but takes flags.
-func (m *FetchResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&fetchResponseInfo, version) {
-		return codec.Unsupported(&fetchResponseInfo, version, m == nil)
-	}
-	var d codec.Decoder
-	d.Begin(src, flags)
-	var slabs fetchResponseSlabs
-	i := m.decode(&d, src, 0, version, &slabs)
-	return d.End(src, i, &fetchResponseInfo, version)
-}
-
-// fetchResponseSlabs allocates the slices inside array elements, many at once.
-type fetchResponseSlabs struct {
-	fetchResponseAbortedTransactionList codec.Slab[FetchResponseAbortedTransaction]
-	fetchResponsePartitionDataList      codec.Slab[FetchResponsePartitionData]
-}
-
-func (m *FetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version >= 1 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	}
-	b = codec.AppendClassicLen(b, len(m.Responses))
-	for j := range m.Responses {
-		if b = m.Responses[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Responses", j)
-		}
-	}
-	return b
-}
-
-func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs) int {
-	if version >= 1 {
-		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	} else {
-		m.ThrottleTimeMs = 0
-	}
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Responses")
-	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = make([]FetchResponseFetchableTopicResponse, n)
-	}
-	m.Responses = m.Responses[:n]
-	for j := range m.Responses {
-		if i = m.Responses[j].decode(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
-			return d.InElement(i, "Responses", j)
-		}
-	}
-	return i
-}
-
 // FetchResponseFetchableTopicResponse is an element of
 // FetchResponse.Responses.
 //
@@ -185,49 +83,11 @@ type FetchResponseFetchableTopicResponse struct {
 	Partitions []FetchResponsePartitionData
 }
 
-// NewFetchResponseFetchableTopicResponse returns a
-// FetchResponseFetchableTopicResponse with all fields set to their defaults.
-func NewFetchResponseFetchableTopicResponse() *FetchResponseFetchableTopicResponse {
-	return new(FetchResponseFetchableTopicResponse)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchResponseFetchableTopicResponse) SetDefaults() {
-	*m = FetchResponseFetchableTopicResponse{}
-}
-
-func (m *FetchResponseFetchableTopicResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(e.ClassicStringLen(b, len(m.Topic), "Topic"), m.Topic...)
-	b = codec.AppendClassicLen(b, len(m.Partitions))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "Partitions", j)
-		}
-	}
-	return b
-}
-
-func (m *FetchResponseFetchableTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, groups int) int {
-	i = d.ClassicString(b, i, &m.Topic, "Topic")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 18, "Partitions")
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.fetchResponsePartitionDataList.Make(n, groups, (len(b)-i)/18)
-	}
-	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
-			return d.InElement(i, "Partitions", j)
-		}
-	}
-	return i
-}
-
 // FetchResponsePartitionData is an element of
 // FetchResponseFetchableTopicResponse.Partitions.
+//
+// The zero value differs from the defaults in LastStableOffset and
+// AbortedTransactions; see [NewFetchResponsePartitionData].
 //
 //	field                versions  wire type
 //	PartitionIndex       0+        int32
@@ -266,6 +126,99 @@ type FetchResponsePartitionData struct {
 	Records []byte
 }
 
+// FetchResponseAbortedTransaction is an element of
+// FetchResponsePartitionData.AbortedTransactions.
+//
+//	field        versions  wire type
+//	ProducerId   4+        int64
+//	FirstOffset  4+        int64
+type FetchResponseAbortedTransaction struct {
+	// Producer ID whose transaction was aborted.
+	//
+	// Versions 4+ (omitted in others).
+	ProducerId int64
+
+	// Offset at which the aborted transaction starts; its records reach up to
+	// the abort marker of the same producer.
+	//
+	// Versions 4+ (omitted in others).
+	FirstOffset int64
+}
+
+// NewFetchResponse returns a FetchResponse with all fields set to their
+// defaults.
+func NewFetchResponse() *FetchResponse { return new(FetchResponse) }
+
+var fetchResponseInfo = kwire.Info{
+	Name:           "FetchResponse",
+	Kind:           kwire.KindResponse,
+	APIKey:         1,
+	Lowest:         0,
+	Highest:        4,
+	FirstFlexible:  5,
+	HeaderVersions: "\x00", // header v0
+}
+
+// Info returns the name, API key and versions of the message.
+func (*FetchResponse) Info() kwire.Info { return fetchResponseInfo }
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchResponse) SetDefaults() { *m = FetchResponse{} }
+
+// Encode appends m to dst in the given version. See [kwire.Message].
+// It omits fields that the version lacks, even if they are set.
+func (m *FetchResponse) Encode(dst []byte, version int16) ([]byte, error) {
+	if m == nil || version < 0 || version > 4 {
+		return dst, codec.Unsupported(&fetchResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.Begin(dst), version)
+	return e.End(dst, b, &fetchResponseInfo, version)
+}
+
+// EncodedSize returns the number of bytes that Encode appends.
+func (m *FetchResponse) EncodedSize(version int16) (int, error) {
+	return codec.VectoredSize(m, version)
+}
+
+// EncodeBuffers encodes m without copying its large bytes fields. The returned
+// buffers together are the encoded message, and can be written as net.Buffers.
+// They alias those fields and v, and are valid until the next use of v.
+func (m *FetchResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
+	if m == nil || version < 0 || version > 4 {
+		return nil, codec.Unsupported(&fetchResponseInfo, version, m == nil)
+	}
+	var e codec.Encoder
+	b := m.encode(&e, e.BeginBuffers(v), version)
+	return e.EndBuffers(b, &fetchResponseInfo, version)
+}
+
+// Decode replaces m with the message in src. See [kwire.Message].
+func (m *FetchResponse) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+
+// DecodeWith is like Decode but takes flags.
+func (m *FetchResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	if m == nil || version < 0 || version > 4 {
+		return codec.Unsupported(&fetchResponseInfo, version, m == nil)
+	}
+	var d codec.Decoder
+	d.Begin(src, flags)
+	var slabs fetchResponseSlabs
+	i := m.decode(&d, src, 0, version, &slabs)
+	return d.End(src, i, &fetchResponseInfo, version)
+}
+
+// NewFetchResponseFetchableTopicResponse returns a
+// FetchResponseFetchableTopicResponse with all fields set to their defaults.
+func NewFetchResponseFetchableTopicResponse() *FetchResponseFetchableTopicResponse {
+	return new(FetchResponseFetchableTopicResponse)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchResponseFetchableTopicResponse) SetDefaults() {
+	*m = FetchResponseFetchableTopicResponse{}
+}
+
 // NewFetchResponsePartitionData returns a FetchResponsePartitionData with all
 // fields set to their defaults.
 //
@@ -283,6 +236,92 @@ func (m *FetchResponsePartitionData) SetDefaults() {
 		LastStableOffset:    -1,
 		AbortedTransactions: []FetchResponseAbortedTransaction{},
 	}
+}
+
+// NewFetchResponseAbortedTransaction returns a FetchResponseAbortedTransaction
+// with all fields set to their defaults.
+func NewFetchResponseAbortedTransaction() *FetchResponseAbortedTransaction {
+	return new(FetchResponseAbortedTransaction)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FetchResponseAbortedTransaction) SetDefaults() { *m = FetchResponseAbortedTransaction{} }
+
+// fetchResponseSlabs batches the allocations of nested slices.
+type fetchResponseSlabs struct {
+	fetchResponseAbortedTransactionList codec.Slab[FetchResponseAbortedTransaction]
+	fetchResponsePartitionDataList      codec.Slab[FetchResponsePartitionData]
+}
+
+func (m *FetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	if version >= 1 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	}
+	b = codec.AppendClassicLen(b, len(m.Responses))
+	for j := range m.Responses {
+		if b = m.Responses[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Responses", j)
+		}
+	}
+	return b
+}
+
+func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs) int {
+	if version >= 1 {
+		if len(b)-i < 4 {
+			return d.ShortRun(b, i, "ThrottleTimeMs:4")
+		}
+		m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
+		i += 4
+	} else {
+		m.ThrottleTimeMs = 0
+	}
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Responses")
+	d.ExpectTopics(n)
+	if n > cap(m.Responses) || m.Responses == nil {
+		m.Responses = codec.MakeOuter[FetchResponseFetchableTopicResponse](n, &slabs.fetchResponsePartitionDataList)
+	} else if n > len(m.Responses) {
+		clear(m.Responses[len(m.Responses):n])
+	}
+	m.Responses = m.Responses[:n]
+	for j := range m.Responses {
+		if i = m.Responses[j].decode(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
+			return d.InElement(i, "Responses", j)
+		}
+	}
+	return i
+}
+
+func (m *FetchResponseFetchableTopicResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = append(e.ClassicStringLen(b, len(m.Topic), "Topic"), m.Topic...)
+	b = codec.AppendClassicLen(b, len(m.Partitions))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Partitions {
+		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "Partitions", j)
+		}
+	}
+	return b
+}
+
+func (m *FetchResponseFetchableTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, groups int) int {
+	i = d.ClassicString(b, i, &m.Topic, "Topic")
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 18, "Partitions")
+	if n > cap(m.Partitions) || m.Partitions == nil {
+		m.Partitions = slabs.fetchResponsePartitionDataList.Make(n, groups, (len(b)-i)/18)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
+	}
+	m.Partitions = m.Partitions[:n]
+	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	for j := range m.Partitions {
+		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+	}
+	return i
 }
 
 func (m *FetchResponsePartitionData) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -349,31 +388,3 @@ func (m *FetchResponsePartitionData) decode(d *codec.Decoder, b []byte, i int, v
 	i = d.ClassicBytes(b, i, codec.Classic|codec.Nullable, &m.Records, "Records")
 	return i
 }
-
-// FetchResponseAbortedTransaction is an element of
-// FetchResponsePartitionData.AbortedTransactions.
-//
-//	field        versions  wire type
-//	ProducerId   4+        int64
-//	FirstOffset  4+        int64
-type FetchResponseAbortedTransaction struct {
-	// Producer ID whose transaction was aborted.
-	//
-	// Versions 4+ (omitted in others).
-	ProducerId int64
-
-	// Offset at which the aborted transaction starts; its records reach up to
-	// the abort marker of the same producer.
-	//
-	// Versions 4+ (omitted in others).
-	FirstOffset int64
-}
-
-// NewFetchResponseAbortedTransaction returns a FetchResponseAbortedTransaction
-// with all fields set to their defaults.
-func NewFetchResponseAbortedTransaction() *FetchResponseAbortedTransaction {
-	return new(FetchResponseAbortedTransaction)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FetchResponseAbortedTransaction) SetDefaults() { *m = FetchResponseAbortedTransaction{} }

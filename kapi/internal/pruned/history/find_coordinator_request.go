@@ -41,7 +41,8 @@ type FindCoordinatorRequest struct {
 	// Type of the keys: 0 group IDs, 1 transactional IDs (KIP-98), 2
 	// share-partitions (version 6+, KIP-932).
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (omitted in others), see kenum.CoordinatorType for the
+	// values.
 	KeyType int8
 
 	// Keys to look up, all of the kind in KeyType (KIP-699). A share-partition
@@ -65,7 +66,7 @@ var findCoordinatorRequestInfo = kwire.Info{
 	Highest:        6,
 	FirstFlexible:  3,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x02",
+	HeaderVersions: "\x01\x01\x01\x02", // header v1, then v2 from version 3
 }
 
 // Info returns the name, API key and versions of the message.
@@ -77,7 +78,7 @@ func (m *FindCoordinatorRequest) SetDefaults() { *m = FindCoordinatorRequest{} }
 // Encode appends m to dst in the given version. See [kwire.Message].
 // It omits fields that the version lacks, even if they are set.
 func (m *FindCoordinatorRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&findCoordinatorRequestInfo, version) {
+	if m == nil || version < 0 || version > 6 {
 		return dst, codec.Unsupported(&findCoordinatorRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -97,7 +98,7 @@ func (m *FindCoordinatorRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *FindCoordinatorRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&findCoordinatorRequestInfo, version) {
+	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&findCoordinatorRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

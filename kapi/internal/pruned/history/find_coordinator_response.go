@@ -28,6 +28,9 @@ import (
 //
 // Version 6 may return coordinators of share-partitions (KIP-932).
 //
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewFindCoordinatorResponse].
+//
 //	field           versions  wire type
 //	ThrottleTimeMs  1+        int32
 //	ErrorCode       0-3       int16
@@ -79,6 +82,56 @@ type FindCoordinatorResponse struct {
 	UnknownTags kwire.Tags // not in the schema
 }
 
+// FindCoordinatorResponseCoordinator is an element of
+// FindCoordinatorResponse.Coordinators.
+//
+// The zero value differs from the defaults in ErrorMessage; see
+// [NewFindCoordinatorResponseCoordinator].
+//
+//	field         versions  wire type
+//	Key           4+        string
+//	NodeId        4+        int32
+//	Host          4+        string
+//	Port          4+        int32
+//	ErrorCode     4+        int16
+//	ErrorMessage  4+        string, nullable
+type FindCoordinatorResponseCoordinator struct {
+	// Key that was looked up, copied from the request.
+	//
+	// Versions 4+ (omitted in others).
+	Key string
+
+	// Node ID of the broker that coordinates this key; -1 with an error.
+	//
+	// Versions 4+ (omitted in others).
+	NodeId int32
+
+	// Host name or IP address of the coordinator for the listener that received
+	// the request; empty with an error.
+	//
+	// Versions 4+ (omitted in others).
+	Host string
+
+	// TCP port of the coordinator on that listener; -1 with an error.
+	//
+	// Versions 4+ (omitted in others).
+	Port int32
+
+	// Error code of this lookup, such as COORDINATOR_NOT_AVAILABLE; 0 means
+	// success.
+	//
+	// Versions 4+ (omitted in others).
+	ErrorCode kerror.Code
+
+	// Explanation of the error in plain words, for logs and people; null or
+	// empty when there is none.
+	//
+	// Versions 4+ (omitted in others), can be null, default "".
+	ErrorMessage kwire.NullString
+
+	UnknownTags kwire.Tags // not in the schema
+}
+
 // NewFindCoordinatorResponse returns a FindCoordinatorResponse with all fields
 // set to their defaults.
 func NewFindCoordinatorResponse() *FindCoordinatorResponse {
@@ -94,7 +147,7 @@ var findCoordinatorResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        6,
 	FirstFlexible:  3,
-	HeaderVersions: "\x00\x00\x00\x01",
+	HeaderVersions: "\x00\x00\x00\x01", // header v0, then v1 from version 3
 }
 
 // Info returns the name, API key and versions of the message.
@@ -110,7 +163,7 @@ func (m *FindCoordinatorResponse) SetDefaults() {
 // Encode appends m to dst in the given version. See [kwire.Message].
 // It omits fields that the version lacks, even if they are set.
 func (m *FindCoordinatorResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&findCoordinatorResponseInfo, version) {
+	if m == nil || version < 0 || version > 6 {
 		return dst, codec.Unsupported(&findCoordinatorResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -130,13 +183,28 @@ func (m *FindCoordinatorResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *FindCoordinatorResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&findCoordinatorResponseInfo, version) {
+	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&findCoordinatorResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &findCoordinatorResponseInfo, version)
+}
+
+// NewFindCoordinatorResponseCoordinator returns a
+// FindCoordinatorResponseCoordinator with all fields set to their defaults.
+func NewFindCoordinatorResponseCoordinator() *FindCoordinatorResponseCoordinator {
+	m := new(FindCoordinatorResponseCoordinator)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *FindCoordinatorResponseCoordinator) SetDefaults() {
+	*m = FindCoordinatorResponseCoordinator{
+		ErrorMessage: kwire.StringOf(""),
+	}
 }
 
 func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -168,7 +236,7 @@ func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int
 			p := b[len(b)-6:]
 			binary.BigEndian.PutUint32(p, uint32(elem.Port))
 			binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-			b = append(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage.Value...)
+			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {
 				return e.InElement(b, "Coordinators", j)
@@ -238,66 +306,4 @@ func (m *FindCoordinatorResponse) decode(d *codec.Decoder, b []byte, i int, vers
 		}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// FindCoordinatorResponseCoordinator is an element of
-// FindCoordinatorResponse.Coordinators.
-//
-//	field         versions  wire type
-//	Key           4+        string
-//	NodeId        4+        int32
-//	Host          4+        string
-//	Port          4+        int32
-//	ErrorCode     4+        int16
-//	ErrorMessage  4+        string, nullable
-type FindCoordinatorResponseCoordinator struct {
-	// Key that was looked up, copied from the request.
-	//
-	// Versions 4+ (omitted in others).
-	Key string
-
-	// Node ID of the broker that coordinates this key; -1 with an error.
-	//
-	// Versions 4+ (omitted in others).
-	NodeId int32
-
-	// Host name or IP address of the coordinator for the listener that received
-	// the request; empty with an error.
-	//
-	// Versions 4+ (omitted in others).
-	Host string
-
-	// TCP port of the coordinator on that listener; -1 with an error.
-	//
-	// Versions 4+ (omitted in others).
-	Port int32
-
-	// Error code of this lookup, such as COORDINATOR_NOT_AVAILABLE; 0 means
-	// success.
-	//
-	// Versions 4+ (omitted in others).
-	ErrorCode kerror.Code
-
-	// Explanation of the error in plain words, for logs and people; null or
-	// empty when there is none.
-	//
-	// Versions 4+ (omitted in others), can be null, default "".
-	ErrorMessage kwire.NullString
-
-	UnknownTags kwire.Tags // not in the schema
-}
-
-// NewFindCoordinatorResponseCoordinator returns a
-// FindCoordinatorResponseCoordinator with all fields set to their defaults.
-func NewFindCoordinatorResponseCoordinator() *FindCoordinatorResponseCoordinator {
-	m := new(FindCoordinatorResponseCoordinator)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *FindCoordinatorResponseCoordinator) SetDefaults() {
-	*m = FindCoordinatorResponseCoordinator{
-		ErrorMessage: kwire.StringOf(""),
-	}
 }

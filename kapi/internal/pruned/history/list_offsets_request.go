@@ -55,15 +55,65 @@ type ListOffsetsRequest struct {
 	// Where readable data ends: at the high watermark with 0 (read
 	// uncommitted), at the last stable offset with 1 (read committed, KIP-98).
 	//
-	// Versions 2+ (omitted in others).
+	// Versions 2+ (omitted in others), see kenum.IsolationLevel for the values.
 	IsolationLevel int8
 
 	// Partitions to look up, grouped by topic.
 	Topics []ListOffsetsRequestTopic
 }
 
+// ListOffsetsRequestTopic is an element of ListOffsetsRequest.Topics.
+//
+//	field       versions  wire type
+//	Name        0+        string
+//	Partitions  0+        []ListOffsetsPartition
+type ListOffsetsRequestTopic struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// Partitions of this topic to look up and what to find in each.
+	Partitions []ListOffsetsRequestPartition
+}
+
+// ListOffsetsRequestPartition is an element of
+// ListOffsetsRequestTopic.Partitions.
+//
+// The zero value differs from the defaults in CurrentLeaderEpoch and
+// MaxNumOffsets; see [NewListOffsetsRequestPartition].
+//
+//	field               versions  wire type
+//	PartitionIndex      0+        int32
+//	CurrentLeaderEpoch  4+        int32
+//	Timestamp           0+        int64
+//	MaxNumOffsets       0         int32
+type ListOffsetsRequestPartition struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Leader epoch that the client has for the partition, compared with the
+	// broker's (KIP-320); -1 skips the check.
+	//
+	// Versions 4+ (omitted in others), default -1.
+	CurrentLeaderEpoch int32
+
+	// Milliseconds since 1970: finds the first record at or after it. Special:
+	// -1 latest, -2 earliest, -3 largest timestamp (7+), -4 earliest local
+	// (8+), -5 last tiered (9+), -6 earliest not yet uploaded (11+).
+	//
+	// See kenum.OffsetSpec for the values.
+	Timestamp int64
+
+	// How many offsets the response may list for this partition.
+	//
+	// Versions 0 (omitted in others), default 1.
+	MaxNumOffsets int32
+}
+
 // NewListOffsetsRequest returns a ListOffsetsRequest with all fields set to
 // their defaults.
+//
+// The caller must still set ReplicaId: clients send -1; with the default 0,
+// the broker ignores IsolationLevel.
 func NewListOffsetsRequest() *ListOffsetsRequest { return new(ListOffsetsRequest) }
 
 var listOffsetsRequestInfo = kwire.Info{
@@ -74,7 +124,7 @@ var listOffsetsRequestInfo = kwire.Info{
 	Highest:        4,
 	FirstFlexible:  5,
 	Listeners:      "broker",
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -86,7 +136,7 @@ func (m *ListOffsetsRequest) SetDefaults() { *m = ListOffsetsRequest{} }
 // Encode appends m to dst in the given version. See [kwire.Message].
 // It omits fields that the version lacks, even if they are set.
 func (m *ListOffsetsRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&listOffsetsRequestInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return dst, codec.Unsupported(&listOffsetsRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -106,7 +156,7 @@ func (m *ListOffsetsRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ListOffsetsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&listOffsetsRequestInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&listOffsetsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -116,7 +166,30 @@ func (m *ListOffsetsRequest) DecodeWith(src []byte, version int16, flags kwire.D
 	return d.End(src, i, &listOffsetsRequestInfo, version)
 }
 
-// listOffsetsRequestSlabs allocates the slices inside array elements, many at once.
+// NewListOffsetsRequestTopic returns a ListOffsetsRequestTopic with all fields
+// set to their defaults.
+func NewListOffsetsRequestTopic() *ListOffsetsRequestTopic { return new(ListOffsetsRequestTopic) }
+
+// SetDefaults sets all fields to their defaults.
+func (m *ListOffsetsRequestTopic) SetDefaults() { *m = ListOffsetsRequestTopic{} }
+
+// NewListOffsetsRequestPartition returns a ListOffsetsRequestPartition with
+// all fields set to their defaults.
+func NewListOffsetsRequestPartition() *ListOffsetsRequestPartition {
+	m := new(ListOffsetsRequestPartition)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ListOffsetsRequestPartition) SetDefaults() {
+	*m = ListOffsetsRequestPartition{
+		CurrentLeaderEpoch: -1,
+		MaxNumOffsets:      1,
+	}
+}
+
+// listOffsetsRequestSlabs batches the allocations of nested slices.
 type listOffsetsRequestSlabs struct {
 	listOffsetsRequestPartitionList codec.Slab[ListOffsetsRequestPartition]
 }
@@ -145,6 +218,8 @@ func (m *ListOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version i
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]ListOffsetsRequestTopic, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -154,26 +229,6 @@ func (m *ListOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version i
 	}
 	return i
 }
-
-// ListOffsetsRequestTopic is an element of ListOffsetsRequest.Topics.
-//
-//	field       versions  wire type
-//	Name        0+        string
-//	Partitions  0+        []ListOffsetsPartition
-type ListOffsetsRequestTopic struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// Partitions of this topic to look up and what to find in each.
-	Partitions []ListOffsetsRequestPartition
-}
-
-// NewListOffsetsRequestTopic returns a ListOffsetsRequestTopic with all fields
-// set to their defaults.
-func NewListOffsetsRequestTopic() *ListOffsetsRequestTopic { return new(ListOffsetsRequestTopic) }
-
-// SetDefaults sets all fields to their defaults.
-func (m *ListOffsetsRequestTopic) SetDefaults() { *m = ListOffsetsRequestTopic{} }
 
 func (m *ListOffsetsRequestTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -234,49 +289,4 @@ func (m *ListOffsetsRequestTopic) decode(d *codec.Decoder, b []byte, i int, vers
 		}
 	}
 	return i
-}
-
-// ListOffsetsRequestPartition is an element of
-// ListOffsetsRequestTopic.Partitions.
-//
-//	field               versions  wire type
-//	PartitionIndex      0+        int32
-//	CurrentLeaderEpoch  4+        int32
-//	Timestamp           0+        int64
-//	MaxNumOffsets       0         int32
-type ListOffsetsRequestPartition struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Leader epoch that the client has for the partition, compared with the
-	// broker's (KIP-320); -1 skips the check.
-	//
-	// Versions 4+ (omitted in others), default -1.
-	CurrentLeaderEpoch int32
-
-	// Milliseconds since 1970: finds the first record at or after it. Special:
-	// -1 latest, -2 earliest, -3 largest timestamp (7+), -4 earliest local
-	// (8+), -5 last tiered (9+), -6 earliest not yet uploaded (11+).
-	Timestamp int64
-
-	// How many offsets the response may list for this partition.
-	//
-	// Versions 0 (omitted in others), default 1.
-	MaxNumOffsets int32
-}
-
-// NewListOffsetsRequestPartition returns a ListOffsetsRequestPartition with
-// all fields set to their defaults.
-func NewListOffsetsRequestPartition() *ListOffsetsRequestPartition {
-	m := new(ListOffsetsRequestPartition)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ListOffsetsRequestPartition) SetDefaults() {
-	*m = ListOffsetsRequestPartition{
-		CurrentLeaderEpoch: -1,
-		MaxNumOffsets:      1,
-	}
 }

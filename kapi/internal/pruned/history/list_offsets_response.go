@@ -49,6 +49,63 @@ type ListOffsetsResponse struct {
 	Topics []ListOffsetsResponseTopicResponse
 }
 
+// ListOffsetsResponseTopicResponse is an element of
+// ListOffsetsResponse.Topics.
+//
+//	field       versions  wire type
+//	Name        0+        string
+//	Partitions  0+        []ListOffsetsPartitionResponse
+type ListOffsetsResponseTopicResponse struct {
+	// Name of the topic that this entry describes.
+	Name string
+
+	// Offsets found in each partition of this topic.
+	Partitions []ListOffsetsResponsePartitionResponse
+}
+
+// ListOffsetsResponsePartitionResponse is an element of
+// ListOffsetsResponseTopicResponse.Partitions.
+//
+// The zero value differs from the defaults in Timestamp, Offset and
+// LeaderEpoch; see [NewListOffsetsResponsePartitionResponse].
+//
+//	field            versions  wire type
+//	PartitionIndex   0+        int32
+//	ErrorCode        0+        int16
+//	OldStyleOffsets  0         []int64
+//	Timestamp        1+        int64
+//	Offset           1+        int64
+//	LeaderEpoch      4+        int32
+type ListOffsetsResponsePartitionResponse struct {
+	// Partition number within the topic, counted from 0.
+	PartitionIndex int32
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	// The offsets found, highest first. Later versions return one, in Offset.
+	//
+	// Versions 0 (omitted in others).
+	OldStyleOffsets []int64
+
+	// Timestamp of the record found, in milliseconds since 1970; -1 when no
+	// record matches or a position such as latest or earliest was requested.
+	//
+	// Versions 1+ (omitted in others), default -1.
+	Timestamp int64
+
+	// Offset that answers the lookup; -1 when no record matches.
+	//
+	// Versions 1+ (omitted in others), default -1.
+	Offset int64
+
+	// Leader epoch that the record at this offset was written in (KIP-320); -1
+	// when it is unknown.
+	//
+	// Versions 4+ (omitted in others), default -1.
+	LeaderEpoch int32
+}
+
 // NewListOffsetsResponse returns a ListOffsetsResponse with all fields set to
 // their defaults.
 func NewListOffsetsResponse() *ListOffsetsResponse { return new(ListOffsetsResponse) }
@@ -60,7 +117,7 @@ var listOffsetsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        4,
 	FirstFlexible:  5,
-	HeaderVersions: "\x00",
+	HeaderVersions: "\x00", // header v0
 }
 
 // Info returns the name, API key and versions of the message.
@@ -72,7 +129,7 @@ func (m *ListOffsetsResponse) SetDefaults() { *m = ListOffsetsResponse{} }
 // Encode appends m to dst in the given version. See [kwire.Message].
 // It omits fields that the version lacks, even if they are set.
 func (m *ListOffsetsResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&listOffsetsResponseInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return dst, codec.Unsupported(&listOffsetsResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -92,7 +149,7 @@ func (m *ListOffsetsResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ListOffsetsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&listOffsetsResponseInfo, version) {
+	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&listOffsetsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -102,7 +159,33 @@ func (m *ListOffsetsResponse) DecodeWith(src []byte, version int16, flags kwire.
 	return d.End(src, i, &listOffsetsResponseInfo, version)
 }
 
-// listOffsetsResponseSlabs allocates the slices inside array elements, many at once.
+// NewListOffsetsResponseTopicResponse returns a
+// ListOffsetsResponseTopicResponse with all fields set to their defaults.
+func NewListOffsetsResponseTopicResponse() *ListOffsetsResponseTopicResponse {
+	return new(ListOffsetsResponseTopicResponse)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ListOffsetsResponseTopicResponse) SetDefaults() { *m = ListOffsetsResponseTopicResponse{} }
+
+// NewListOffsetsResponsePartitionResponse returns a
+// ListOffsetsResponsePartitionResponse with all fields set to their defaults.
+func NewListOffsetsResponsePartitionResponse() *ListOffsetsResponsePartitionResponse {
+	m := new(ListOffsetsResponsePartitionResponse)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ListOffsetsResponsePartitionResponse) SetDefaults() {
+	*m = ListOffsetsResponsePartitionResponse{
+		Timestamp:   -1,
+		Offset:      -1,
+		LeaderEpoch: -1,
+	}
+}
+
+// listOffsetsResponseSlabs batches the allocations of nested slices.
 type listOffsetsResponseSlabs struct {
 	int64s                                   codec.Slab[int64]
 	listOffsetsResponsePartitionResponseList codec.Slab[ListOffsetsResponsePartitionResponse]
@@ -130,6 +213,8 @@ func (m *ListOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version 
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]ListOffsetsResponseTopicResponse, n)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -139,29 +224,6 @@ func (m *ListOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version 
 	}
 	return i
 }
-
-// ListOffsetsResponseTopicResponse is an element of
-// ListOffsetsResponse.Topics.
-//
-//	field       versions  wire type
-//	Name        0+        string
-//	Partitions  0+        []ListOffsetsPartitionResponse
-type ListOffsetsResponseTopicResponse struct {
-	// Name of the topic that this entry describes.
-	Name string
-
-	// Offsets found in each partition of this topic.
-	Partitions []ListOffsetsResponsePartitionResponse
-}
-
-// NewListOffsetsResponseTopicResponse returns a
-// ListOffsetsResponseTopicResponse with all fields set to their defaults.
-func NewListOffsetsResponseTopicResponse() *ListOffsetsResponseTopicResponse {
-	return new(ListOffsetsResponseTopicResponse)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ListOffsetsResponseTopicResponse) SetDefaults() { *m = ListOffsetsResponseTopicResponse{} }
 
 func (m *ListOffsetsResponseTopicResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -195,6 +257,8 @@ func (m *ListOffsetsResponseTopicResponse) decode(d *codec.Decoder, b []byte, i 
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions")
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.listOffsetsResponsePartitionResponseList.Make(n, groups, (len(b)-i)/6)
+	} else if n > len(m.Partitions) {
+		clear(m.Partitions[len(m.Partitions):n])
 	}
 	m.Partitions = m.Partitions[:n]
 	partitionsLeft := codec.Groups(groups, len(m.Partitions))
@@ -235,61 +299,4 @@ func (m *ListOffsetsResponseTopicResponse) decode(d *codec.Decoder, b []byte, i 
 		}
 	}
 	return i
-}
-
-// ListOffsetsResponsePartitionResponse is an element of
-// ListOffsetsResponseTopicResponse.Partitions.
-//
-//	field            versions  wire type
-//	PartitionIndex   0+        int32
-//	ErrorCode        0+        int16
-//	OldStyleOffsets  0         []int64
-//	Timestamp        1+        int64
-//	Offset           1+        int64
-//	LeaderEpoch      4+        int32
-type ListOffsetsResponsePartitionResponse struct {
-	// Partition number within the topic, counted from 0.
-	PartitionIndex int32
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	// The offsets found, highest first. Later versions return one, in Offset.
-	//
-	// Versions 0 (omitted in others).
-	OldStyleOffsets []int64
-
-	// Timestamp of the record found, in milliseconds since 1970; -1 when no
-	// record matches or a position such as latest or earliest was requested.
-	//
-	// Versions 1+ (omitted in others), default -1.
-	Timestamp int64
-
-	// Offset that answers the lookup; -1 when no record matches.
-	//
-	// Versions 1+ (omitted in others), default -1.
-	Offset int64
-
-	// Leader epoch that the record at this offset was written in (KIP-320); -1
-	// when it is unknown.
-	//
-	// Versions 4+ (omitted in others), default -1.
-	LeaderEpoch int32
-}
-
-// NewListOffsetsResponsePartitionResponse returns a
-// ListOffsetsResponsePartitionResponse with all fields set to their defaults.
-func NewListOffsetsResponsePartitionResponse() *ListOffsetsResponsePartitionResponse {
-	m := new(ListOffsetsResponsePartitionResponse)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ListOffsetsResponsePartitionResponse) SetDefaults() {
-	*m = ListOffsetsResponsePartitionResponse{
-		Timestamp:   -1,
-		Offset:      -1,
-		LeaderEpoch: -1,
-	}
 }

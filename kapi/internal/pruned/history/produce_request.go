@@ -60,6 +60,8 @@ type ProduceRequest struct {
 
 	// When the broker responds: 1 after its own write, -1 (all) after all
 	// in-sync replicas have the records, 0 never.
+	//
+	// See kenum.Acks for the values.
 	Acks int16
 
 	// Maximum time in milliseconds to wait for the followers when Acks is -1.
@@ -67,6 +69,39 @@ type ProduceRequest struct {
 
 	// Records to append, grouped by topic.
 	TopicData []ProduceRequestTopicProduceData
+}
+
+// ProduceRequestTopicProduceData is an element of ProduceRequest.TopicData.
+//
+//	field          versions  wire type
+//	Name           0+        string
+//	PartitionData  0+        []PartitionProduceData
+type ProduceRequestTopicProduceData struct {
+	// Name of the topic that this entry describes; later versions send TopicId
+	// instead.
+	//
+	// Key of the element.
+	Name string
+
+	// Records to append to this topic, grouped by partition.
+	PartitionData []ProduceRequestPartitionProduceData
+}
+
+// ProduceRequestPartitionProduceData is an element of
+// ProduceRequestTopicProduceData.PartitionData.
+//
+//	field    versions  wire type
+//	Index    0+        int32
+//	Records  0+        records, nullable
+type ProduceRequestPartitionProduceData struct {
+	// Partition number within the topic, counted from 0.
+	Index int32
+
+	// Exactly one record batch in format v2 for this partition; producers never
+	// send null.
+	//
+	// Can be null, default null.
+	Records []byte
 }
 
 // NewProduceRequest returns a ProduceRequest with all fields set to their
@@ -81,7 +116,7 @@ var produceRequestInfo = kwire.Info{
 	Highest:        3,
 	FirstFlexible:  4,
 	Listeners:      "broker",
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -93,7 +128,7 @@ func (m *ProduceRequest) SetDefaults() { *m = ProduceRequest{} }
 // Encode appends m to dst in the given version. See [kwire.Message].
 // It omits fields that the version lacks, even if they are set.
 func (m *ProduceRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&produceRequestInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return dst, codec.Unsupported(&produceRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -108,10 +143,9 @@ func (m *ProduceRequest) EncodedSize(version int16) (int, error) {
 
 // EncodeBuffers encodes m without copying its large bytes fields. The returned
 // buffers together are the encoded message, and can be written as net.Buffers.
-// They share memory with these fields and with v, and are valid until v is used
-// again.
+// They alias those fields and v, and are valid until the next use of v.
 func (m *ProduceRequest) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) {
-	if m == nil || !codec.Supports(&produceRequestInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return nil, codec.Unsupported(&produceRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -126,7 +160,7 @@ func (m *ProduceRequest) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ProduceRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&produceRequestInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&produceRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -136,14 +170,32 @@ func (m *ProduceRequest) DecodeWith(src []byte, version int16, flags kwire.Decod
 	return d.End(src, i, &produceRequestInfo, version)
 }
 
-// produceRequestSlabs allocates the slices inside array elements, many at once.
+// NewProduceRequestTopicProduceData returns a ProduceRequestTopicProduceData
+// with all fields set to their defaults.
+func NewProduceRequestTopicProduceData() *ProduceRequestTopicProduceData {
+	return new(ProduceRequestTopicProduceData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ProduceRequestTopicProduceData) SetDefaults() { *m = ProduceRequestTopicProduceData{} }
+
+// NewProduceRequestPartitionProduceData returns a
+// ProduceRequestPartitionProduceData with all fields set to their defaults.
+func NewProduceRequestPartitionProduceData() *ProduceRequestPartitionProduceData {
+	return new(ProduceRequestPartitionProduceData)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ProduceRequestPartitionProduceData) SetDefaults() { *m = ProduceRequestPartitionProduceData{} }
+
+// produceRequestSlabs batches the allocations of nested slices.
 type produceRequestSlabs struct {
 	produceRequestPartitionProduceDataList codec.Slab[ProduceRequestPartitionProduceData]
 }
 
 func (m *ProduceRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version >= 3 {
-		b = e.NullString(b, codec.Classic, m.TransactionalId, "TransactionalId")
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.TransactionalId), "TransactionalId"), m.TransactionalId)
 	}
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
@@ -167,11 +219,19 @@ func (m *ProduceRequest) decode(d *codec.Decoder, b []byte, i int, version int16
 	} else {
 		m.TransactionalId = kwire.NullString{}
 	}
-	m.Acks, i = d.Int16(b, i, "Acks")
-	m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
+	if i < 0 || len(b)-i < 6 {
+		return d.ShortRun(b, i, "Acks:2 TimeoutMs:4")
+	}
+	p := b[i : i+6]
+	m.Acks = int16(binary.BigEndian.Uint16(p))
+	m.TimeoutMs = int32(binary.BigEndian.Uint32(p[2:]))
+	i += 6
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "TopicData")
+	d.ExpectTopics(n)
 	if n > cap(m.TopicData) || m.TopicData == nil {
-		m.TopicData = make([]ProduceRequestTopicProduceData, n)
+		m.TopicData = codec.MakeOuter[ProduceRequestTopicProduceData](n, &slabs.produceRequestPartitionProduceDataList)
+	} else if n > len(m.TopicData) {
+		clear(m.TopicData[len(m.TopicData):n])
 	}
 	m.TopicData = m.TopicData[:n]
 	for j := range m.TopicData {
@@ -181,31 +241,6 @@ func (m *ProduceRequest) decode(d *codec.Decoder, b []byte, i int, version int16
 	}
 	return i
 }
-
-// ProduceRequestTopicProduceData is an element of ProduceRequest.TopicData.
-//
-//	field          versions  wire type
-//	Name           0+        string
-//	PartitionData  0+        []PartitionProduceData
-type ProduceRequestTopicProduceData struct {
-	// Name of the topic that this entry describes; later versions send TopicId
-	// instead.
-	//
-	// Key of the element.
-	Name string
-
-	// Records to append to this topic, grouped by partition.
-	PartitionData []ProduceRequestPartitionProduceData
-}
-
-// NewProduceRequestTopicProduceData returns a ProduceRequestTopicProduceData
-// with all fields set to their defaults.
-func NewProduceRequestTopicProduceData() *ProduceRequestTopicProduceData {
-	return new(ProduceRequestTopicProduceData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ProduceRequestTopicProduceData) SetDefaults() { *m = ProduceRequestTopicProduceData{} }
 
 func (m *ProduceRequestTopicProduceData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -243,29 +278,3 @@ func (m *ProduceRequestTopicProduceData) decode(d *codec.Decoder, b []byte, i in
 	}
 	return i
 }
-
-// ProduceRequestPartitionProduceData is an element of
-// ProduceRequestTopicProduceData.PartitionData.
-//
-//	field    versions  wire type
-//	Index    0+        int32
-//	Records  0+        records, nullable
-type ProduceRequestPartitionProduceData struct {
-	// Partition number within the topic, counted from 0.
-	Index int32
-
-	// Exactly one record batch in format v2 for this partition; producers never
-	// send null.
-	//
-	// Can be null, default null.
-	Records []byte
-}
-
-// NewProduceRequestPartitionProduceData returns a
-// ProduceRequestPartitionProduceData with all fields set to their defaults.
-func NewProduceRequestPartitionProduceData() *ProduceRequestPartitionProduceData {
-	return new(ProduceRequestPartitionProduceData)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ProduceRequestPartitionProduceData) SetDefaults() { *m = ProduceRequestPartitionProduceData{} }

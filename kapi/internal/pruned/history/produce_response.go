@@ -60,6 +60,53 @@ type ProduceResponse struct {
 	ThrottleTimeMs int32
 }
 
+// ProduceResponseTopicProduceResponse is an element of
+// ProduceResponse.Responses.
+//
+//	field               versions  wire type
+//	Name                0+        string
+//	PartitionResponses  0+        []PartitionProduceResponse
+type ProduceResponseTopicProduceResponse struct {
+	// Name of the topic that this entry describes; later versions send TopicId
+	// instead.
+	//
+	// Key of the element.
+	Name string
+
+	// Outcome for each partition of this topic.
+	PartitionResponses []ProduceResponsePartitionProduceResponse
+}
+
+// ProduceResponsePartitionProduceResponse is an element of
+// ProduceResponseTopicProduceResponse.PartitionResponses.
+//
+// The zero value differs from the defaults in LogAppendTimeMs; see
+// [NewProduceResponsePartitionProduceResponse].
+//
+//	field            versions  wire type
+//	Index            0+        int32
+//	ErrorCode        0+        int16
+//	BaseOffset       0+        int64
+//	LogAppendTimeMs  2+        int64
+type ProduceResponsePartitionProduceResponse struct {
+	// Partition number within the topic, counted from 0.
+	Index int32
+
+	// Error code for this partition only; 0 means success.
+	ErrorCode kerror.Code
+
+	// Offset given to the first record of the batch, the others follow without
+	// gaps; -1 when the append failed.
+	BaseOffset int64
+
+	// Broker's clock at the append, in milliseconds since 1970, if the topic
+	// uses LogAppendTime; -1 if it keeps the producer's timestamps
+	// (CreateTime).
+	//
+	// Versions 2+ (omitted in others), default -1.
+	LogAppendTimeMs int64
+}
+
 // NewProduceResponse returns a ProduceResponse with all fields set to their
 // defaults.
 func NewProduceResponse() *ProduceResponse { return new(ProduceResponse) }
@@ -71,7 +118,7 @@ var produceResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        3,
 	FirstFlexible:  4,
-	HeaderVersions: "\x00",
+	HeaderVersions: "\x00", // header v0
 }
 
 // Info returns the name, API key and versions of the message.
@@ -83,7 +130,7 @@ func (m *ProduceResponse) SetDefaults() { *m = ProduceResponse{} }
 // Encode appends m to dst in the given version. See [kwire.Message].
 // It omits fields that the version lacks, even if they are set.
 func (m *ProduceResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&produceResponseInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return dst, codec.Unsupported(&produceResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -103,7 +150,7 @@ func (m *ProduceResponse) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ProduceResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&produceResponseInfo, version) {
+	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&produceResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -113,7 +160,34 @@ func (m *ProduceResponse) DecodeWith(src []byte, version int16, flags kwire.Deco
 	return d.End(src, i, &produceResponseInfo, version)
 }
 
-// produceResponseSlabs allocates the slices inside array elements, many at once.
+// NewProduceResponseTopicProduceResponse returns a
+// ProduceResponseTopicProduceResponse with all fields set to their defaults.
+func NewProduceResponseTopicProduceResponse() *ProduceResponseTopicProduceResponse {
+	return new(ProduceResponseTopicProduceResponse)
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ProduceResponseTopicProduceResponse) SetDefaults() {
+	*m = ProduceResponseTopicProduceResponse{}
+}
+
+// NewProduceResponsePartitionProduceResponse returns a
+// ProduceResponsePartitionProduceResponse with all fields set to their
+// defaults.
+func NewProduceResponsePartitionProduceResponse() *ProduceResponsePartitionProduceResponse {
+	m := new(ProduceResponsePartitionProduceResponse)
+	m.SetDefaults()
+	return m
+}
+
+// SetDefaults sets all fields to their defaults.
+func (m *ProduceResponsePartitionProduceResponse) SetDefaults() {
+	*m = ProduceResponsePartitionProduceResponse{
+		LogAppendTimeMs: -1,
+	}
+}
+
+// produceResponseSlabs batches the allocations of nested slices.
 type produceResponseSlabs struct {
 	produceResponsePartitionProduceResponseList codec.Slab[ProduceResponsePartitionProduceResponse]
 }
@@ -133,8 +207,11 @@ func (m *ProduceResponse) encode(e *codec.Encoder, b []byte, version int16) []by
 
 func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs) int {
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Responses")
+	d.ExpectTopics(n)
 	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = make([]ProduceResponseTopicProduceResponse, n)
+		m.Responses = codec.MakeOuter[ProduceResponseTopicProduceResponse](n, &slabs.produceResponsePartitionProduceResponseList)
+	} else if n > len(m.Responses) {
+		clear(m.Responses[len(m.Responses):n])
 	}
 	m.Responses = m.Responses[:n]
 	for j := range m.Responses {
@@ -143,39 +220,15 @@ func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int1
 		}
 	}
 	if version >= 1 {
-		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+		if i < 0 || len(b)-i < 4 {
+			return d.ShortRun(b, i, "ThrottleTimeMs:4")
+		}
+		m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
+		i += 4
 	} else {
 		m.ThrottleTimeMs = 0
 	}
 	return i
-}
-
-// ProduceResponseTopicProduceResponse is an element of
-// ProduceResponse.Responses.
-//
-//	field               versions  wire type
-//	Name                0+        string
-//	PartitionResponses  0+        []PartitionProduceResponse
-type ProduceResponseTopicProduceResponse struct {
-	// Name of the topic that this entry describes; later versions send TopicId
-	// instead.
-	//
-	// Key of the element.
-	Name string
-
-	// Outcome for each partition of this topic.
-	PartitionResponses []ProduceResponsePartitionProduceResponse
-}
-
-// NewProduceResponseTopicProduceResponse returns a
-// ProduceResponseTopicProduceResponse with all fields set to their defaults.
-func NewProduceResponseTopicProduceResponse() *ProduceResponseTopicProduceResponse {
-	return new(ProduceResponseTopicProduceResponse)
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ProduceResponseTopicProduceResponse) SetDefaults() {
-	*m = ProduceResponseTopicProduceResponse{}
 }
 
 func (m *ProduceResponseTopicProduceResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -226,47 +279,4 @@ func (m *ProduceResponseTopicProduceResponse) decode(d *codec.Decoder, b []byte,
 		}
 	}
 	return i
-}
-
-// ProduceResponsePartitionProduceResponse is an element of
-// ProduceResponseTopicProduceResponse.PartitionResponses.
-//
-//	field            versions  wire type
-//	Index            0+        int32
-//	ErrorCode        0+        int16
-//	BaseOffset       0+        int64
-//	LogAppendTimeMs  2+        int64
-type ProduceResponsePartitionProduceResponse struct {
-	// Partition number within the topic, counted from 0.
-	Index int32
-
-	// Error code for this partition only; 0 means success.
-	ErrorCode kerror.Code
-
-	// Offset given to the first record of the batch, the others follow without
-	// gaps; -1 when the append failed.
-	BaseOffset int64
-
-	// Broker's clock at the append, in milliseconds since 1970, if the topic
-	// uses LogAppendTime; -1 if it keeps the producer's timestamps
-	// (CreateTime).
-	//
-	// Versions 2+ (omitted in others), default -1.
-	LogAppendTimeMs int64
-}
-
-// NewProduceResponsePartitionProduceResponse returns a
-// ProduceResponsePartitionProduceResponse with all fields set to their
-// defaults.
-func NewProduceResponsePartitionProduceResponse() *ProduceResponsePartitionProduceResponse {
-	m := new(ProduceResponsePartitionProduceResponse)
-	m.SetDefaults()
-	return m
-}
-
-// SetDefaults sets all fields to their defaults.
-func (m *ProduceResponsePartitionProduceResponse) SetDefaults() {
-	*m = ProduceResponsePartitionProduceResponse{
-		LogAppendTimeMs: -1,
-	}
 }

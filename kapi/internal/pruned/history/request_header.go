@@ -21,6 +21,9 @@ import (
 // Version 2 is used for flexible bodies and adds a section of tagged fields
 // (KIP-482).
 //
+// The zero value differs from the defaults in ClientId; see
+// [NewRequestHeader].
+//
 //	field              versions  wire type
 //	RequestApiKey      1+        int16
 //	RequestApiVersion  1+        int16
@@ -77,7 +80,7 @@ func (m *RequestHeader) SetDefaults() {
 // Encode appends m to dst in the given version. See [kwire.Message].
 // It omits fields that the version lacks, even if they are set.
 func (m *RequestHeader) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&requestHeaderInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return dst, codec.Unsupported(&requestHeaderInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -93,7 +96,7 @@ func (m *RequestHeader) Decode(src []byte, version int16) error { return m.Decod
 
 // DecodeWith is like Decode but takes flags.
 func (m *RequestHeader) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&requestHeaderInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&requestHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -103,9 +106,9 @@ func (m *RequestHeader) DecodeWith(src []byte, version int16, flags kwire.Decode
 }
 
 // DecodePrefix decodes the header at the start of src and returns its length.
-// The body follows after it.
+// The body follows it.
 func (m *RequestHeader) DecodePrefix(src []byte, version int16, flags kwire.DecodeFlags) (int, error) {
-	if m == nil || !codec.Supports(&requestHeaderInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return 0, codec.Unsupported(&requestHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -121,7 +124,7 @@ func (m *RequestHeader) encode(e *codec.Encoder, b []byte, version int16) []byte
 	binary.BigEndian.PutUint16(p, uint16(m.RequestApiKey))
 	binary.BigEndian.PutUint16(p[2:], uint16(m.RequestApiVersion))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.CorrelationId))
-	b = e.NullString(b, codec.Classic, m.ClientId, "ClientId")
+	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ClientId), "ClientId"), m.ClientId)
 	if form == codec.Classic {
 		return b
 	}
@@ -130,9 +133,14 @@ func (m *RequestHeader) encode(e *codec.Encoder, b []byte, version int16) []byte
 
 func (m *RequestHeader) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
-	m.RequestApiKey, i = d.Int16(b, i, "RequestApiKey")
-	m.RequestApiVersion, i = d.Int16(b, i, "RequestApiVersion")
-	m.CorrelationId, i = d.Int32(b, i, "CorrelationId")
+	if len(b)-i < 8 {
+		return d.ShortRun(b, i, "RequestApiKey:2 RequestApiVersion:2 CorrelationId:4")
+	}
+	p := b[i : i+8]
+	m.RequestApiKey = int16(binary.BigEndian.Uint16(p))
+	m.RequestApiVersion = int16(binary.BigEndian.Uint16(p[2:]))
+	m.CorrelationId = int32(binary.BigEndian.Uint32(p[4:]))
+	i += 8
 	i = d.ClassicNullString(b, i, &m.ClientId, "ClientId")
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

@@ -35,7 +35,7 @@ var putRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  1,
 	Listeners:      "broker",
-	HeaderVersions: "\x02\x02\x03",
+	HeaderVersions: "\x02\x02\x03", // header v2, then v3 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -46,7 +46,7 @@ func (m *PutRequest) SetDefaults() { *m = PutRequest{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *PutRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&putRequestInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return dst, codec.Unsupported(&putRequestInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -62,7 +62,7 @@ func (m *PutRequest) Decode(src []byte, version int16) error { return m.DecodeWi
 
 // DecodeWith is like Decode but takes flags.
 func (m *PutRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&putRequestInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&putRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder

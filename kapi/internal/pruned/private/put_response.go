@@ -28,7 +28,7 @@ var putResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        2,
 	FirstFlexible:  1,
-	HeaderVersions: "\x01",
+	HeaderVersions: "\x01", // header v1
 }
 
 // Info returns the name, API key and versions of the message.
@@ -39,7 +39,7 @@ func (m *PutResponse) SetDefaults() { *m = PutResponse{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *PutResponse) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&putResponseInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return dst, codec.Unsupported(&putResponseInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -55,7 +55,7 @@ func (m *PutResponse) Decode(src []byte, version int16) error { return m.DecodeW
 
 // DecodeWith is like Decode but takes flags.
 func (m *PutResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&putResponseInfo, version) {
+	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&putResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder

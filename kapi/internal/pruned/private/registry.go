@@ -11,7 +11,7 @@ import (
 
 // If this line does not compile, the version of the kgen module in go.mod is too
 // old for this code.
-const _ = codec.Generation3
+const _ = codec.Generation4
 
 // A Key is an API key, the number that identifies a type of request and its
 // response.
@@ -22,8 +22,8 @@ const (
 	KeyPut Key = 0
 )
 
-// Keys returns all API keys in ascending order. They include those of APIs that
-// have no versions any more.
+// Keys returns all API keys in ascending order. It includes the keys of APIs
+// whose versions have all been removed.
 func Keys() []Key {
 	return []Key{
 		KeyPut,
@@ -41,7 +41,7 @@ func (k Key) String() string {
 
 // NewRequest returns a new request with the given key, with all fields set to
 // their defaults. The error is [kwire.ErrUnknownKey] if there is none, or
-// [kwire.ErrUnsupportedVersion] if it has no versions any more.
+// [kwire.ErrUnsupportedVersion] if all its versions have been removed.
 func NewRequest(key Key) (kwire.Message, error) {
 	var m kwire.Message
 	switch key {
@@ -56,7 +56,7 @@ func NewRequest(key Key) (kwire.Message, error) {
 
 // NewResponse returns a new response with the given key, with all fields set
 // to their defaults. The error is [kwire.ErrUnknownKey] if there is none, or
-// [kwire.ErrUnsupportedVersion] if it has no versions any more.
+// [kwire.ErrUnsupportedVersion] if all its versions have been removed.
 func NewResponse(key Key) (kwire.Message, error) {
 	var m kwire.Message
 	switch key {
@@ -125,7 +125,7 @@ func requestHeader(correlationID int32, clientID string, body kwire.Message, ver
 }
 
 // AppendResponse appends a response to dst as a frame: size, header and body.
-// The correlation id and the version must be those of the request. After an
+// The correlation ID and the version must be those of the request. After an
 // error it returns dst unchanged.
 func AppendResponse(dst []byte, correlationID int32, body kwire.Message, version int16) ([]byte, error) {
 	if err := kwire.CheckKind(body, kwire.KindResponse); err != nil {
@@ -161,10 +161,10 @@ func DecodeRequestHeader(frame []byte) (*RequestHeader, int, error) {
 	return header, n, err
 }
 
-// DecodeRequest decodes a request. The frame must not include the size in front
-// of the header; [kwire.ReadFrame] returns it like that. Bytes fields of the
-// body share memory with the frame. If only the body is invalid, the header is
-// returned together with the error. [AppendRequestHeader] is the opposite.
+// DecodeRequest decodes a request. The frame must not include the size prefix,
+// which [kwire.ReadFrame] strips. Bytes fields of the body alias the frame. If
+// only the body is malformed, DecodeRequest returns the header along with the
+// error. [AppendRequestHeader] is the inverse.
 func DecodeRequest(frame []byte) (*RequestHeader, kwire.Message, error) {
 	header, n, err := DecodeRequestHeader(frame)
 	if err != nil {
@@ -179,9 +179,9 @@ func DecodeRequest(frame []byte) (*RequestHeader, kwire.Message, error) {
 
 // DecodeResponse decodes a response into body. A frame does not contain the
 // type and version of the response, so both must match the request: find it by
-// its correlation id, which [kwire.PeekResponse] returns. As in
+// its correlation ID, which [kwire.PeekResponse] returns. As in
 // [DecodeRequest], the frame must not include the size, and bytes fields of the
-// body share memory with it.
+// body alias it.
 func DecodeResponse(frame []byte, body kwire.Message, version int16) (*ResponseHeader, error) {
 	if err := kwire.CheckKind(body, kwire.KindResponse); err != nil {
 		return nil, err
@@ -202,7 +202,7 @@ func requestHeaderVersion(key, version int16) int16 {
 }
 
 // RequestInfo returns the description of the request with the given API key. If
-// there is no such request, or if it has no versions any more, found is false.
+// there is no such request, or all its versions were removed, found is false.
 func RequestInfo[K ~int16](key K) (info kwire.Info, found bool) {
 	if info := requestInfo(int16(key)); info != nil {
 		return *info, true
@@ -220,7 +220,7 @@ func requestInfo(key int16) *kwire.Info {
 }
 
 // AppendRequestHeader is like [AppendRequest] but takes a complete header, which
-// can have a null client id or tagged fields. It sets RequestApiKey and
+// can have a null client ID or tagged fields. It sets RequestApiKey and
 // RequestApiVersion in the header.
 func AppendRequestHeader(dst []byte, header *RequestHeader, body kwire.Message, version int16) ([]byte, error) {
 	h, headerVersion, err := requestHeader(header.CorrelationId, "", body, version)

@@ -40,7 +40,7 @@ func (m *ResponseHeader) SetDefaults() { *m = ResponseHeader{} }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ResponseHeader) Encode(dst []byte, version int16) ([]byte, error) {
-	if m == nil || !codec.Supports(&responseHeaderInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return dst, codec.Unsupported(&responseHeaderInfo, version, m == nil)
 	}
 	var e codec.Encoder
@@ -60,7 +60,7 @@ func (m *ResponseHeader) Decode(src []byte, version int16) error {
 
 // DecodeWith is like Decode but takes flags.
 func (m *ResponseHeader) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	if m == nil || !codec.Supports(&responseHeaderInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&responseHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -70,9 +70,9 @@ func (m *ResponseHeader) DecodeWith(src []byte, version int16, flags kwire.Decod
 }
 
 // DecodePrefix decodes the header at the start of src and returns its length.
-// The body follows after it.
+// The body follows it.
 func (m *ResponseHeader) DecodePrefix(src []byte, version int16, flags kwire.DecodeFlags) (int, error) {
-	if m == nil || !codec.Supports(&responseHeaderInfo, version) {
+	if m == nil || version < 0 || version > 1 {
 		return 0, codec.Unsupported(&responseHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
@@ -84,11 +84,19 @@ func (m *ResponseHeader) DecodePrefix(src []byte, version int16, flags kwire.Dec
 func (m *ResponseHeader) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	form := codec.FormOf(version >= 1)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.CorrelationId))
-	return e.Tags(b, form, m.UnknownTags)
+	if form == codec.Classic {
+		e.NoTags(m.UnknownTags)
+		return b
+	}
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *ResponseHeader) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 1)
-	m.CorrelationId, i = d.Int32(b, i, "CorrelationId")
+	if len(b)-i < 4 {
+		return d.ShortRun(b, i, "CorrelationId:4")
+	}
+	m.CorrelationId = int32(binary.BigEndian.Uint32(b[i:]))
+	i += 4
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

@@ -567,6 +567,7 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 	}
 	if version <= 11 {
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
+		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = codec.MakeOuter[FetchRequestTopic](n, &slabs.fetchRequestPartitionList)
 		} else if n > len(m.Topics) {
@@ -580,6 +581,7 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 		}
 	} else {
 		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
+		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = codec.MakeOuter[FetchRequestTopic](n, &slabs.fetchRequestPartitionList)
 		} else if n > len(m.Topics) {

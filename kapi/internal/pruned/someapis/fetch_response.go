@@ -604,6 +604,7 @@ func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16,
 	}
 	if version <= 11 {
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Responses")
+		d.ExpectTopics(n)
 		if n > cap(m.Responses) || m.Responses == nil {
 			m.Responses = codec.MakeOuter[FetchResponseFetchableTopicResponse](n, &slabs.fetchResponsePartitionDataList)
 		} else if n > len(m.Responses) {
@@ -618,6 +619,7 @@ func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16,
 		m.NodeEndpoints = nil
 	} else {
 		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Responses")
+		d.ExpectTopics(n)
 		if n > cap(m.Responses) || m.Responses == nil {
 			m.Responses = codec.MakeOuter[FetchResponseFetchableTopicResponse](n, &slabs.fetchResponsePartitionDataList)
 		} else if n > len(m.Responses) {
