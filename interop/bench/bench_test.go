@@ -170,12 +170,18 @@ func run(b *testing.B, c workload.Case, codec string, op func() error) {
 	b.Run(c.String()+"/codec="+codec, func(b *testing.B) { loop(b, c, op) })
 }
 
+// loop measures op in CPU time, which other processes disturb less than wall time.
 func loop(b *testing.B, c workload.Case, op func() error) {
 	b.SetBytes(int64(len(c.Wire)))
 	b.ReportAllocs()
+	if err := op(); err != nil { // warm up buffers and caches
+		b.Fatal(err)
+	}
+	start := cpuTime(b)
 	for b.Loop() {
 		if err := op(); err != nil {
 			b.Fatal(err)
 		}
 	}
+	b.ReportMetric(float64(cpuTime(b)-start)/float64(b.N), "ns/op")
 }
