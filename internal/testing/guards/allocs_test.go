@@ -4,6 +4,7 @@
 package guards
 
 import (
+	"math"
 	"runtime"
 	"testing"
 
@@ -192,13 +193,16 @@ func atMost(t *testing.T, name string, limit int, f func() error) {
 	}
 }
 
-// memoryOf returns the average number of bytes that a call of f allocates.
+// memoryOf returns the number of bytes that a call of f allocates. It takes the
+// minimum of several calls, because the runtime occasionally allocates, too.
 func memoryOf(f func() error) int {
+	least := math.MaxInt
 	var before, after runtime.MemStats
-	runtime.ReadMemStats(&before)
 	for range runs {
+		runtime.ReadMemStats(&before)
 		_ = f()
+		runtime.ReadMemStats(&after)
+		least = min(least, int(after.TotalAlloc-before.TotalAlloc))
 	}
-	runtime.ReadMemStats(&after)
-	return int(after.TotalAlloc-before.TotalAlloc) / runs
+	return least
 }
