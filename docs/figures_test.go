@@ -14,9 +14,7 @@ import (
 	"testing"
 )
 
-// TestLines compares the lines in the table of generating.md with those that kgen
-// generates. They may differ by 3 %, so that small changes to the output need no change
-// there; make sizes prints a new table.
+// TestLines checks the line counts in generating.md. Run make sizes to print a new table.
 func TestLines(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
@@ -24,7 +22,7 @@ func TestLines(t *testing.T) {
 	page := readPage(t, "generating.md")
 	tenAPIs := regexp.MustCompile("ApiVersions,Metadata,Produce,[^`]*").FindString(page)
 	kgen := filepath.Join(t.TempDir(), "kgen.exe")
-	if out, err := exec.Command("go", "build", "-trimpath", "-o", kgen, "../cmd/kgen").CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "build", "-o", kgen, "../cmd/kgen").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	for _, row := range table(t, page, "package") {
@@ -45,32 +43,51 @@ func TestLines(t *testing.T) {
 			}
 			lines += bytes.Count(text, []byte("\n"))
 		}
-		if stated := number(t, row[2]); math.Abs(stated-float64(lines)) > 0.03*float64(lines) {
+		if !roughlyEqual(number(t, row[2]), float64(lines)) {
 			t.Errorf("%s: the page says %s lines, kgen generates %d", row[0], row[2], lines)
 		}
 	}
 }
 
-// TestHeadlines compares the figures in the README with the tables that they are from.
+// TestHeadlines compares the figures in the README with the tables that they come from.
 func TestHeadlines(t *testing.T) {
-	readme := strings.Join(strings.Fields(readPage(t, "../README.md")), " ") // without line breaks
-	var decode []float64
-	for _, row := range table(t, readPage(t, "comparison.md"), "workload") {
-		decode = append(decode, number(t, row[1]))
-	}
-	lines := map[string]string{}
-	for _, row := range table(t, readPage(t, "generating.md"), "package") {
-		lines[row[0]] = row[2]
-	}
+	text := collapseSpace(readPage(t, readme))
+	means := table(t, readPage(t, "performance.md"), "workloads")
+	all, small := findRow(t, means, "all"), findRow(t, means, "small")
+	const cases, decode, encode = 1, 2, 5 // columns
 	for _, want := range []string{
-		fmt.Sprintf("%.2f to %.2f of the time", slices.Min(decode), slices.Max(decode)),
-		lines["whole protocol"] + " lines",
-		lines["ten APIs, client"] + " lines",
+		fmt.Sprintf("kmsg, decoding takes %s and encoding %s", all[decode], all[encode]),
+		fmt.Sprintf("small messages alone, decoding takes %s and encoding %s", small[decode], small[encode]),
+		all[cases] + " benchmarks",
 	} {
-		if !strings.Contains(readme, want) {
-			t.Errorf("the README does not say %q, as the tables do", want)
+		if !strings.Contains(text, want) {
+			t.Errorf("the README does not say %q, as performance.md does", want)
 		}
 	}
+
+	sizes := table(t, readPage(t, "generating.md"), "package")
+	for name, phrase := range map[string]string{"whole protocol": "protocol is", "ten APIs, client": "client are"} {
+		want := findRow(t, sizes, name)[2]
+		match := regexp.MustCompile(phrase + ` about ([\d,]+) lines`).FindStringSubmatch(text)
+		if match == nil || !roughlyEqual(number(t, match[1]), number(t, want)) {
+			t.Errorf("%s: the README does not say about %s lines, as generating.md does", name, want)
+		}
+	}
+}
+
+// roughlyEqual allows a difference of 3%, so that small changes to generated code do not affect the docs.
+func roughlyEqual(stated, actual float64) bool {
+	return math.Abs(stated-actual) <= 0.03*actual
+}
+
+// findRow returns the row whose first cell is name.
+func findRow(t *testing.T, rows [][]string, name string) []string {
+	t.Helper()
+	i := slices.IndexFunc(rows, func(row []string) bool { return row[0] == name })
+	if i < 0 {
+		t.Fatalf("no row %q", name)
+	}
+	return rows[i]
 }
 
 func readPage(t *testing.T, path string) string {

@@ -1,0 +1,85 @@
+package docs_test
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+var (
+	fencedBlock  = regexp.MustCompile("(?s)```.*?```")
+	codeSpan     = regexp.MustCompile("`[^`]*`")
+	relativeLink = regexp.MustCompile(`\]\(([^):\s]+)\)`)
+	headingLine  = regexp.MustCompile(`(?m)^#+ (.*)$`)
+	punctuation  = regexp.MustCompile(`[^\w\- ]`)
+)
+
+func TestReadmeListsEveryPage(t *testing.T) {
+	_, index, _ := strings.Cut(readPage(t, readme), "\n## Documentation\n")
+	for _, page := range pages(t) {
+		if page != readme && !slices.Contains(links(index), "docs/"+page) {
+			t.Errorf("the Documentation section of the README does not link to docs/%s", page)
+		}
+	}
+}
+
+func TestPagesNameTheirPrerequisites(t *testing.T) {
+	for _, page := range pages(t) {
+		text := readPage(t, page)
+		code := testedCode(parseBlocks(text))
+		if strings.Contains(code, "mkdir "+modulePath) {
+			continue
+		}
+		for use, setup := range map[string]string{
+			"go tool kgen": "setup.md#set-up-a-module",
+			"\npackage ":   "setup.md#set-up-a-module",
+			brokerAddr:     "setup.md#start-a-broker",
+		} {
+			if strings.Contains(code, use) && !slices.Contains(links(text), setup) {
+				t.Errorf("%s uses %q but does not link to %s", page, use, setup)
+			}
+		}
+	}
+}
+
+func TestLinksResolve(t *testing.T) {
+	for _, page := range append(pages(t), "../CHANGELOG.md", "../CONTRIBUTING.md", "../SECURITY.md") {
+		for _, link := range links(readPage(t, page)) {
+			path, anchor, _ := strings.Cut(link, "#")
+			target := page
+			if path != "" {
+				target = filepath.Join(filepath.Dir(page), path)
+			}
+			if _, err := os.Stat(target); err != nil {
+				t.Errorf("%s: link to %s: no such file", page, link)
+				continue
+			}
+			if anchor != "" && !slices.Contains(anchors(readPage(t, target)), anchor) {
+				t.Errorf("%s: link to %s: no such heading", page, link)
+			}
+		}
+	}
+}
+
+// links returns the targets of a page's relative links.
+func links(page string) []string {
+	prose := codeSpan.ReplaceAllString(fencedBlock.ReplaceAllString(page, ""), "")
+	var targets []string
+	for _, match := range relativeLink.FindAllStringSubmatch(prose, -1) {
+		targets = append(targets, match[1])
+	}
+	return targets
+}
+
+// anchors returns the fragment identifiers that GitHub derives from a page's headings.
+func anchors(page string) []string {
+	var ids []string
+	for _, match := range headingLine.FindAllStringSubmatch(fencedBlock.ReplaceAllString(page, ""), -1) {
+		words := punctuation.ReplaceAllString(strings.ToLower(match[1]), "")
+		ids = append(ids, strings.ReplaceAll(words, " ", "-"))
+	}
+	return ids
+}
