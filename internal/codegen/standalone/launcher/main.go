@@ -10,29 +10,49 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"os/signal"
 	"path/filepath"
 	"runtime/debug"
 	"strings"
 )
 
 func main() {
-	kgen, err := build()
+	code, err := run(os.Args[1:])
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "kgen:", err)
 		os.Exit(2)
 	}
-	cmd := exec.Command(kgen, os.Args[1:]...)
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
-	err = cmd.Run()
-	if cmd.ProcessState == nil {
-		fmt.Fprintln(os.Stderr, "kgen:", err)
-		os.Exit(2)
-	}
-	os.Exit(cmd.ProcessState.ExitCode())
+	os.Exit(code)
 }
 
-// build compiles kgen into the build cache and returns the path of the executable.
-func build() (string, error) {
+func run(args []string) (exitCode int, err error) {
+	tool, err := toolDir()
+	if err != nil {
+		return 0, err
+	}
+	temp, err := os.MkdirTemp("", "kgen-build-")
+	if err != nil {
+		return 0, err
+	}
+	defer os.RemoveAll(temp)
+	kgen, err := build(tool, temp)
+	if err != nil {
+		return 0, fmt.Errorf("cannot build the version that %s pins: %w", filepath.Join(tool, "go.mod"), err)
+	}
+
+	// An interrupt also reaches kgen. Wait for it to clean up.
+	signal.Notify(make(chan os.Signal, 1), os.Interrupt)
+	cmd := exec.Command(kgen, args...)
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
+	err = cmd.Run()
+	if cmd.ProcessState == nil || !cmd.ProcessState.Exited() {
+		return 0, err
+	}
+	return cmd.ProcessState.ExitCode(), nil
+}
+
+// toolDir returns the directory of the module that pins kgen.
+func toolDir() (string, error) {
 	self, ok := debug.ReadBuildInfo()
 	if !ok {
 		return "", errors.New("not built in module mode")
@@ -42,20 +62,34 @@ func build() (string, error) {
 		return "", err
 	}
 	tool := filepath.Join(dir, "tool")
-	env := []string{"GOWORK=off", "GOFLAGS=-mod=readonly"}
-	if exists(filepath.Join(tool, "vendor")) {
-		env = []string{"GOWORK=off", "GOFLAGS=-mod=vendor"}
+	if !exists(filepath.Join(tool, "go.mod")) {
+		return "", fmt.Errorf("no module in %s pins kgen; to create one, run: kgen init DIR -standalone", tool)
 	}
-	args := []string{"-C", tool, "tool", "-n", "kgen"}
-	kgen, err := goCommand(env, args...)
+	return tool, nil
+}
+
+// build compiles kgen and returns the path of the executable, in the build cache or in temp.
+func build(tool, temp string) (string, error) {
+	flags, err := goCommand(nil, "env", "GOFLAGS")
 	if err != nil {
-		return "", fmt.Errorf("cannot build the version that %s pins: %w", filepath.Join(tool, "go.mod"), err)
+		return "", err
 	}
-	if !exists(kgen) {
-		// On a cache miss, Go 1.24 prints the path of a temporary file.
-		return goCommand(env, args...)
+	mode := "readonly"
+	if exists(filepath.Join(tool, "vendor")) {
+		mode = "vendor"
 	}
-	return kgen, nil
+	// Override the settings that are meant for the enclosing module.
+	env := []string{"GOWORK=off", "GOFLAGS=" + flags + " -modfile= -mod=" + mode}
+	kgen, err := goCommand(env, "-C", tool, "tool", "-n", "kgen")
+	if err != nil || exists(kgen) {
+		return kgen, err
+	}
+
+	// The go command printed a path that it has already removed. Go 1.24 does that on
+	// a cache miss, and every version does with GOCACHEPROG.
+	kgen = filepath.Join(temp, "kgen.exe")
+	_, err = goCommand(env, "-C", tool, "build", "-buildvcs=false", "-o", kgen, "github.com/kgen-go/kgen/cmd/kgen")
+	return kgen, err
 }
 
 // goCommand runs the go command with additional environment variables.
