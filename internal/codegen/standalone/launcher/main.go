@@ -70,9 +70,13 @@ func toolDir() (string, error) {
 
 // build compiles kgen and returns the path of the executable, in the build cache or in temp.
 func build(tool, temp string) (string, error) {
-	flags, err := goCommand(nil, "env", "GOFLAGS")
+	settings, err := goCommand([]string{"GOWORK=off"}, "-C", tool, "env", "GOVERSION", "GOFLAGS")
 	if err != nil {
 		return "", err
+	}
+	goVersion, flags, _ := strings.Cut(settings, "\n")
+	if strings.HasPrefix(goVersion, "go1.23") {
+		return "", errors.New("it needs Go 1.24 or later; upgrade Go or set GOTOOLCHAIN=auto")
 	}
 	mode := "readonly"
 	if exists(filepath.Join(tool, "vendor")) {
