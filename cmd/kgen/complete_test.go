@@ -22,6 +22,7 @@ func TestCandidates(t *testing.T) {
 		"layout -kind coordinator":                {"coordinator-key", "coordinator-value"},
 		"layout -kind=coordinator-k":              {"-kind=coordinator-key"},
 		"layout --kind=coordinator-k":             {"--kind=coordinator-key"},
+		"-schemas embedded:h":                     {"embedded:headers"},
 		"layout -schemas embedded:raf":            {"embedded:raft"},
 		"layout -schemas embedded:raft Quorum":    {"QuorumStateData"},
 		"-check -only Fetch,DeleteRecordsReq":     {"Fetch,DeleteRecordsRequest"},

@@ -53,10 +53,18 @@ func (g *flow) addFuncDecl(decl *ast.FuncDecl) {
 		return
 	}
 	g.addNamedResults(fn.Signature(), g.objectNode(fn))
-	if receiver := fn.Signature().Recv(); receiver != nil {
-		g.addDynamicTarget(fn.Name(), fn.Signature())
-		g.dispatchNode(fn.Name(), receiverSlot).mayFlowTo(g.objectNode(receiver))
-		g.objectNode(fn).mayFlowTo(g.dispatchNode(fn.Name(), resultSlot))
+	receiver := fn.Signature().Recv()
+	if receiver == nil {
+		return
+	}
+	g.addDynamicTarget(fn.Name(), fn.Signature())
+	g.dispatchNode(fn.Name(), receiverSlot).mayFlowTo(g.objectNode(receiver))
+	g.objectNode(fn).mayFlowTo(g.dispatchNode(fn.Name(), resultSlot))
+	// A method can complete an embedded message even if no loaded package calls it.
+	for _, v := range fieldsOf(receiver.Type()) {
+		if v.Embedded() {
+			g.objectNode(v).link(g.objectNode(receiver))
+		}
 	}
 }
 
@@ -80,6 +88,7 @@ func (g *flow) addFuncValue(name *ast.Ident) {
 	g.addDynamicTarget("", fn.Signature())
 	if selector, ok := g.parent(name).(*ast.SelectorExpr); ok && fn.Signature().Recv() != nil {
 		g.nodeOf(selector.X).mayFlowTo(g.objectNode(fn.Signature().Recv()))
+		g.record(passed, selector.X)
 		g.record(escaped, selector.X)
 	}
 }
@@ -132,11 +141,16 @@ func (x *index) arguments(call *ast.CallExpr, sig *types.Signature) []argument {
 }
 
 func (g *flow) addCall(call *ast.CallExpr) {
+	for _, arg := range call.Args {
+		if g.builtin(call) == "" && g.isReference(argument{expr: arg}) {
+			g.record(passed, arg)
+		}
+	}
 	if fn, ok := g.callee(call).(*types.Func); ok {
 		g.addNamedCall(call, fn.Origin())
 		return
 	}
-	sig, isFunc := underlying(g.info.TypeOf(call.Fun)).(*types.Signature)
+	sig := signatureOf(g.info.TypeOf(call.Fun))
 	switch {
 	case g.builtin(call) == "copy" && len(call.Args) == 2:
 		g.record(overwritten, call.Args[0])
@@ -144,10 +158,11 @@ func (g *flow) addCall(call *ast.CallExpr) {
 	case g.builtin(call) != "":
 		for _, arg := range call.Args {
 			g.valueOf(arg).storeIn(g.valueOf(call))
+			g.addAlias(g.valueOf(call), arg)
 		}
 	case g.info.Types[call.Fun].IsType():
 		g.valueOf(call.Args[0]).flowTo(g.valueOf(call))
-	case isFunc:
+	case sig != nil:
 		g.nodeOf(call.Fun).mayFlowTo(g.valueOf(call))
 		g.addDynamicCall("", g.arguments(call, sig))
 	}
@@ -190,7 +205,7 @@ func (g *flow) addDynamicCall(method string, args []argument) {
 var (
 	printingPackages = []string{"fmt", "log", "log/slog", "testing"}
 	fillingFunc      = regexp.MustCompile(`Unmarshal|Decode|Parse|Read|Scan|Bind|Copy|Merge|Fill|^ValueOf$`)
-	comparingFunc    = regexp.MustCompile(`Equal|Diff|^Contains$|^Index$`)
+	comparingFunc    = regexp.MustCompile(`Equal|Diff|^BinarySearch|^Contains$|^Index$`)
 )
 
 // addOpaqueCall adds a call of a function whose body is not available. The function may
@@ -203,12 +218,14 @@ func (g *flow) addOpaqueCall(fn *types.Func, args []argument, result *node) {
 	state.link(result)
 	for _, arg := range args {
 		g.valueOf(arg.expr).link(state)
-		if callback, ok := underlying(g.info.TypeOf(arg.expr)).(*types.Signature); ok {
+		if callback := signatureOf(g.info.TypeOf(arg.expr)); callback != nil {
 			for param := range callback.Params().Variables() {
 				state.link(g.dispatchNode("", slotOf(param.Type())))
 			}
 		}
 		switch {
+		case fn.FullName() == "cmp.Or":
+			g.record(inspected, arg.expr)
 		case comparingFunc.MatchString(fn.Name()):
 			g.record(compared, arg.expr)
 		case !g.isReference(arg):
@@ -230,6 +247,10 @@ func (g *flow) stateOf(fn *types.Func) *node {
 	if fn.FullName() == "(*sync.Pool).Get" {
 		factory, _, _ := types.LookupFieldOrMethod(fn.Signature().Recv().Type(), true, nil, "New")
 		g.objectNode(factory).link(state)
+	}
+	if fn.Pkg().Path() == "container/list" {
+		value, _, _ := types.LookupFieldOrMethod(fn.Pkg().Scope().Lookup("Element").Type(), true, nil, "Value")
+		state.link(g.objectNode(value))
 	}
 	return state
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"go/ast"
 	"go/token"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -49,21 +50,24 @@ func (c *checker) run() []Diagnostic {
 	return c.diagnostics
 }
 
+// allowComment is not anchored, because another linter's directive may come first.
+var allowComment = regexp.MustCompile(`//\s*kgen:allow\s+(\w+(?:,\s*\w+)*)`)
+
 // readAllowComments finds comments of the form "// kgen:allow RULE[,RULE] reason". One that
 // follows code applies to its own line, and any other to the line below its comment block.
 func (c *checker) readAllowComments() {
 	c.allowed = map[int][]string{}
 	for _, group := range c.file.Syntax.Comments {
 		for _, comment := range group.List {
-			words := strings.Fields(strings.TrimPrefix(comment.Text, "//"))
-			if len(words) < 2 || words[0] != "kgen:allow" {
+			match := allowComment.FindStringSubmatch(comment.Text)
+			if match == nil {
 				continue
 			}
 			line := c.position(comment.Pos()).Line
 			if _, startsLine := c.indentation(comment.Pos()); startsLine {
 				line = c.position(group.End()).Line + 1
 			}
-			c.allowed[line] = append(c.allowed[line], strings.Split(words[1], ",")...)
+			c.allowed[line] = append(c.allowed[line], strings.Fields(strings.ReplaceAll(match[1], ",", " "))...)
 		}
 	}
 }

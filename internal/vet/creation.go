@@ -12,6 +12,7 @@ type creation struct {
 	typ     *structType
 	literal *ast.CompositeLit // expr, if it is a literal
 	named   map[string]string // the fields that the literal sets
+	hasData bool              // the literal sets a field to something other than an empty buffer
 
 	direct, possible history
 }
@@ -28,6 +29,7 @@ func (c *checker) checkCreation(e ast.Expr) {
 	if v.literal != nil && len(v.named) < len(v.literal.Elts) {
 		return // an unkeyed literal sets every field
 	}
+	v.hasData = v.literal != nil && slices.ContainsFunc(v.literal.Elts, c.isData)
 	mayLoseDefault := len(c.missingDefaults(v, s)) > 0 && !c.isConstructorCall(e)
 	if !mayLoseDefault && !slices.ContainsFunc(s.fields, hasTrap) {
 		return // the common case needs no search of the graph
@@ -38,6 +40,17 @@ func (c *checker) checkCreation(e ast.Expr) {
 	}
 	c.checkUnset(v)
 	c.checkDefaults(v)
+}
+
+// isData reports whether a keyed element does more than provide capacity, as s[:0] and make(T, 0, n) do.
+func (c *checker) isData(element ast.Expr) bool {
+	switch value := element.(*ast.KeyValueExpr).Value.(type) {
+	case *ast.SliceExpr:
+		return !c.isZero(value.High)
+	case *ast.CallExpr:
+		return c.builtin(value) != "make" || len(value.Args) != 3 || !c.isZero(value.Args[1])
+	}
+	return true
 }
 
 // createdType returns the generated struct that e creates, or nil.
@@ -92,23 +105,47 @@ func (c *checker) isBuilt(v *creation) bool {
 	if onlyCompared || c.isReset(v, decoded, v.typ) {
 		return false
 	}
-	if len(v.named) > 0 {
+	if v.hasData {
 		return true
 	}
 	if v.possible.has(decoded, around) || c.isOverwritten(v) {
 		return false
 	}
-	if v.direct.has(assigned, func(e event) bool { return e.field != nil && e.field.owner == v.typ }) {
-		return true
+	if v.possible.has(escaped, on) {
+		return c.isAssignedFirst(v)
 	}
-	return !v.possible.has(escaped, on) && (v.direct.has(nested, around) || v.direct.has(encoded, around))
+	isSent := v.direct.has(nested, around) || v.direct.has(encoded, around)
+	return v.direct.has(assigned, v.onOwnField) || (isSent && !c.clearsElement(v))
+}
+
+func (v *creation) onOwnField(e event) bool { return e.field != nil && e.field.owner == v.typ }
+
+// isAssignedFirst reports whether the function that creates v assigns one of its fields
+// before passing it to another function, which might decode into it.
+func (c *checker) isAssignedFirst(v *creation) bool {
+	decl := c.declaration(v.expr)
+	firstCall := decl.End()
+	for _, e := range v.direct {
+		if e.kind == passed && contains(decl, e.at) && c.mayBe(e.typ, v.typ) {
+			firstCall = min(firstCall, e.at.Pos())
+		}
+	}
+	return v.direct.has(assigned, func(e event) bool {
+		return v.onOwnField(e) && contains(decl, e.at) && e.at.Pos() < firstCall
+	})
+}
+
+// clearsElement reports whether v appears in "list[i] = T{}", which usually precedes a truncation.
+func (c *checker) clearsElement(v *creation) bool {
+	statement, ok := c.parent(v.literal).(*ast.AssignStmt)
+	return ok && is[*ast.IndexExpr](statement.Lhs[0])
 }
 
 // isReset reports whether an event of the given kind may set all fields of the s in v.
-// For a literal with fields, a decoder that accepts any message counts only if the literal
+// For a literal with data, a decoder that accepts any message counts only if the literal
 // clearly reaches it: in a large program, nearly every message might.
 func (c *checker) isReset(v *creation, kind eventKind, s *structType) bool {
-	if len(v.named) == 0 {
+	if !v.hasData {
 		return v.possible.has(kind, c.on(s))
 	}
 	return v.direct.has(kind, c.on(s)) || v.possible.has(kind, func(e event) bool { return c.elementOf(e.typ) == s })

@@ -107,6 +107,9 @@ func (g *flow) add(n ast.Node) {
 			g.record(compared, n.X)
 			g.record(compared, n.Y)
 		}
+		if g.isZeroTest(n) {
+			g.record(inspected, n.X)
+		}
 	case *ast.CompositeLit:
 		g.addLiteral(n)
 	case *ast.CallExpr:
@@ -122,6 +125,22 @@ func (g *flow) add(n ast.Node) {
 	}
 }
 
+// isZeroTest reports whether e tests a field for zero. "f < 0" and "f >= 0" test for -1 instead.
+func (g *flow) isZeroTest(e *ast.BinaryExpr) bool {
+	switch e.Op {
+	case token.EQL, token.NEQ, token.GTR, token.LEQ:
+		return g.field(e.X) != nil && g.isZero(e.Y)
+	}
+	return false
+}
+
+// addAlias records that, if element is a pointer, stores through collection may reach its target.
+func (g *flow) addAlias(collection *node, element ast.Expr) {
+	if is[*types.Pointer](underlying(g.info.TypeOf(element))) {
+		collection.interior().link(g.nodeOf(element).interior())
+	}
+}
+
 func (g *flow) assign(statement ast.Node, left, right ast.Expr) {
 	from, to := g.valueOf(right), g.nodeOf(left)
 	switch {
@@ -129,10 +148,14 @@ func (g *flow) assign(statement ast.Node, left, right ast.Expr) {
 		g.record(assigned, left)
 		g.record(nested, right)
 		from.storeIn(to.interior())
+	case isEmbedded(g.object(left)):
+		from.storeIn(to.interior())
+		from.link(g.objectNode(g.object(left)))
 	case g.object(left) != nil:
 		from.flowTo(to)
 	default:
 		from.storeIn(to.interior())
+		g.addAlias(to, right)
 	}
 	name, _ := left.(*ast.Ident)
 	isDeclaration := g.info.Defs[name] != nil
@@ -166,6 +189,10 @@ func (g *flow) addLiteral(lit *ast.CompositeLit) {
 			continue
 		}
 		g.valueOf(value).storeIn(g.nodeOf(lit))
+		g.addAlias(g.nodeOf(lit), value)
+		if isEmbedded(v) {
+			g.valueOf(value).link(g.objectNode(v))
+		}
 		if f := g.fields[v]; f != nil {
 			g.nodeOf(lit).record(event{kind: initialized, at: value, field: f})
 			g.record(nested, value)
@@ -175,11 +202,7 @@ func (g *flow) addLiteral(lit *ast.CompositeLit) {
 
 // literalField returns the field that element i of lit sets, or nil if lit is not a struct.
 func (g *flow) literalField(lit *ast.CompositeLit, i int) *types.Var {
-	t := underlying(g.info.TypeOf(lit))
-	if pointer, ok := t.(*types.Pointer); ok { // an element of []*T{{...}}
-		t = underlying(pointer.Elem())
-	}
-	s, ok := t.(*types.Struct)
+	s, ok := indirect(g.info.TypeOf(lit)).(*types.Struct) // the elements of []*T{{...}} are pointers
 	if !ok {
 		return nil
 	}

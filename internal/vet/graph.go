@@ -35,7 +35,7 @@ type eventKind int
 const (
 	assigned    eventKind = iota // a statement assigns a field or takes its address
 	initialized                  // a literal sets a field
-	inspected                    // a pointer field is used in a way that can detect nil
+	inspected                    // a field is used in a way that can detect nil or zero
 	overwritten                  // the whole value is assigned
 	defaulted                    // a constructor or SetDefaults sets all fields
 	decoded                      // a decoder or a similar function sets all fields
@@ -43,6 +43,7 @@ const (
 	adapted                      // Trim or OldForm fits the value to a version
 	nested                       // the value becomes part of a message
 	compared                     // the value is compared with another
+	passed                       // any function receives a reference to the value
 	escaped                      // code that vet cannot see receives a reference to the value
 )
 

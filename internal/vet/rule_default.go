@@ -46,11 +46,18 @@ func (c *checker) missingDefaults(v *creation, s *structType) []string {
 		} else if inner := c.structs[underlying(f.Type())]; inner != nil {
 			value = c.literalText(inner, c.missingDefaults(v, inner))
 		}
-		if value != "" && f.String() != saferAsZero && !v.sets(f) && !c.isNeverEncoded(v, f) {
+		if value != "" && !v.sets(f) && !c.mayStayZero(v, f) {
 			elements = append(elements, f.Name()+": "+value)
 		}
 	}
 	return elements
+}
+
+// mayStayZero reports whether zero is harmless or intended in field f of v.
+func (c *checker) mayStayZero(v *creation, f *field) bool {
+	// A struct that serves as a set of options uses zero for "not specified".
+	isOption := v.possible.has(inspected, onField(f)) && !v.possible.has(encoded, c.around(f.owner))
+	return isOption || f.String() == saferAsZero || c.isNeverEncoded(v, f)
 }
 
 // isNeverEncoded reports whether v is encoded only in constant versions that skip f.

@@ -91,7 +91,7 @@ func (c *checker) checkNil(d dereference) {
 	// A nil tagged struct stands for its defaults, but a getter would hide a real null.
 	getter := "Get" + f.Name()
 	nilMeansDefaults := f.hasMetadata && !f.nullable
-	if !nilMeansDefaults || !is[*types.Func](f.owner.member(getter)) || !c.isRead(d.pointer) {
+	if !nilMeansDefaults || !c.hasGetter(d.origin, getter) || !c.isRead(d.pointer) {
 		c.report(d.pointer, ruleNil, nil, "%s may be nil", f)
 		return
 	}
@@ -100,6 +100,13 @@ func (c *checker) checkNil(d dereference) {
 		fix = c.replace(d.origin.Sel.Pos(), d.origin.Sel.End(), getter+"()")
 	}
 	c.report(d.pointer, ruleNil, fix, "%s may be nil; use %s", f, getter)
+}
+
+// hasGetter reports whether name selects the generated getter on the operand of selector. A
+// type that is defined from a generated struct lacks it, and one that embeds it can shadow it.
+func (c *checker) hasGetter(selector *ast.SelectorExpr, name string) bool {
+	method, _, _ := types.LookupFieldOrMethod(c.info.TypeOf(selector.X), true, c.pkg.Types, name)
+	return is[*types.Func](method) && !c.hasBody[method] && method == c.field(selector).owner.member(name)
 }
 
 // isRead reports whether pointer is only used to read a field, so that a copy of the

@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/constant"
 	"go/types"
+	"slices"
 	"strings"
 )
 
@@ -33,13 +34,21 @@ func (c *checker) checkVersion(call *ast.CallExpr) {
 	}
 }
 
-// testsVersion reports whether decl compares constants or looks up the supported versions.
+// testsVersion reports whether decl branches on constants or looks up the supported versions.
 // Some of its code may then be unreachable in the version at hand.
 func (c *checker) testsVersion(decl ast.Node) bool {
 	for n := range ast.Preorder(decl) {
 		switch n := n.(type) {
+		case *ast.IfStmt:
+			if c.isConstantBool(n.Cond) {
+				return true
+			}
+		case *ast.SwitchStmt:
+			if c.info.Types[n.Tag].Value != nil {
+				return true
+			}
 		case *ast.BinaryExpr:
-			if value := c.info.Types[n].Value; value != nil && value.Kind() == constant.Bool {
+			if slices.ContainsFunc([]ast.Expr{n, n.X, n.Y}, c.isConstantBool) {
 				return true
 			}
 		case *ast.SelectorExpr:
@@ -49,4 +58,9 @@ func (c *checker) testsVersion(decl ast.Node) bool {
 		}
 	}
 	return false
+}
+
+func (c *checker) isConstantBool(e ast.Expr) bool {
+	value := c.info.Types[e].Value
+	return value != nil && value.Kind() == constant.Bool
 }

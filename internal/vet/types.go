@@ -1,6 +1,9 @@
 package vet
 
-import "go/types"
+import (
+	"go/types"
+	"slices"
+)
 
 // underlying is like t.Underlying, but accepts the missing type of an expression that uses cgo.
 func underlying(t types.Type) types.Type {
@@ -8,6 +11,46 @@ func underlying(t types.Type) types.Type {
 		return types.Typ[types.Invalid]
 	}
 	return t.Underlying()
+}
+
+// indirect returns the underlying type of t or, if t is a pointer, of its target.
+func indirect(t types.Type) types.Type {
+	if pointer, ok := underlying(t).(*types.Pointer); ok {
+		t = pointer.Elem()
+	}
+	return underlying(t)
+}
+
+// fieldsOf returns the fields of the struct that t is or points to, if any.
+func fieldsOf(t types.Type) []*types.Var {
+	if s, ok := indirect(t).(*types.Struct); ok {
+		return slices.Collect(s.Fields())
+	}
+	return nil
+}
+
+func isEmbedded(obj types.Object) bool {
+	v, _ := obj.(*types.Var)
+	return v != nil && v.Embedded()
+}
+
+// signatureOf returns the signature of a function type, of a list of functions, or of a type
+// parameter that is constrained to functions. It returns nil for other types.
+func signatureOf(t types.Type) *types.Signature {
+	switch u := underlying(t).(type) {
+	case *types.Signature:
+		return u
+	case container:
+		sig, _ := underlying(u.Elem()).(*types.Signature)
+		return sig
+	case *types.Union:
+		return signatureOf(u.Term(0).Type())
+	case *types.Interface:
+		if u.NumEmbeddeds() > 0 {
+			return signatureOf(u.EmbeddedType(0))
+		}
+	}
+	return nil
 }
 
 // is reports whether x has the dynamic type T.
@@ -20,12 +63,7 @@ func is[T any](x any) bool {
 type container interface{ Elem() types.Type }
 
 // structOf returns the generated struct that t is or points to, or nil.
-func (c *catalog) structOf(t types.Type) *structType {
-	if pointer, ok := underlying(t).(*types.Pointer); ok {
-		t = pointer.Elem()
-	}
-	return c.structs[underlying(t)]
-}
+func (c *catalog) structOf(t types.Type) *structType { return c.structs[indirect(t)] }
 
 // elementOf is like structOf, but also looks inside a container.
 func (c *catalog) elementOf(t types.Type) *structType {

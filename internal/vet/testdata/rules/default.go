@@ -226,6 +226,9 @@ func silenced() {
 	//kgen:allow nil,default the reason
 	// may continue.
 	send(&create{})
+	send(&create{}) // kgen:allow nil, default: with punctuation
+	send(&create{}) //nolint:all // kgen:allow default after another directive
+	send(&create{}) // kgen:allow nil default is part of the reason // want [default]
 	// kgen:allow version another rule
 	send(&create{}) // want [default]
 }

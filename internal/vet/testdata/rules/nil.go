@@ -53,3 +53,18 @@ func allocated(req *kafka.FetchRequest) {
 	list := []kafka.ConsumerGroupHeartbeatResponse{{Assignment: kafka.NewConsumerGroupHeartbeatResponseAssignment()}}
 	list[0].Assignment.TopicPartitions = nil
 }
+
+type (
+	withoutMethods fetched
+	promoting      struct{ fetched }
+	shadowing      struct{ fetched }
+)
+
+func (s *shadowing) GetSnapshotId() *kafka.FetchResponseSnapshotId {
+	return &kafka.FetchResponseSnapshotId{EndOffset: s.SnapshotId.EndOffset, Epoch: 1} // want may be nil [nil] no fix
+}
+
+func derivedTypes(a *withoutMethods, b promoting) {
+	println(a.SnapshotId.Epoch) // want may be nil [nil] no fix
+	println(b.SnapshotId.Epoch) // want [nil] fix
+}
