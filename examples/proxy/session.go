@@ -20,8 +20,7 @@ import (
 // A session is the connection of one client.
 type session struct {
 	*Proxy
-	// rawSASL is set after SaslHandshake v0, while SASL tokens are sent without a header.
-	rawSASL bool
+	sasl rawSASL
 
 	mu      sync.Mutex
 	pending []call // in the order in which the broker responds
@@ -33,6 +32,7 @@ type call struct {
 	version       int16
 	correlationID int32
 	isOpaque      bool // the response is forwarded unread
+	isToken       bool
 }
 
 // pump forwards the frames that rewrite returns, until it fails or a connection closes.
@@ -57,9 +57,10 @@ func (s *session) pump(from, to net.Conn, rewrite func([]byte) ([]byte, error), 
 
 // request returns the content to send to the broker.
 func (s *session) request(content []byte) ([]byte, error) {
-	if s.rawSASL && isToken(content) {
-		if !endsGSSAPI(content) {
-			s.push(call{isOpaque: true})
+	if s.sasl.isToken(content) {
+		hasReply := s.sasl.onToken(content)
+		if hasReply {
+			s.push(call{isOpaque: true, isToken: true})
 		}
 		return content, nil
 	}
@@ -68,7 +69,7 @@ func (s *session) request(content []byte) ([]byte, error) {
 		return nil, io.ErrUnexpectedEOF
 	}
 	c := call{key: kafka.Key(key), version: version, correlationID: int32(binary.BigEndian.Uint32(content[4:]))}
-	s.rawSASL = c.key == kafka.KeySaslHandshake && version == 0
+	s.sasl.onRequest(c)
 	if c.key == kafka.KeyApiVersions && version > known[c.key].Highest {
 		// Have the broker reject the version, so that the client retries with an older one.
 		binary.BigEndian.PutUint16(content[2:], math.MaxInt16)
@@ -93,18 +94,6 @@ func (s *session) request(content []byte) ([]byte, error) {
 	return s.rewriteRequest(f)
 }
 
-// isToken tells a raw SASL token from the first request after authentication. Where a
-// request has its version, a token has text or a large number. Brokers have no such
-// versions, so a client cannot disguise a request as a token.
-func isToken(content []byte) bool {
-	_, version, err := kwire.PeekRequest(content)
-	return err != nil || uint16(version) >= ' '
-}
-
-// endsGSSAPI reports whether token is a Kerberos wrap token, the only SASL token to
-// which brokers do not reply.
-func endsGSSAPI(token []byte) bool { return bytes.HasPrefix(token, []byte{5, 4}) }
-
 var acks = kframe.Must(kframe.Fields[int16]((*kafka.ProduceRequest)(nil), "Acks"))
 
 // expectsResponse reports false for a Produce request with acks=0.
@@ -123,6 +112,7 @@ func expectsResponse(key kafka.Key, request kframe.Frame) (bool, error) {
 // response returns the content to send to the client.
 func (s *session) response(content []byte) ([]byte, error) {
 	c, found := s.pop()
+	s.sasl.onResponse(c, content)
 	if c.isOpaque {
 		return content, nil
 	}

@@ -73,8 +73,24 @@ func Forwarding(t *testing.T, serve func(client net.Conn, broker string), rewrit
 		l.turns(">\x00\x12\x00\x63"+header, "\x00\x12\x7f\xff"+header)
 		l.forwards(dialog{"<" + id + "\x00\x23\x00\x00\x00\x01\x00\x12\x00\x00\x00\x03"})
 	})
-	if rewritesNames {
-		run("token without a handshake", func(l link) { l.rejects(plain[0]) })
+	if !rewritesNames {
+		return
+	}
+	run("token without a handshake", func(l link) { l.rejects(plain[0]) })
+	run("token after a failed handshake", func(l link) {
+		const illegalSASLState = "\x00\x22"
+		l.forwards(dialog{handshake[0], "<" + id + illegalSASLState + "\x00\x00\x00\x00"})
+		l.rejects(plain[0])
+	})
+	run("request instead of a token", func(l link) {
+		l.forwards(handshake)
+		l.rejects(vendor[0])
+	})
+	for name, d := range tokens {
+		run("Metadata v99 after "+name, func(l link) {
+			l.forwards(handshake, d)
+			l.rejects(">\x00\x03\x00\x63" + header)
+		})
 	}
 }
 
