@@ -28,6 +28,8 @@ type cursor struct {
 	nested *cursor
 	// maxField limits the size of selected fields, which a Stream must buffer.
 	maxField int
+	// emptyElements counts the array elements so far that occupy no bytes.
+	emptyElements int
 }
 
 // A level is a struct, array, section of tagged fields or tagged field that contains
@@ -63,7 +65,7 @@ func (c *cursor) start(p *program, b []byte, rows unsafe.Pointer) {
 	if len(c.levels) < p.depth {
 		c.levels = make([]level, p.depth)
 	}
-	c.depth = 0
+	c.depth, c.emptyElements = 0, 0
 	c.levels[0] = level{steps: p.steps, end: -1}
 	for _, s := range p.defaults {
 		s.set(rows, s.deflt)
@@ -72,6 +74,10 @@ func (c *cursor) start(p *program, b []byte, rows unsafe.Pointer) {
 
 // farthest limits offsets, so that they cannot overflow.
 const farthest = math.MaxInt32 - 1<<20
+
+// maxEmptyElements limits the selected array elements of a frame that occupy no bytes.
+// Nested arrays could otherwise yield a quadratic number of rows.
+const maxEmptyElements = 1 << 20
 
 // next continues until the next event.
 func (c *cursor) next() event {
@@ -232,14 +238,18 @@ func (c *cursor) enter(l *level, s *step, i, at int) (next int, ev event) {
 	if n < -1 {
 		return i, c.badLength(at, n)
 	}
-	if s.isEmpty && n > c.maxField {
-		return i, c.overLimit(at, n)
-	}
-	if s.isEmpty && n > len(b)-from {
-		// Elements without bytes must not be more than the bytes that follow, so that a
-		// short frame cannot have billions of them.
-		c.i = i
-		return i, needInput
+	if s.isEmpty && n > 0 {
+		switch {
+		case n > c.maxField:
+			return i, c.overLimit(at, n)
+		case n > len(b)-from: // Decode also requires a byte of input for each element
+			c.i = i
+			return i, needInput
+		case n > maxEmptyElements-c.emptyElements:
+			detail := fmt.Sprintf("the frame exceeds the limit of %d zero-byte array elements", maxEmptyElements)
+			return i, c.fail(at, kwire.ErrBadLength, detail)
+		}
+		c.emptyElements += n
 	}
 	l.next++
 	left := n

@@ -3,6 +3,7 @@ package kframe_test
 import (
 	"bufio"
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"io"
 	"math"
@@ -82,6 +83,40 @@ func TestElementsWithoutBytes(t *testing.T) {
 	})
 	if got, want := slices.Concat(front, rest), []byte("\x00\x00\x00\x09\x00\x00\x00\x01\x00\x00\x00\x08"); err != nil || !bytes.Equal(got, want) {
 		t.Errorf("two elements removed: got %x, %v, want %x", got, err, want)
+	}
+}
+
+// nestedEmptyItems has several arrays of the items in emptyItems.
+type nestedEmptyItems struct {
+	kwire.Message
+	Lists []struct{ Items []struct{ Number int32 } }
+}
+
+func (*nestedEmptyItems) Info() kwire.Info {
+	return kwire.Info{Name: "Nested", Kind: kwire.KindData, Highest: 1, FirstFlexible: 2}
+}
+
+func (*nestedEmptyItems) SetDefaults() {}
+
+func (*nestedEmptyItems) SchemaFacts() string {
+	return "\nNested: Lists []List 0+\nList: Items []Item 0+\nItem: Number int32 1+"
+}
+
+// Each list claims as many items as there are bytes left, 2n(n-1) in total for n lists.
+func TestElementsWithoutBytesAreLimited(t *testing.T) {
+	numbers := kframe.Must(kframe.Fields[int32](&nestedEmptyItems{}, "Lists.Items.Number"))
+	read := func(lists uint32) ([]int32, error) {
+		content := binary.BigEndian.AppendUint32(nil, lists)
+		for left := lists; left > 0; left-- {
+			content = binary.BigEndian.AppendUint32(content, 4*(left-1))
+		}
+		return streamed(t, numbers, kframe.Frame{Message: &nestedEmptyItems{}, Content: content}, 7)
+	}
+	if got, err := read(1000); len(got) > 1<<20 || !errors.Is(err, kwire.ErrBadLength) {
+		t.Errorf("1000 lists: got %d values, %v, want ErrBadLength", len(got), err)
+	}
+	if got, err := read(10); len(got) != 180 || err != nil {
+		t.Errorf("10 lists: got %d values, %v, want 180", len(got), err)
 	}
 }
 
