@@ -24,7 +24,8 @@ encode prints the request and response of each call.
 
 With -message, the input is one message body in Kafka's JSON format: field names
 start with a lowercase letter, bytes and records are base64, and UUIDs are URL-safe
-base64. Every untagged field of the version is required.
+base64. Every untagged field of the version is required. Only this form needs
+-history for the versions that Kafka 4 dropped.
 
 	kgen decode request.bin -format json | kgen encode -format raw >again.bin
 	kgen encode -message HeartbeatRequest -version 4 -frame heartbeat.json
@@ -72,7 +73,7 @@ func (opts *encodeOptions) Complete(files []string) error {
 }
 
 func (opts *encodeOptions) Run(std base.Stdio) error {
-	catalog, err := LoadCatalog(opts.schemas, std)
+	catalog, err := opts.catalog(std)
 	if err != nil {
 		return err
 	}
@@ -93,6 +94,14 @@ func (opts *encodeOptions) Run(std base.Stdio) error {
 	return encodeEnvelopes(catalog, text, opts.format, std.Out)
 }
 
+// catalog loads the schemas. The output of decode is read with the schemas that decode uses.
+func (opts *encodeOptions) catalog(std base.Stdio) (*layout.Catalog, error) {
+	if opts.message == "" {
+		return loadForDecoding(opts.schemas, std)
+	}
+	return LoadCatalog(opts.schemas, std)
+}
+
 // body encodes the body of the message that the flags select.
 func (opts *encodeOptions) body(catalog *layout.Catalog, text []byte) ([]byte, error) {
 	m, err := findMessage(catalog, opts.message)
@@ -102,6 +111,9 @@ func (opts *encodeOptions) body(catalog *layout.Catalog, text []byte) ([]byte, e
 	version := layout.LatestStable(m)
 	if opts.version.Given {
 		version = opts.version.Version
+	}
+	if err := layout.CheckVersion(m, version); err != nil {
+		return nil, err
 	}
 	parts := layout.BodyOnly
 	switch {
