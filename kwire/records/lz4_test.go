@@ -80,6 +80,23 @@ func TestLZ4Frames(t *testing.T) {
 	}
 }
 
+// Kafka reads only the first frame. Records in a second one must not vanish silently.
+func TestRecordsInSecondLZ4Frame(t *testing.T) {
+	batch, err := Build(nil, Record{Value: []byte("a")}, Record{Value: []byte("b")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	frame := func(content []byte) string { return independentHeader + storedBlock(string(content)) + endMark }
+	records := batch[HeaderSize:]
+	for split := range len(records) + 1 {
+		payload := frame(records[:split]) + frame(records[split:])
+		_, err := collect(seal(Attributes(LZ4), 2, []byte(payload)), nil)
+		if isComplete := split == len(records); (err == nil) != isComplete {
+			t.Errorf("%d of %d bytes in the first frame: got error %v", split, len(records), err)
+		}
+	}
+}
+
 // Zeros reach the highest compression ratio, which determines the size of the buffer.
 func TestLZ4BlockSizes(t *testing.T) {
 	for _, size := range []lz4.BlockSize{lz4.Block64Kb, lz4.Block256Kb, lz4.Block1Mb, lz4.Block4Mb} {

@@ -67,9 +67,12 @@ func decompress(file io.Reader) (*bufio.Reader, error) {
 func skipSkippableFrames(r *bufio.Reader) error {
 	const magic, headerSize = 0x184d2a50, 8 // the low four bits of the magic number vary
 	for {
-		header, _ := r.Peek(headerSize) // the caller reports a short file
-		if len(header) < headerSize || binary.LittleEndian.Uint32(header)&^0xf != magic {
-			return nil
+		header, err := r.Peek(headerSize)
+		if len(header) < 4 || binary.LittleEndian.Uint32(header)&^0xf != magic {
+			return nil // the caller reports a short file
+		}
+		if err != nil {
+			return noEOF(err)
 		}
 		size := headerSize + int64(binary.LittleEndian.Uint32(header[4:]))
 		if _, err := io.CopyN(io.Discard, r, size); err != nil {

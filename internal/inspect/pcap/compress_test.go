@@ -105,9 +105,20 @@ func TestTruncatedCompression(t *testing.T) {
 	src := file(t, "microseconds.hex")
 	for _, codec := range codecs {
 		first, second := compress(t, codec, src[:firstPacketEnd]), compress(t, codec, src[firstPacketEnd:])
-		for size := 4; size < len(second); size++ {
+		for size := 1; size < len(second); size++ {
 			if got := lastLine(first + second[:size]); !strings.Contains(got, "unexpected EOF") {
 				t.Errorf("%s, %d of %d bytes: got %q, want unexpected EOF", codec, size, len(second), got)
+			}
+		}
+	}
+}
+
+func TestTruncatedSkippableFrame(t *testing.T) {
+	for _, codec := range []string{"zstd", "lz4"} {
+		whole := compress(t, codec, file(t, "microseconds.hex"))
+		for size := 1; size < len(skippable); size++ {
+			if got := lastLine(whole + skippable[:size]); !strings.Contains(got, "unexpected EOF") {
+				t.Errorf("%s, %d bytes: got %q, want unexpected EOF", codec, size, got)
 			}
 		}
 	}
