@@ -331,11 +331,11 @@
 // something else, and what is new. It then lists every difference under the first
 // class that applies:
 //
-//	wire    the bytes of a version in both sets change, or of a stored record
-//	drops   a version or an API is gone that old peers may need
+//	wire    the encoding of a shared version or a stored record changes
+//	drops   a version or an API that older peers may need was removed
 //	source  Go code that uses the package no longer compiles, or behaves differently
 //	added   something is new, or differs only in versions of one set
-//	words   texts and other facts change, without effect on bytes or code
+//	words   only metadata changes, with no effect on the encoding or on Go code
 //
 // Encodings are compared version by version, so renaming a field is not a wire change,
 // and neither is moving it past fields from other versions. A version that the old set
@@ -521,7 +521,8 @@
 //
 // With -message, the input is one message body in Kafka's JSON format: field names
 // start with a lowercase letter, bytes and records are base64, and UUIDs are URL-safe
-// base64. Every untagged field of the version is required.
+// base64. Every untagged field of the version is required. Only this form needs
+// -history for the versions that Kafka 4 dropped.
 //
 //	kgen decode request.bin -format json | kgen encode -format raw >again.bin
 //	kgen encode -message HeartbeatRequest -version 4 -frame heartbeat.json
