@@ -39,13 +39,13 @@ func TestRandom(t *testing.T) {
 				t.Fatal(err)
 			}
 			b := frames.Body{New: func() kwire.Message { return messages.New(s.Name) }, Version: v, Bytes: body}
-			if problems := append(c.Check(b, len(body) < 100), c.Damage(b, r)...); len(problems) > 0 {
+			if problems := append(c.Check(b, len(body) < 100), c.Corrupt(b, r)...); len(problems) > 0 {
 				t.Fatalf("%d problems, the first one:\n%s", len(problems), problems[0])
 			}
 		}
 	}
-	t.Logf("%d values, %d changes, %d truncated and %d damaged frames, %d copies, %d of them refused",
-		c.Values, c.Changes, c.Cuts, c.Damaged, c.Copies, c.Refused)
+	t.Logf("%d values, %d changes, %d truncated and %d corrupt frames, %d copies, %d of them refused",
+		c.Values, c.Changes, c.Cuts, c.Corrupted, c.Copies, c.Refused)
 }
 
 func response(t testing.TB, m kwire.Message, version int16) kframe.Frame {

@@ -100,13 +100,13 @@ func decodeTopic(t *testing.T, known *layout.Catalog, data, topic string, names 
 		Batch: func(at int64, batch []byte) error {
 			tree := known.Batches(batch, topic, layout.Options{Full: true})
 			if !tree.OK() {
-				t.Errorf("%s, byte %d: %v %v", topic, at, tree.Fault, tree.Damaged)
+				t.Errorf("%s, byte %d: %v %v", topic, at, tree.Fault, tree.RecordFaults)
 			}
 			n += checkRecords(t, known, batch, topic)
 			return tree.WriteText(&text, layout.Palette{})
 		},
-		Damage: func(remark string) { t.Errorf("%s: %s", topic, remark) },
-		Zeros:  func(int64) {},
+		Corruption: func(remark string) { t.Errorf("%s: %s", topic, remark) },
+		Zeros:      func(int64) {},
 	})
 	if err != nil {
 		return err

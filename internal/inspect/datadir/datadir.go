@@ -33,21 +33,21 @@ const (
 	OffsetCheckpoint Kind = "offset checkpoint"
 
 	// Text files with a few names and values, and a file without content.
-	FolderProperties  Kind = "data directory properties"
+	MetaProperties    Kind = "data directory properties"
 	PartitionMetadata Kind = "partition metadata"
 	QuorumState       Kind = "quorum state"
 	CleanShutdown     Kind = "clean shutdown marker"
 	Lock              Kind = "data directory lock"
 )
 
-// HeadSize is the number of bytes that [Recognise] usually needs. Two kinds of
+// HeadSize is the number of bytes that [Recognize] usually needs. Two kinds of
 // files need more: renamed producer state snapshots, and captures compressed
 // with gzip.
 const HeadSize = 64
 
-// Recognise returns the kind of a file with the given name and first bytes. The
+// Recognize returns the kind of a file with the given name and first bytes. The
 // name may be empty.
-func Recognise(name string, head []byte) Kind {
+func Recognize(name string, head []byte) Kind {
 	name = filepath.Base(strings.ReplaceAll(name, `\`, "/"))
 	// Brokers append a suffix to files that they are about to write, replace or delete.
 	for _, suffix := range []string{".deleted", ".swap", ".cleaned", ".tmp", ".part"} {

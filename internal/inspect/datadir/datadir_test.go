@@ -15,7 +15,7 @@ import (
 
 const batchHead = "0000000000000007 0000003d 00000000 02 11111111 0000 00000000"
 
-func TestRecognise(t *testing.T) {
+func TestRecognize(t *testing.T) {
 	for _, test := range []struct {
 		name, digits string
 		want         datadir.Kind
@@ -43,7 +43,7 @@ func TestRecognise(t *testing.T) {
 		{"", hex.EncodeToString([]byte("0\n1\nt 0 5\n")), datadir.OffsetCheckpoint},
 		{"/data/recovery-point-offset-checkpoint.tmp", "", datadir.OffsetCheckpoint},
 		{"/data/t-0/partition.metadata", hex.EncodeToString([]byte("version: 0\n")), datadir.PartitionMetadata},
-		{`C:\data\meta.properties`, hex.EncodeToString([]byte("#\n")), datadir.FolderProperties},
+		{`C:\data\meta.properties`, hex.EncodeToString([]byte("#\n")), datadir.MetaProperties},
 		{"/data/__cluster_metadata-0/quorum-state", hex.EncodeToString([]byte("{}")), datadir.QuorumState},
 		{"/data/.kafka_cleanshutdown", hex.EncodeToString([]byte("{}")), datadir.CleanShutdown},
 		{"/data/.lock", "", datadir.Lock},
@@ -52,14 +52,14 @@ func TestRecognise(t *testing.T) {
 		{"pasted.log", hex.EncodeToString([]byte("00000021001500020000")), datadir.Unknown},
 		{"", "", datadir.Unknown},
 	} {
-		if got := datadir.Recognise(test.name, hextest.Bytes(t, test.digits)); got != test.want {
+		if got := datadir.Recognize(test.name, hextest.Bytes(t, test.digits)); got != test.want {
 			t.Errorf("file %q with %s: found %q, want %q", test.name, test.digits, got, test.want)
 		}
 	}
 }
 
-// TestRecogniseGzip: captures in gzip format must be recognized by their content.
-func TestRecogniseGzip(t *testing.T) {
+// TestRecognizeGzip: captures in gzip format must be recognized by their content.
+func TestRecognizeGzip(t *testing.T) {
 	for content, want := range map[string]datadir.Kind{
 		"\xd4\xc3\xb2\xa1\x02\x00": datadir.Capture,
 		"\x0a\x0d\x0d\x0a\x1c\x00": datadir.Capture,
@@ -74,10 +74,10 @@ func TestRecogniseGzip(t *testing.T) {
 		if err := w.Close(); err != nil {
 			t.Fatal(err)
 		}
-		if got := datadir.Recognise("", file.Bytes()); got != want {
+		if got := datadir.Recognize("", file.Bytes()); got != want {
 			t.Errorf("gzip of %q: found %q, want %q", content, got, want)
 		}
-		if got := datadir.Recognise("", file.Bytes()[:2]); got != datadir.Unknown {
+		if got := datadir.Recognize("", file.Bytes()[:2]); got != datadir.Unknown {
 			t.Errorf("first two bytes of gzip: found %q, want unknown", got)
 		}
 	}
@@ -118,13 +118,13 @@ func TestLines(t *testing.T) {
 		{"another version", datadir.EpochCheckpoint, "", []byte("1\n"), nil, []string{`line 1: unknown version "1"`}},
 		{"new checkpoint", datadir.EpochCheckpoint, "", nil, nil, nil},
 		{"index in the cache of remote segments", datadir.OffsetIndex, "100_VHBght8tQSSFEEYZgqg7IA.index", hextest.Bytes(t, "00000005 00001000"), []string{"offset 105 at byte 4096"}, nil},
-		{"properties", datadir.FolderProperties, "meta.properties", []byte("#\n#Wed Dec 23\nn=2\nnode.id=1\r\n#\rcluster.id=a==\n"), []string{"n: 2", "node.id: 1", "cluster.id: a=="}, nil},
+		{"properties", datadir.MetaProperties, "meta.properties", []byte("#\n#Wed Dec 23\nn=2\nnode.id=1\r\n#\rcluster.id=a==\n"), []string{"n: 2", "node.id: 1", "cluster.id: a=="}, nil},
 		{"partition", datadir.PartitionMetadata, "partition.metadata", []byte("version: 0\ntopic_id: VHBght8tQSSFEEYZgqg7IA"),
 			[]string{"version: 0", "topic_id: VHBght8tQSSFEEYZgqg7IA"}, nil},
 		{"not a pair", datadir.PartitionMetadata, "partition.metadata", []byte("version: 0\n\ntopic"), []string{"version: 0"}, []string{`line 3: "topic" is not a name with a value`}},
 		{"quorum", datadir.QuorumState, "quorum-state", []byte(`{"leaderId":3,"currentVoters":[{"voterId":1}],"data_version":0}`),
 			[]string{"leaderId: 3", `currentVoters: [{"voterId":1}]`, "data_version: 0"}, nil},
-		{"no name", datadir.FolderProperties, "meta.properties", []byte("=1\n"), nil, []string{`line 1: "=1" is not a name with a value`}},
+		{"no name", datadir.MetaProperties, "meta.properties", []byte("=1\n"), nil, []string{`line 1: "=1" is not a name with a value`}},
 		{"wrong value", datadir.QuorumState, "quorum-state", []byte(`{"a":1,"b":x}`), []string{"a: 1"}, []string{"at byte 11: invalid JSON: invalid character 'x' looking for beginning of value"}},
 		{"wrong name", datadir.QuorumState, "quorum-state", []byte(`{7:1}`), nil, []string{"at byte 1: invalid JSON: invalid character '7'"}},
 		{"cut JSON", datadir.CleanShutdown, ".kafka_cleanshutdown", []byte(`{"version":0`), []string{"version: 0"}, []string{"at byte 12: invalid JSON: EOF"}},
@@ -177,7 +177,7 @@ func FuzzLines(f *testing.F) {
 	f.Fuzz(func(t *testing.T, name string, data []byte) {
 		n := 0
 		count := func(string) { n++ }
-		datadir.Lines(datadir.Recognise(name, data), name, data, count, count)
+		datadir.Lines(datadir.Recognize(name, data), name, data, count, count)
 		if n > 2*len(data)+2 {
 			t.Errorf("%d lines and problems of %d bytes", n, len(data))
 		}

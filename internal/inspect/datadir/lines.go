@@ -29,7 +29,7 @@ func Lines(kind Kind, name string, data []byte, line, problem func(text string))
 		l.checkpoint("epoch", "start offset")
 	case OffsetCheckpoint:
 		l.checkpoint("topic", "partition", "offset")
-	case FolderProperties, PartitionMetadata, QuorumState, CleanShutdown, Lock:
+	case MetaProperties, PartitionMetadata, QuorumState, CleanShutdown, Lock:
 		l.pairs()
 	default:
 		l.problem("the format of a %s is unknown", kind)

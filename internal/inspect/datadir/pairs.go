@@ -9,7 +9,7 @@ import (
 // pairFiles has the files of names and values, which are recognized by their names
 // alone. Lock files are empty.
 var pairFiles = map[string]Kind{
-	"meta.properties":      FolderProperties,
+	"meta.properties":      MetaProperties,
 	"partition.metadata":   PartitionMetadata,
 	"quorum-state":         QuorumState,
 	".kafka_cleanshutdown": CleanShutdown,

@@ -82,7 +82,7 @@ func TestContents(t *testing.T) {
 			batch := batchOf(t, &records.BuilderOptions{Control: test.control}, unhexOrNil(t, test.key), unhexOrNil(t, test.value))
 			tree := catalog.Batches(batch, test.topic, layout.Options{})
 			if !tree.OK() {
-				t.Errorf("unexpected corruption: %v", tree.Damaged)
+				t.Errorf("unexpected corruption: %v", tree.RecordFaults)
 			}
 			checkNodes(t.Errorf, tree.Root, len(tree.Bytes))
 			var text strings.Builder
@@ -108,8 +108,8 @@ func TestCorruptContents(t *testing.T) {
 	} {
 		tree := catalog.Batches(batchOf(t, nil, key, hextest.Bytes(t, value)), "__consumer_offsets", layout.Options{})
 		got := ""
-		if len(tree.Damaged) > 0 {
-			got = tree.Damaged[0].String()
+		if len(tree.RecordFaults) > 0 {
+			got = tree.RecordFaults[0].String()
 		}
 		if got != want {
 			t.Errorf("%s: %q, want %q", value, got, want)

@@ -71,7 +71,7 @@ func FuzzReadSegment(f *testing.F) {
 				end = at + int64(len(batch))
 				return nil
 			},
-			Damage: func(string) {},
+			Corruption: func(string) {},
 			Zeros: func(at int64) {
 				if len(bytes.Trim(file[at:], "\x00")) > 0 {
 					t.Errorf("found zeros from %d on, but there are other bytes", at)

@@ -96,7 +96,7 @@ func TestOK(t *testing.T) {
 		{layout.Tree{}, true},
 		{layout.Tree{Fault: fault}, false},
 		{layout.Tree{Leftover: 1}, false},
-		{layout.Tree{Damaged: []*layout.Fault{fault}}, false},
+		{layout.Tree{RecordFaults: []*layout.Fault{fault}}, false},
 	} {
 		if got := test.tree.OK(); got != test.want {
 			t.Errorf("%+v: found %v, want %v", test.tree, got, test.want)

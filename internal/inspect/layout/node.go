@@ -24,12 +24,12 @@ type Tree struct {
 	// Leftover is the number of bytes after the end of the message, or after the
 	// fault.
 	Leftover int
-	// Damaged lists the errors within records. They do not end decoding.
-	Damaged []*Fault
+	// RecordFaults lists the errors within records. They do not end decoding.
+	RecordFaults []*Fault
 }
 
 // OK reports whether all bytes were decoded without an error.
-func (t *Tree) OK() bool { return t.Fault == nil && t.Leftover == 0 && len(t.Damaged) == 0 }
+func (t *Tree) OK() bool { return t.Fault == nil && t.Leftover == 0 && len(t.RecordFaults) == 0 }
 
 // Problem describes the first error in a few words. Call it only if OK returns
 // false.
@@ -40,7 +40,7 @@ func (t *Tree) Problem() string {
 	case t.Leftover > 0:
 		return phrase.Count(t.Leftover, "byte") + " left over"
 	}
-	return fmt.Sprintf("corrupt records at byte 0x%04x: %v", t.Damaged[0].Offset, t.Damaged[0])
+	return fmt.Sprintf("corrupt records at byte 0x%04x: %v", t.RecordFaults[0].Offset, t.RecordFaults[0])
 }
 
 // Node is a range of bytes with a meaning. Its children cover it in order, unless

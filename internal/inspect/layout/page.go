@@ -137,7 +137,7 @@ func (p *Page) WriteText(w io.Writer, palette Palette) error {
 	}
 	for _, d := range p.Examples {
 		fmt.Fprintf(b, "\n%s: %s\n\n", Title(d.Message), d.Summary())
-		if palette.Coloured {
+		if palette.Colored {
 			b.WriteString(legend(d, palette) + "\n\n")
 		}
 		if err := d.WriteHex(b, palette); err != nil {

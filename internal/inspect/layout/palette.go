@@ -3,7 +3,7 @@ package layout
 import "fmt"
 
 // Palette colors text for terminals.
-type Palette struct{ Coloured bool }
+type Palette struct{ Colored bool }
 
 // terminalColors sticks to the standard ANSI colors, which follow the user's
 // theme.
@@ -15,7 +15,7 @@ var terminalColors = map[Category]int{
 // Paint returns text in the color of c.
 func (p Palette) Paint(c Category, text string) string {
 	color, found := terminalColors[c]
-	if !p.Coloured || !found {
+	if !p.Colored || !found {
 		return text
 	}
 	return fmt.Sprintf("\x1b[%dm%s\x1b[0m", color, text)
@@ -23,7 +23,7 @@ func (p Palette) Paint(c Category, text string) string {
 
 // Bad returns text in the color of errors.
 func (p Palette) Bad(text string) string {
-	if !p.Coloured {
+	if !p.Colored {
 		return text
 	}
 	return "\x1b[1;31m" + text + "\x1b[0m"

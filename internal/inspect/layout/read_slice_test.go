@@ -52,7 +52,7 @@ func TestSnapshotSlices(t *testing.T) {
 				whole++
 			}
 			if got := strings.Count(text, "NoOpRecord struct"); got != whole || !d.OK() {
-				t.Fatalf("%d to %d: found %d decoded batches, want %d; corruption: %v\n%s", from, to, got, whole, d.Damaged, text)
+				t.Fatalf("%d to %d: found %d decoded batches, want %d; corruption: %v\n%s", from, to, got, whole, d.RecordFaults, text)
 			}
 		}
 	}

@@ -124,8 +124,8 @@ func TestRecordFaults(t *testing.T) {
 		if tree.Fault != nil {
 			got = tree.Fault.String()
 		}
-		if got != want || len(tree.Damaged) > 0 {
-			t.Errorf("%s: found %q, want %q; corruption: %v", digits, got, want, tree.Damaged)
+		if got != want || len(tree.RecordFaults) > 0 {
+			t.Errorf("%s: found %q, want %q; corruption: %v", digits, got, want, tree.RecordFaults)
 		}
 	}
 }
@@ -174,8 +174,8 @@ func TestBatchFaults(t *testing.T) {
 	} {
 		tree := embedded(t).Batches(slices.Concat(good, test.batch), "orders", layout.Options{})
 		checkNodes(t.Errorf, tree.Root, len(tree.Bytes))
-		if f := tree.Fault; f == nil || f.Offset != test.at || f.String() != test.want || len(tree.Damaged) > 0 {
-			t.Errorf("%x: found %+v, want at %d: %s; corruption: %v", test.batch, f, test.at, test.want, tree.Damaged)
+		if f := tree.Fault; f == nil || f.Offset != test.at || f.String() != test.want || len(tree.RecordFaults) > 0 {
+			t.Errorf("%x: found %+v, want at %d: %s; corruption: %v", test.batch, f, test.at, test.want, tree.RecordFaults)
 		}
 	}
 }
@@ -216,8 +216,8 @@ func TestCompressed(t *testing.T) {
 	} {
 		tree := embedded(t).Batches(batch, "orders", layout.Options{})
 		checkNodes(t.Errorf, tree.Root, len(batch))
-		if len(tree.Damaged) != 1 || !strings.HasPrefix(tree.Damaged[0].String(), want) || named(tree.Root, "records")[0].Inner == nil {
-			t.Errorf("found the corruption %v, want %s", tree.Damaged, want)
+		if len(tree.RecordFaults) != 1 || !strings.HasPrefix(tree.RecordFaults[0].String(), want) || named(tree.Root, "records")[0].Inner == nil {
+			t.Errorf("found the corruption %v, want %s", tree.RecordFaults, want)
 		}
 	}
 }
@@ -265,7 +265,7 @@ func TestNestedMessages(t *testing.T) {
 		"batches": embedded(t).Batches(message, "orders", layout.Options{}), "in a request": &produce(t, message, layout.Options{}).Tree,
 	} {
 		if opened, closed := len(named(tree.Root, "messages")), len(named(tree.Root, "value")); !tree.OK() || opened != 4 || closed != 1 {
-			t.Errorf("%s: found %d decoded messages and %d values, want 4 and 1; corruption: %v", name, opened, closed, tree.Damaged)
+			t.Errorf("%s: found %d decoded messages and %d values, want 4 and 1; corruption: %v", name, opened, closed, tree.RecordFaults)
 		}
 	}
 }
@@ -307,8 +307,8 @@ func TestInflated(t *testing.T) {
 		packed := slices.DeleteFunc(named(d.Root, "records"), func(n *layout.Node) bool { return n.Type != "snappy" })
 		last := packed[len(packed)-1]
 		// The records are not valid snappy, so decompressing them is reported.
-		if closed := last.About == "compressed; not shown, because the limit for decompressed records is 256 MiB"; closed != test.closed || d.OK() != closed || (!closed && len(d.Damaged) != 1) || last.Value != "6 bytes" || last.Category != layout.Record {
-			t.Errorf("%d partitions: found %s, corruption %v, want compressed: %v", len(test.partitions), last.About, d.Damaged, test.closed)
+		if closed := last.About == "compressed; not shown, because the limit for decompressed records is 256 MiB"; closed != test.closed || d.OK() != closed || (!closed && len(d.RecordFaults) != 1) || last.Value != "6 bytes" || last.Category != layout.Record {
+			t.Errorf("%d partitions: found %s, corruption %v, want compressed: %v", len(test.partitions), last.About, d.RecordFaults, test.closed)
 		}
 	}
 }

@@ -92,7 +92,7 @@ func TestBatches(t *testing.T) {
 			}
 			d := produce(t, content, layout.Options{})
 			if !d.OK() {
-				t.Errorf("found the fault %v, %d bytes left over and the corruption %v", d.Fault, d.Leftover, d.Damaged)
+				t.Errorf("found the fault %v, %d bytes left over and the corruption %v", d.Fault, d.Leftover, d.RecordFaults)
 			}
 			checkNodes(t.Errorf, d.Root, len(d.Bytes))
 			got := map[string][]string{}
@@ -122,7 +122,7 @@ func TestMessageSets(t *testing.T) {
 			}
 			d := produce(t, content, layout.Options{})
 			if !d.OK() {
-				t.Errorf("magic %d, %v: found the fault %v and the corruption %v", magic, codec, d.Fault, d.Damaged)
+				t.Errorf("magic %d, %v: found the fault %v and the corruption %v", magic, codec, d.Fault, d.RecordFaults)
 			}
 			checkNodes(t.Errorf, d.Root, len(d.Bytes))
 			var got []string
@@ -200,14 +200,14 @@ func TestCorruptRecords(t *testing.T) {
 			}
 			checkNodes(t.Errorf, d.Root, len(d.Bytes))
 			if test.want == "" {
-				if len(d.Damaged) > 0 || !strings.Contains(values(named(d.Root, "RecordBatch[0]"))[0], "truncated") {
-					t.Errorf("found the corruption %v, want an incomplete batch", d.Damaged)
+				if len(d.RecordFaults) > 0 || !strings.Contains(values(named(d.Root, "RecordBatch[0]"))[0], "truncated") {
+					t.Errorf("found the corruption %v, want an incomplete batch", d.RecordFaults)
 				}
 				return
 			}
 			// Most changes also make the checksum wrong.
 			var all []string
-			for _, fault := range d.Damaged {
+			for _, fault := range d.RecordFaults {
 				all = append(all, fault.String())
 			}
 			if !strings.Contains(strings.Join(all, "; "), test.want) {

@@ -24,8 +24,8 @@ type SegmentReader struct {
 	// Batch receives each batch and its offset in bytes. If it returns an error,
 	// reading ends.
 	Batch func(at int64, batch []byte) error
-	// Damage receives a description of each fault in the segment.
-	Damage func(text string)
+	// Corruption receives a description of each fault in the segment.
+	Corruption func(text string)
 	// Zeros receives the offset of the trailing zeros in a preallocated
 	// segment.
 	Zeros func(at int64)
@@ -49,22 +49,22 @@ func ReadSegment(src io.Reader, r *SegmentReader) error {
 			case err != nil:
 				return err
 			case !found && n > 0:
-				r.Damage(fmt.Sprintf("at byte %d: zeros, followed by bytes that are not a batch; cannot read the rest", at))
+				r.Corruption(fmt.Sprintf("at byte %d: zeros, followed by bytes that are not a batch; cannot read the rest", at))
 				return nil
 			case !found:
 				r.Zeros(at)
 				return nil
 			}
-			r.Damage(fmt.Sprintf("at byte %d: %s of zeros before the next batch", at, phrase.Count(int(n), "byte")))
+			r.Corruption(fmt.Sprintf("at byte %d: %s of zeros before the next batch", at, phrase.Count(int(n), "byte")))
 			at += n
 			continue
 		case err != nil:
-			r.Damage(fmt.Sprintf("at byte %d: the segment ends with %s of a batch%s", at, phrase.Count(len(head), "byte"), offsetOf(head)))
+			r.Corruption(fmt.Sprintf("at byte %d: the segment ends with %s of a batch%s", at, phrase.Count(len(head), "byte"), offsetOf(head)))
 			return nil
 		}
 		size, _ := BatchStart(head).Size()
 		if size < magicEnd || size > maxBatch {
-			r.Damage(fmt.Sprintf("at byte %d: invalid batch size %d; cannot read the rest", at, size))
+			r.Corruption(fmt.Sprintf("at byte %d: invalid batch size %d; cannot read the rest", at, size))
 			return nil
 		}
 		// The size may be wrong, so memory grows only with the data that exists.
@@ -73,7 +73,7 @@ func ReadSegment(src io.Reader, r *SegmentReader) error {
 			return err
 		}
 		if int64(len(batch)) < size {
-			r.Damage(fmt.Sprintf("at byte %d: the segment ends within a batch, with %d of %d bytes%s",
+			r.Corruption(fmt.Sprintf("at byte %d: the segment ends within a batch, with %d of %d bytes%s",
 				at, len(batch), size, offsetOf(batch)))
 			return nil
 		}

@@ -28,8 +28,8 @@ func readSegment(t *testing.T, segment []byte) []string {
 			}
 			return nil
 		},
-		Damage: func(text string) { found = append(found, text) },
-		Zeros:  func(at int64) { found = append(found, fmt.Sprintf("zeros from %d", at)) },
+		Corruption: func(text string) { found = append(found, text) },
+		Zeros:      func(at int64) { found = append(found, fmt.Sprintf("zeros from %d", at)) },
 	})
 	if err != nil {
 		t.Error(err)
@@ -133,9 +133,9 @@ func TestSegmentErrors(t *testing.T) {
 	} {
 		file := io.MultiReader(bytes.NewReader(start), iotest.ErrReader(broken))
 		err := layout.ReadSegment(file, &layout.SegmentReader{
-			Batch:  func(int64, []byte) error { return nil },
-			Damage: func(text string) { t.Errorf("%s: %s", name, text) },
-			Zeros:  func(at int64) { t.Errorf("%s: zeros from %d", name, at) },
+			Batch:      func(int64, []byte) error { return nil },
+			Corruption: func(text string) { t.Errorf("%s: %s", name, text) },
+			Zeros:      func(at int64) { t.Errorf("%s: zeros from %d", name, at) },
 		})
 		if err != broken {
 			t.Errorf("%s: found the error %v, want %v", name, err, broken)

@@ -87,7 +87,7 @@ func TestTexts(t *testing.T) {
 		"long-string": decode("MetadataRequest", 9, layout.BodyOnly, "02 818002"+strings.Repeat("61", 32768)+"00 00 00 00 00"),
 	} {
 		var got bytes.Buffer
-		palette := layout.Palette{Coloured: name == "request" || name == "corrupt" || name == "messages-1"}
+		palette := layout.Palette{Colored: name == "request" || name == "corrupt" || name == "messages-1"}
 		if len(tree.Bytes) <= 64 {
 			if err := tree.WriteHex(&got, palette); err != nil {
 				t.Fatal(err)
@@ -127,7 +127,7 @@ func TestWholePages(t *testing.T) {
 			t.Fatal(err)
 		}
 		var text bytes.Buffer
-		if err := page.WriteText(&text, layout.Palette{Coloured: true}); err != nil {
+		if err := page.WriteText(&text, layout.Palette{Colored: true}); err != nil {
 			t.Fatal(err)
 		}
 		expectText(t, "page-"+name+".txt", text.Bytes())

@@ -91,7 +91,7 @@ type Batches struct {
 	Bytes   int64  `json:"bytes"` // size of the batches, as compressed
 	// Unpacked is the size of all keys, values and headers.
 	Unpacked int64 `json:"unpackedBytes"`
-	Damaged  int   `json:"damaged,omitempty"`
+	Corrupt  int   `json:"damaged,omitempty"`
 	// Sizes has the sizes of the batches in bytes.
 	Sizes *Quantiles `json:"batchBytes,omitempty"`
 	sizes Histogram
@@ -264,7 +264,7 @@ func (s *Summary) batch(b *records.Batch, size int) error {
 	counted.sizes.Add(float64(size))
 	for rec, err := range b.Records() {
 		if err != nil {
-			counted.Damaged++
+			counted.Corrupt++
 			return err
 		}
 		counted.Records++

@@ -54,7 +54,7 @@ var batchColumns = []column[*Batches]{
 	number("Batch p50", func(b *Batches) float64 { return b.Sizes.Median }),
 	number("p99", func(b *Batches) float64 { return b.Sizes.P99 }),
 	number("Max", func(b *Batches) float64 { return b.Sizes.Max }),
-	number("Corrupt", func(b *Batches) int { return b.Damaged }),
+	number("Corrupt", func(b *Batches) int { return b.Corrupt }),
 }
 
 // A column is a column of the table of Ts.

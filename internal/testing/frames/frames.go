@@ -20,8 +20,8 @@ type Checker struct {
 	fields map[reflect.Type][]field
 	meter  alloc.Meter
 
-	Values, Changes, Cuts, Damaged int
-	Copies, Refused                int // by Selection.Copy
+	Values, Changes, Cuts, Corrupted int
+	Copies, Refused                  int // by Selection.Copy
 }
 
 // A Body is the encoded body of a message.

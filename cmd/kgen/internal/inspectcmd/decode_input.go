@@ -81,7 +81,7 @@ func (opts *decodeOptions) open(std base.Stdio) (*source, error) {
 	}
 	in := &source{name: opts.file, data: text, Reader: bytes.NewReader(text), Closer: io.NopCloser(nil)}
 	if opts.message == "" && (opts.in == string(input.Auto) || opts.in == string(input.Raw)) {
-		in.kind = datadir.Recognise(strings.TrimPrefix(opts.file, "-"), text)
+		in.kind = datadir.Recognize(strings.TrimPrefix(opts.file, "-"), text)
 	}
 	if in.kind != datadir.Unknown {
 		name := opts.file
@@ -110,7 +110,7 @@ func (opts *decodeOptions) openStream() (*source, error) {
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, errors.Join(err, f.Close())
 	}
-	in.kind = cmp.Or(datadir.Recognise(name, head), datadir.Segment)
+	in.kind = cmp.Or(datadir.Recognize(name, head), datadir.Segment)
 	if in.kind == datadir.Capture {
 		return nil, errors.Join(fmt.Errorf("%s is a packet capture; use -pcap", name), f.Close())
 	}

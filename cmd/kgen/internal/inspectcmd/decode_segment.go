@@ -54,7 +54,7 @@ func (p *segmentPrinter) segment(kind datadir.Kind, name string, r io.Reader) er
 	if absolute, err := filepath.Abs(name); err == nil && p.topic == "" {
 		p.topic, _ = layout.InternalTopic(filepath.Base(filepath.Dir(absolute)))
 	}
-	return layout.ReadSegment(r, &layout.SegmentReader{Batch: p.batch, Damage: p.report, Zeros: func(at int64) {
+	return layout.ReadSegment(r, &layout.SegmentReader{Batch: p.batch, Corruption: p.report, Zeros: func(at int64) {
 		fmt.Fprintf(p.std.Out, "zeros from byte %d to the end, preallocated\n", at)
 	}})
 }

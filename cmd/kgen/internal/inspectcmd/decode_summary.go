@@ -28,8 +28,8 @@ func summarize(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, in 
 				s.Records(fmt.Sprintf("batch at byte %d", at), batch)
 				return nil
 			},
-			Damage: s.Remark,
-			Zeros:  func(int64) {},
+			Corruption: s.Remark,
+			Zeros:      func(int64) {},
 		})
 	}
 	if err != nil {

@@ -48,7 +48,7 @@ func (opts *printOptions) decodeOptions() layout.Options {
 // palette returns the colors for output to w.
 func palette(when string, w io.Writer) layout.Palette {
 	if when != colorAuto {
-		return layout.Palette{Coloured: when == colorAlways}
+		return layout.Palette{Colored: when == colorAlways}
 	}
-	return layout.Palette{Coloured: base.IsTerminal(w) && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb"}
+	return layout.Palette{Colored: base.IsTerminal(w) && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb"}
 }

@@ -60,7 +60,7 @@ func Explain(catalog *layout.Catalog, q *Question) *Answer {
 	var err error
 	kind := datadir.Unknown
 	if q.Message == "" {
-		kind = datadir.Recognise(q.Name, q.Data)
+		kind = datadir.Recognize(q.Name, q.Data)
 	}
 	switch kind {
 	case datadir.Unknown:
@@ -242,8 +242,8 @@ func leadingBatches(file []byte) ([]byte, error) {
 			end = next
 			return nil
 		},
-		Damage: func(string) { end = min(len(file), end+maxShown) }, // the tree will show the corruption
-		Zeros:  func(int64) {},
+		Corruption: func(string) { end = min(len(file), end+maxShown) }, // the tree will show the corruption
+		Zeros:      func(int64) {},
 	})
 	if err != nil && !errors.Is(err, full) {
 		return nil, err

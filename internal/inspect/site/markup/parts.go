@@ -153,7 +153,7 @@ func problem(b *bytes.Buffer, text string) {
 // problems returns the problems in a tree.
 func problems(t *layout.Tree) []string {
 	var list []string
-	faults := t.Damaged
+	faults := t.RecordFaults
 	if t.Fault != nil {
 		faults = append(faults[:len(faults):len(faults)], t.Fault)
 	}

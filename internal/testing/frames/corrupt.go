@@ -9,9 +9,9 @@ import (
 	"github.com/kgen-go/kgen/kframe"
 )
 
-// Damage replaces some bytes of the message, and reads and changes every field. This
+// Corrupt replaces some bytes of the message, and reads and changes every field. This
 // must not panic or allocate much more than the size of the message.
-func (c *Checker) Damage(b Body, r *rand.Rand) (problems []string) {
+func (c *Checker) Corrupt(b Body, r *rand.Rand) (problems []string) {
 	m := b.New()
 	fields, err := c.fieldsOf(m)
 	if err != nil {
@@ -32,7 +32,7 @@ func (c *Checker) Damage(b Body, r *rand.Rand) (problems []string) {
 		if exceeds {
 			problems = append(problems, fmt.Sprintf("%s v%d: %s: %d bytes allocated for\n\t%x", m.Info().Name, b.Version, f.name, n, bad))
 		}
-		c.Damaged++
+		c.Corrupted++
 	}
 	return problems
 }
