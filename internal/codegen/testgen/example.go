@@ -52,6 +52,9 @@ func (e *exampler) valueOf(t model.Type) any {
 	case model.StructKind:
 		return e.structOf(t.Struct)
 	case model.Array:
+		if e.takesNoBytes(*t.Elem) {
+			return []any{} // decoders reject more elements than there are bytes left
+		}
 		list := []any{e.valueOf(*t.Elem)}
 		if e.values < valueBudget {
 			list = append(list, e.valueOf(*t.Elem))
@@ -78,4 +81,17 @@ func (e *exampler) valueOf(t model.Type) any {
 		return 0x0102030405060708 + e.n
 	}
 	return 0x01020304 + e.n
+}
+
+// takesNoBytes reports whether t is a struct whose encoding is empty.
+func (e *exampler) takesNoBytes(t model.Type) bool {
+	if t.Kind != model.StructKind || e.flexible {
+		return false
+	}
+	for _, f := range t.Struct.Fields {
+		if f.Versions.Contains(e.version) && (f.Nullable.Contains(e.version) || !e.takesNoBytes(f.Type)) {
+			return false
+		}
+	}
+	return true
 }

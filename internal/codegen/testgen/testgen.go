@@ -74,11 +74,28 @@ func newVector(m *model.Message, version int16, omitAbsent bool) (vector, error)
 		return vector{}, fmt.Errorf("example of %s v%d: %w", m.Name, version, err)
 	}
 	v := vector{Name: m.Name, Version: version, Example: hex.EncodeToString(full)}
-	v.Fresh = encodeHex(m, value.New(m.Body), version)
+	fresh := value.New(m.Body)
+	emptyRecords(fresh, version)
+	v.Fresh = encodeHex(m, fresh, version)
 	if omitAbsent {
 		v.Downgraded = encodeHex(m, example(m, m.Valid.High, flexible), version)
 	}
 	return v, nil
+}
+
+// emptyRecords sets the records fields that are never nullable to empty. Their
+// default is null nevertheless, but generated code encodes that nil as empty.
+func emptyRecords(s *value.Struct, version int16) {
+	for i, f := range s.Type.Fields {
+		if !f.Versions.Contains(version) || f.Tagged.Contains(version) {
+			continue
+		}
+		if nested, ok := s.Fields[i].(*value.Struct); ok {
+			emptyRecords(nested, version)
+		} else if f.Type.Kind == model.Records && f.Nullable.Empty() {
+			s.Fields[i] = []byte{}
+		}
+	}
 }
 
 func encodeHex(m *model.Message, s *value.Struct, version int16) string {

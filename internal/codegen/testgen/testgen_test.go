@@ -23,7 +23,7 @@ const lateFields = `{"name": "Late", "type": "data", "validVersions": "0-3", "fl
 		{"name": "Note", "type": "string", "versions": "3+", "taggedVersions": "3+", "tag": 0}]},
 	{"name": "Inner", "type": "InnerData", "versions": "1+", "fields": [
 		{"name": "Data", "type": "bytes", "versions": "3+"}]},
-	{"name": "Last", "type": "int16", "versions": "0-1"},
+	{"name": "Log", "type": "records", "versions": "2+"},
 	{"name": "Ids", "type": "[]int32", "versions": "3+", "taggedVersions": "3+", "tag": 0}]}`
 
 func build(t *testing.T, text string) *model.Set {
@@ -49,9 +49,9 @@ func check(t *testing.T, err error) {
 func TestOmitAbsentVector(t *testing.T) {
 	got, err := newVector(allIgnorable(build(t, lateFields).Messages[0]), 0, true)
 	check(t, err)
-	// Kept, Old, the length of Items (whose elements are empty in version 0), Last.
-	if got.Fresh != "00ff000000000000" || got.Downgraded != "02ff000000020000" {
-		t.Errorf("vector = %+v, want Fresh 00ff000000000000 and Downgraded 02ff000000020000", got)
+	// Kept, Old, and the length of Items, whose elements are empty in version 0.
+	if got.Fresh != "00ff00000000" || got.Downgraded != "02ff00000002" {
+		t.Errorf("vector = %+v, want Fresh 00ff00000000 and Downgraded 02ff00000002", got)
 	}
 }
 
