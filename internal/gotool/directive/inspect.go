@@ -8,6 +8,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
+
+	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 )
 
 // Evidence says how likely a directive is to run kgen.
@@ -16,16 +19,18 @@ type Evidence int
 const (
 	OtherTool  Evidence = iota // nothing refers to kgen
 	MayRunKgen                 // an argument, a makefile or a Go program mentions kgen
-	RunsKgen                   // kgen is the program, or appears in a shell command or script
+	RunsKgen                   // kgen is the program, or appears in a shell command, a script or the target's recipe
 )
 
 // An Inspection is what the text of a directive and of its scripts reveals.
 type Inspection struct {
 	Evidence Evidence
-	Paths    []string // every word, taken as a path, relative to the working directory
+	Paths    func() []string // returns the real path that each word would denote
 
-	dirs []string        // directories that the command may change to
-	seen map[string]bool // scripts already read
+	paths []string
+	texts []string        // of the scripts, without comments
+	dirs  []string        // directories that the command may change to
+	seen  map[string]bool // scripts already read
 }
 
 // Limits on the search for scripts.
@@ -49,6 +54,7 @@ var (
 		"npm":   {"package.json"},
 	}
 
+	makeRule    = regexp.MustCompile(`(?m)^([\w./-]+) *:.*\n((?:[ \t].*\n?)+)`)
 	commentLine = regexp.MustCompile(`(?m)^\s*(#|//).*`)
 )
 
@@ -78,10 +84,19 @@ func (d *Directive) Inspect() *Inspection {
 		in.readScript(inDir(inv.Dir, inv.program), RunsKgen)
 		in.scan(shellWords(strings.Join(words, " ")), MayRunKgen)
 	}
-	for _, arg := range inv.Args { // unsplit, for paths with spaces
-		in.Paths = append(in.Paths, inDir(inv.Dir, arg))
+	if taskFiles[name] != nil {
+		in.scanRecipes(inv.Args)
 	}
-	in.Paths = unique(in.Paths, filepath.Clean)
+	for _, arg := range inv.Args { // unsplit, for paths with spaces
+		in.paths = append(in.paths, inDir(inv.Dir, arg))
+	}
+	in.Paths = sync.OnceValue(func() []string {
+		paths := unique(in.paths, filepath.Clean)
+		for i, path := range paths {
+			paths[i] = sandbox.RealPath(path)
+		}
+		return paths
+	})
 	return in
 }
 
@@ -107,7 +122,7 @@ func (in *Inspection) scan(words []string, weight Evidence) {
 			in.Evidence = max(in.Evidence, weight)
 		}
 		for _, dir := range in.dirs {
-			in.Paths = append(in.Paths, inDir(dir, word))
+			in.paths = append(in.paths, inDir(dir, word))
 			in.readTaskFiles(dir, name, min(weight, MayRunKgen))
 			if isGoProgram {
 				in.readGoProgram(inDir(dir, word), min(weight, MayRunKgen))
@@ -115,6 +130,19 @@ func (in *Inspection) scan(words []string, weight Evidence) {
 			if strings.Contains(word, "/") || slices.Contains(scriptExtensions, filepath.Ext(word)) {
 				in.follow(inDir(dir, word), weight)
 				in.follow(filepath.Join(dir, word), weight) // the tail of $(dirname $0)/gen.sh
+			}
+		}
+	}
+}
+
+// scanRecipes treats the recipes of the targets as scripts. kgen elsewhere in a makefile
+// may belong to an unrelated target.
+func (in *Inspection) scanRecipes(targets []string) {
+	clear(in.seen) // the scripts that a recipe calls now count for more
+	for _, text := range in.texts {
+		for _, rule := range makeRule.FindAllStringSubmatch(text, -1) {
+			if slices.Contains(targets, rule[1]) {
+				in.scan(shellWords(rule[2]), RunsKgen)
 			}
 		}
 	}
@@ -164,5 +192,7 @@ func (in *Inspection) readScript(path string, weight Evidence) {
 	}
 	in.addDir(filepath.Dir(path))
 	text = bytes.TrimPrefix(text, []byte("\ufeff"))
-	in.scan(shellWords(string(commentLine.ReplaceAll(text, nil))), weight)
+	code := string(commentLine.ReplaceAll(text, []byte("\t")))
+	in.texts = append(in.texts, code)
+	in.scan(shellWords(code), weight)
 }

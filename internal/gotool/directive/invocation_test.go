@@ -68,7 +68,7 @@ func TestIsRunningKgen(t *testing.T) {
 func TestInspect(t *testing.T) {
 	writeTree(t, map[string]string{
 		"Makefile":          "include build/wire.mk\n",
-		"build/wire.mk":     "wire:\n\t@$(KGEN) -out wire\n",
+		"build/wire.mk":     "proto:\n\tprotoc\nwire:\r\n# comment\r\n\t@$(KGEN) -out wire\n",
 		"scripts/all.sh":    "$(dirname $0)/wire.sh\n",
 		"scripts/wire.sh":   "\ufeffkgen\r\n",
 		"scripts/proto.sh":  "# unlike kgen\nprotoc\nsh proto.sh\n",
@@ -79,7 +79,8 @@ func TestInspect(t *testing.T) {
 	for command, want := range map[string]Evidence{
 		`sh -c "cd .. && go tool kgen"`: RunsKgen,
 		"../scripts/all.sh":             RunsKgen,
-		"make -C .. wire":               MayRunKgen,
+		"make -C .. wire":               RunsKgen,
+		"make -C .. proto":              MayRunKgen,
 		"go run ./gen":                  MayRunKgen,
 		"mise exec -- kgen":             MayRunKgen,
 		"sh ../scripts/proto.sh":        OtherTool,

@@ -104,7 +104,7 @@ func (r *Replica) environment(settings goEnv) []string {
 		name, value, _ := strings.Cut(variable, "=")
 		if r.shouldMirror(name, value) {
 			trailingSlash := value[len(strings.TrimRight(value, `/\`)):]
-			env[i] = name + "=" + r.box.Mirror(sandbox.RealPath(value)) + trailingSlash
+			env[i] = name + "=" + r.mirrorAsSpelled(value) + trailingSlash
 		}
 	}
 	env = append(env, sandbox.Variable+"="+string(r.box), "TMPDIR="+r.tempDir(), "TMP="+r.tempDir())
@@ -132,14 +132,30 @@ func (r *Replica) shouldMirror(name, value string) bool {
 	return name == "GOWORK" || (sandbox.Contains(r.root, real) && !omitted)
 }
 
+// mirrorAsSpelled returns the copy of path. If path reaches the repository through symbolic
+// links, so does the result, and kgen records the same paths as it would in the original.
+func (r *Replica) mirrorAsSpelled(path string) string {
+	spelled := absolute(path)
+	for dir := spelled; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if _, err := os.Readlink(dir); err == nil {
+			r.link(filepath.Join(sandbox.RealPath(filepath.Dir(dir)), filepath.Base(dir)))
+		}
+	}
+	real := r.box.Mirror(sandbox.RealPath(path))
+	if sandbox.RealPath(r.box.Mirror(spelled)) == real {
+		return r.box.Mirror(spelled)
+	}
+	return real
+}
+
 // Run runs d in the copy with go generate, and returns its combined output.
 func (r *Replica) Run(ctx context.Context, d *Directive) ([]byte, error) {
 	dir := sandbox.RealPath(d.Dir())
 	r.linkArguments(dir, d.Words)
 	only := `^(` + prefix + `[ \t]+-command[ \t].*|` + regexp.QuoteMeta(d.Text) + `)$`
 	cmd := exec.CommandContext(ctx, "go", "generate", "-run", only, "./"+filepath.Base(d.File))
-	cmd.Dir = r.box.Mirror(dir)
-	cmd.Env = r.env
+	cmd.Dir = r.mirrorAsSpelled(d.Dir())
+	cmd.Env = append(slices.Clip(r.env), "PWD="+cmd.Dir)
 	cmd.WaitDelay = time.Second // a script's children may hold the pipe open
 	out, err := cmd.CombinedOutput()
 	if errors.Is(err, exec.ErrWaitDelay) {

@@ -215,7 +215,8 @@ func (r *Replica) copyWorkspace(file string) error {
 		if !sandbox.Contains(r.root, module) {
 			r.linkModules("mod", filepath.Join(module, "go.mod"))
 		} else if filepath.IsAbs(use.DiskPath) && isCopy {
-			_, err := runGo(r.root, nil, "work", "edit", "-dropuse", use.DiskPath, "-use", r.box.Mirror(module), mirror)
+			copied := r.mirrorAsSpelled(use.DiskPath)
+			_, err := runGo(r.root, nil, "work", "edit", "-dropuse", use.DiskPath, "-use", copied, mirror)
 			if err != nil {
 				return err
 			}

@@ -83,7 +83,7 @@ func RealPath(path string) string {
 	real, err := filepath.EvalSymlinks(path)
 	if err != nil {
 		// Unlike filepath.Dir, Split does not collapse "link/..".
-		dir, name := filepath.Split(strings.TrimRight(path, "/"+string(filepath.Separator)))
+		dir, name := filepath.Split(strings.TrimRight(filepath.FromSlash(path), string(filepath.Separator)))
 		if name == "" || path == "." {
 			return path
 		}

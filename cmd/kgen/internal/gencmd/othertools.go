@@ -47,31 +47,18 @@ func (s *survey) runWithSiblings(job *packageJob) bool {
 // mayPrepare reports whether st mentions an input of the job, or is in the same package
 // while an input is missing.
 func (st *step) mayPrepare(job *packageJob) bool {
-	if len(job.opts.inputs()) == 0 {
-		return false
-	}
-	wd := sandbox.RealPath(".")
-	root := directive.RepositoryRoot(wd)
-	locate := func(path string) string {
-		if filepath.IsAbs(path) {
-			return viaRoot(root, filepath.Clean(path))
-		}
-		return filepath.Join(wd, path)
-	}
-	dir := locate(st.Dir())
 	for _, input := range job.opts.inputs() {
 		if st.Dir() == job.step.Dir() && job.files == nil && !hasContent(*input) {
 			return true
 		}
-		input := locate(fileOf(*input))
+		dir, input := sandbox.RealPath(st.Dir()), sandbox.RealPath(fileOf(*input))
 		mentions := func(path string) bool {
-			path = locate(path)
 			if sandbox.Contains(input, dir) { // every word would count
 				return filepath.Dir(path) == input && filepath.Ext(path) == ".json"
 			}
 			return sandbox.Contains(input, path) || (sandbox.Contains(path, input) && !sandbox.Contains(path, dir))
 		}
-		if slices.ContainsFunc(st.Paths, mentions) {
+		if slices.ContainsFunc(st.Paths(), mentions) {
 			return true
 		}
 	}
@@ -84,7 +71,7 @@ func (st *step) mayEdit(job *packageJob) bool {
 		return false
 	}
 	files, _ := output.ReadOwn(job.dir)
-	return slices.ContainsFunc(st.Paths, func(path string) bool {
+	return slices.ContainsFunc(st.Paths(), func(path string) bool {
 		matches := func(f output.File) bool {
 			ok, _ := filepath.Match(filepath.Base(path), f.Name)
 			return ok
