@@ -27,6 +27,7 @@ type Fragments struct {
 
 	recent  []*reassembly // oldest first; complete ones stay to detect duplicates
 	evicted map[packetID]bool
+	decoder decoder // reused, so that Decode does not allocate for each packet
 }
 
 // A reassembly collects the fragments of one packet.

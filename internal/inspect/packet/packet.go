@@ -49,7 +49,8 @@ type layer func(d *decoder, b []byte) (layer, []byte)
 // f and returns their segment once it is complete. The segment's data aliases
 // p.Data or f, and is valid until the next call.
 func Decode(p pcap.Packet, f *Fragments) (Segment, Result) {
-	d := decoder{order: p.Order, time: p.Time, fragments: f}
+	d := &f.decoder
+	*d = decoder{order: p.Order, time: p.Time, fragments: f}
 	next := linkLayer(p.Link)
 	if next == nil {
 		return Segment{}, UnknownLink

@@ -7,15 +7,17 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math/bits"
+	"runtime"
 	"strings"
 
 	"github.com/klauspost/compress/zstd"
 )
 
 const (
-	// maxWindow limits the history that a Zstandard frame may require. The zstd
-	// command has the same default limit.
-	maxWindow = 128 << 20
+	// maxWindow limits the history that a Zstandard frame may require. The window
+	// becomes resident only as it fills.
+	maxWindow = 512 << 20
 	// A capture may decompress to freeExpansion bytes plus maxRatio times its
 	// size. Packet headers keep real captures below this ratio.
 	freeExpansion = 64 << 20
@@ -48,9 +50,10 @@ func decompress(file io.Reader) (*bufio.Reader, error) {
 	case strings.HasPrefix(magic, gzipMagic):
 		plain, err = gzip.NewReader(r)
 	case magic == zstdMagic:
-		// In low-memory mode, the decoder moves its whole window after every megabyte.
-		plain, err = zstd.NewReader(r,
-			zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxWindow(maxWindow), zstd.WithDecoderLowmem(false))
+		// Low-memory mode halves the buffer but moves the whole window after every megabyte.
+		smallAddressSpace := bits.UintSize == 32 || runtime.GOARCH == "wasm"
+		plain, err = zstd.NewReader(r, zstd.WithDecoderConcurrency(1),
+			zstd.WithDecoderMaxWindow(maxWindow), zstd.WithDecoderLowmem(smallAddressSpace))
 	case magic == lz4Magic:
 		plain = &lz4Reader{src: r}
 	default:

@@ -136,6 +136,16 @@ func TestCorruptLZ4(t *testing.T) {
 	}
 }
 
+// When it reads from a pipe, zstd --long=28 declares a 256 MiB window for any input.
+func TestLargeZstdWindow(t *testing.T) {
+	src := file(t, "microseconds.hex")
+	lastRawBlock := binary.LittleEndian.AppendUint32(nil, uint32(len(src))<<3|1)[:3]
+	frame := slices.Concat([]byte{0x28, 0xb5, 0x2f, 0xfd, 0, (28 - 10) << 3}, lastRawBlock, src)
+	if d := cmp.Diff(list(src), list(frame)); d != "" {
+		t.Errorf("-want +got:\n%s", d)
+	}
+}
+
 func TestDecompressionLimits(t *testing.T) {
 	// A pcapng section and the start of a 1 GiB block of an unknown type.
 	head := hextest.Bytes(t, "0a0d0d0a 1c000000 4d3c2b1a 01000000 ffffffffffffffff 1c000000 99000000 00000040")
@@ -143,7 +153,7 @@ func TestDecompressionLimits(t *testing.T) {
 	zeros := bytes.Repeat([]byte{2, 0, 0x10, 0}, 600) // run-length blocks of 128 KiB
 	for windowLog, want := range map[byte]string{
 		20: "the compression ratio exceeds the limit of 4096; decompress the capture first",
-		28: "the Zstandard window exceeds the limit of 128 MiB; decompress the capture first",
+		30: "the Zstandard window exceeds the limit of 512 MiB; decompress the capture first",
 	} {
 		src := slices.Concat([]byte{0x28, 0xb5, 0x2f, 0xfd, 0, (windowLog - 10) << 3}, rawBlock, zeros)
 		if got := lastLine(string(src)); got != want || !pcap.IsCapture(src) {

@@ -127,6 +127,11 @@ func (r *Reader) Next() (Packet, error) { return r.next() }
 // call.
 func (r *Reader) read(n int) ([]byte, error) {
 	r.data.Reset()
+	if n <= r.data.Available() {
+		b := r.data.AvailableBuffer()[:n:n]
+		_, err := io.ReadFull(r.r, b)
+		return b, noEOF(err)
+	}
 	// Grow the buffer as data arrives, so that a corrupt size allocates
 	// nothing.
 	if _, err := io.CopyN(&r.data, r.r, int64(n)); err != nil {
