@@ -75,7 +75,7 @@ type Request[R kwire.Message] interface {
 // Versions returns the versions that the broker supports.
 func (c *Conn) Versions() Versions { return c.versions }
 
-// Version returns the version in which req would be sent; see [Versions.Pick].
+// Version returns the version in which req would be sent, or an error from [Versions.Pick].
 //
 // While the cluster's transaction.version is below 2, brokers advertise versions of
 // Produce, EndTxn and TxnOffsetCommit that they then reject. Version avoids them.
@@ -106,7 +106,7 @@ func DoContext[R kwire.Message](ctx context.Context, c *Conn, req Request[R]) (R
 	return resp, nil
 }
 
-// Do is [DoContext] with a background context.
+// Do is [DoContext] with a background context. It returns the same errors.
 func Do[R kwire.Message](c *Conn, req Request[R]) (R, error) {
 	return DoContext(context.Background(), c, req)
 }

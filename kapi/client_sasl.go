@@ -19,7 +19,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// SASL configures authentication.
+// SASL configures how a client authenticates to brokers.
 type SASL struct {
 	// Mechanism is PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER, or any name if
 	// Exchange is set. PLAIN and OAUTHBEARER send the secret in the clear, so use them
