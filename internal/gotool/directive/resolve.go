@@ -41,7 +41,7 @@ func (r *Resolver) IsRunningKgen(inv *Invocation) bool {
 		return false
 	case inv.goVerb == "":
 		return true
-	case inv.goVerb == "run" && strings.HasSuffix(inv.program, "/"+launcherDir):
+	case inv.goVerb == "run" && inv.isLauncher():
 		return r.launchesRunningKgen(inv)
 	case build.IsLocalImport(inv.program) || filepath.IsAbs(inv.program):
 		m := r.kgenIn(inDir(inv.Dir, inv.program), inv)
@@ -55,6 +55,14 @@ func (r *Resolver) IsRunningKgen(inv *Invocation) bool {
 		return m != nil && m.isRunning()
 	}
 	return true
+}
+
+// isLauncher reports whether the program is the launcher of a standalone module.
+func (inv *Invocation) isLauncher() bool {
+	if build.IsLocalImport(inv.program) {
+		return absolute(inDir(inv.Dir, inv.program)) == filepath.Join(findUp(inv.Dir, "go.mod"), launcherDir)
+	}
+	return strings.HasSuffix(inv.program, "/"+launcherDir)
 }
 
 // launchesRunningKgen reports whether the launcher of a standalone module starts the running kgen.

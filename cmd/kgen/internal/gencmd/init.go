@@ -87,7 +87,7 @@ func (opts *initOptions) Run(std base.Stdio) error {
 	if opts.standalone {
 		create = pkg.createStandalone
 		pkg.command = "go run ./" + standalone.Dir
-		inDirective = "go run " + module.Path + "/" + standalone.Dir
+		inDirective = "go run " + launcherFrom(module, path)
 	}
 	if pkg.doc, err = opts.docSource(inDirective); err != nil {
 		return err

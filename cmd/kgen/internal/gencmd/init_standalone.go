@@ -47,6 +47,16 @@ func (p *newPackage) createStandalone(ctx context.Context, module *gomod.Module)
 	return append([]string{"Copied the runtime to " + standalone.Dir + "; go.mod is unchanged."}, pinned...), nil
 }
 
+// launcherFrom returns the path of the launcher relative to a package. Unlike its import
+// path, that stays valid when the module is renamed or gets a new major version.
+func launcherFrom(module *gomod.Module, importPath string) string {
+	rel, _ := filepath.Rel(importPath, module.Path+"/"+standalone.Dir) // both start with module.Path
+	if filepath.IsLocal(rel) {
+		return "./" + filepath.ToSlash(rel)
+	}
+	return filepath.ToSlash(rel)
+}
+
 // pinTool creates or completes the nested module that pins kgen, and describes the changes.
 func pinTool(ctx context.Context, journal *gomod.Journal, module *gomod.Module) (changes []string, isRunningKgen bool, err error) {
 	tool := &gomod.Module{Dir: filepath.Join(module.Dir, standalone.ToolDir), Path: module.Path + "/" + standalone.ToolDir}

@@ -48,24 +48,28 @@ func reportUpgrade(plan *output.Plan, form string, written bool, std base.Stdio)
 // argumentsDiffer compares the arguments in the old and the new registry. It returns
 // false if the old one has none.
 func argumentsDiffer(plan *output.Plan, dir string) (compare.Finding, bool) {
-	find := func(files []output.File) (text, side string, found bool) {
+	find := func(files []output.File) (text string, opts *generateOptions, found bool) {
 		arguments, found, err := codegen.StampedArguments(registryOf(files))
 		if err != nil || !found {
-			return "", "", false
+			return "", nil, false
 		}
-		if opts, err := parseGenerate(arguments); err == nil {
-			side = opts.prune.side
+		opts, err = parseGenerate(arguments)
+		if err != nil {
+			opts = &generateOptions{}
 		}
-		return strings.TrimSpace("kgen " + directive.JoinWords(arguments)), side, true
+		return strings.TrimSpace("kgen " + directive.JoinWords(arguments)), opts, true
 	}
-	was, oldSide, wasFound := find(plan.Before())
-	is, side, isFound := find(plan.After())
+	was, old, wasFound := find(plan.Before())
+	is, opts, isFound := find(plan.After())
 	if !wasFound || !isFound || was == is {
 		return compare.Finding{}, false
 	}
 	f := upgrade.ArgumentsFinding(was, is, path.Join(dir, codegen.RegistryFile))
-	if side != oldSide && side != "" {
-		f.Class = compare.Source // methods for the other side now fail
+	losesSide := opts.prune.side != old.prune.side && opts.prune.side != ""
+	changesRuntime := opts.standalone != old.standalone
+	changesEncode := opts.omitAbsent != old.omitAbsent
+	if losesSide || changesRuntime || changesEncode {
+		f.Class = compare.Source
 	}
 	return f, true
 }
