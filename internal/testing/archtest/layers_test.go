@@ -46,6 +46,7 @@ var layers = map[string][]string{
 	// imports neither the generator nor kwire/codec.
 	"internal/codegen/...": modelAnd("internal/codegen/...", "internal/gotool/...", "templates", module, strcase, goInternal),
 	"internal/compare/...": modelAnd("internal/compare/...", "internal/codegen/..."),
+	"internal/vet/...":     modelAnd("internal/vet/...", "internal/codegen/...", "internal/gotool/..."),
 	"internal/inspect/...": modelAnd("internal/inspect/...", "kwire/records", "kerror", strcase, compress, lz4),
 
 	// Programs. The tool imports no generated code, so it builds when gen does not.
@@ -54,13 +55,14 @@ var layers = map[string][]string{
 	"cmd/kgen/internal/gencmd":     modelAnd(base, "internal/codegen/...", "internal/compare/...", "internal/gotool/..."),
 	"cmd/kgen/internal/schemacmd":  modelAnd(base, "internal/codegen/...", "internal/compare/..."),
 	"cmd/kgen/internal/inspectcmd": modelAnd(base, "internal/inspect/...", "internal/codegen/output", "internal/gotool/...", "kwire/records", "schemas"),
+	"cmd/kgen/internal/vetcmd":     modelAnd(base, "internal/vet/...", "internal/gotool/..."),
 	"cmd/kgen-decoder":             modelAnd("internal/inspect/...", "schemas"),
 
 	"examples/...": {"examples/...", "gen/...", "kwire", "kwire/records", "kreflect", "kframe", "kapi", "kenum", "kerror"},
 
 	// Tests and their tools, which no other package imports.
 	"docs":                 {},
-	"internal/testing/...": {"internal/...", "gen/...", "kwire/...", "kreflect", "kframe", "kapi", "kerror", "schemas", txtar},
+	"internal/testing/...": {"internal/...", "gen/...", "kwire/...", "kreflect", "kframe", "kapi", "kerror", "schemas", txtar, compress, lz4},
 }
 
 const (
