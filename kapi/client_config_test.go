@@ -141,7 +141,7 @@ func TestSeveralAddresses(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	if conn, err := c.Any(ctx); err != nil || conn.RemoteAddr().String() != addr {
+	if conn, err := c.Any(t.Context()); err != nil || conn.RemoteAddr().String() != addr {
 		t.Errorf("got a connection to %v, %v, want %s", conn.RemoteAddr(), err, addr)
 	}
 	if _, err := (kapi.Config{}).Connect(t.Context()); err == nil || !strings.Contains(err.Error(), "Addrs") {

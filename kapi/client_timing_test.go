@@ -56,12 +56,25 @@ func describeSelf(s *kapi.Server) {
 	})
 }
 
+// A deadlineConn records the deadline of the last request.
+type deadlineConn struct {
+	net.Conn
+	deadline time.Time
+}
+
+func (c *deadlineConn) SetDeadline(deadline time.Time) error {
+	if !deadline.IsZero() {
+		c.deadline = deadline
+	}
+	return c.Conn.SetDeadline(deadline)
+}
+
 // A throttled client must wait before its next request, because the broker does
 // not read it earlier. This time must not count against Timeout.
 func TestThrottled(t *testing.T) {
 	var s kapi.Server
 	var ready time.Time
-	const throttle = 300 * time.Millisecond
+	const throttle = 50 * time.Millisecond
 	handle(&s, func(_ *kafka.RequestHeader, _ *kafka.ListGroupsRequest, resp *kafka.ListGroupsResponse) error {
 		if time.Now().Before(ready) {
 			return errors.New("the client has not waited")
@@ -70,21 +83,24 @@ func TestThrottled(t *testing.T) {
 		return nil
 	})
 	conn := serve(t, &s)
-	conn.Timeout = throttle / 2
+	recorder := &deadlineConn{Conn: conn.Conn}
+	conn.Conn, conn.Timeout = recorder, hangTimeout
 	for range 2 {
+		earliest := ready.Add(conn.Timeout)
 		if _, err := do(conn, kafka.NewListGroupsRequest()); err != nil {
 			t.Fatal(err)
+		}
+		if recorder.deadline.Before(earliest) {
+			t.Errorf("the wait used up %v of Timeout", earliest.Sub(recorder.deadline))
 		}
 	}
 	// Brokers delay the responses to old versions themselves.
 	ready = time.Time{}
 	conn = serve(t, &s)
 	conn.Limits = kapi.Versions{kafka.KeyListGroups: {Lowest: 0, Highest: 1}}
-	for range 2 {
-		if _, err := do(conn, kafka.NewListGroupsRequest()); err != nil {
-			t.Fatal(err)
-		}
-		ready = time.Time{}
+	must(do(conn, kafka.NewListGroupsRequest()))
+	if wait := conn.Throttled(); wait != 0 {
+		t.Errorf("throttled for %v after version 1, want no wait", wait)
 	}
 }
 
@@ -136,7 +152,7 @@ func TestTimeoutOfJoinGroup(t *testing.T) {
 	})
 	conn := serve(t, &s)
 	conn.Timeout = 10 * time.Millisecond
-	if _, err := do(conn, &kafka.JoinGroupRequest{RebalanceTimeoutMs: 200}); err != nil {
+	if _, err := do(conn, &kafka.JoinGroupRequest{RebalanceTimeoutMs: 60_000}); err != nil {
 		t.Error(err)
 	}
 }
@@ -272,11 +288,12 @@ func TestTimeoutOfFetch(t *testing.T) {
 	}
 	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.FetchRequest, *kafka.FetchResponse) error { return wait() })
 	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.ShareFetchRequest, *kafka.ShareFetchResponse) error { return wait() })
-	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.ListGroupsRequest, *kafka.ListGroupsResponse) error { return wait() })
+	g := newGate(t)
+	kapi.Handle(&s, func(*header, *kafka.ListGroupsRequest, *kafka.ListGroupsResponse) error { return g.hold() })
 	conn := serve(t, &s)
 	conn.Timeout = 10 * time.Millisecond
 	fetch, shareFetch := kafka.NewFetchRequest(), kafka.NewShareFetchRequest()
-	fetch.MaxWaitMs, shareFetch.MaxWaitMs = 10_000, 10_000
+	fetch.MaxWaitMs, shareFetch.MaxWaitMs = 60_000, 60_000
 	if _, err := kapi.Do(conn, fetch); err != nil {
 		t.Errorf("Fetch: %v", err)
 	}
