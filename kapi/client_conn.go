@@ -96,7 +96,8 @@ func (c *Conn) Version(req kwire.Message) (int16, error) {
 //
 // If ctx is already canceled, nothing is sent. If it is canceled later, DoContext
 // returns at once, but the broker may still execute the request. The connection remains
-// usable: the next request is sent after the abandoned response has arrived.
+// usable: the next request is sent after the abandoned response has arrived. If that
+// response times out, the connection is closed.
 func DoContext[R kwire.Message](ctx context.Context, c *Conn, req Request[R]) (R, error) {
 	resp := req.NewResponse()
 	if err := c.do(ctx, req, resp); err != nil {
@@ -132,10 +133,7 @@ func (c *Conn) do(ctx context.Context, req, resp kwire.Message) error {
 	if c.turn == nil {
 		return errors.New("kapi: Conn was not created by Dial, NewConn or Config.Open")
 	}
-	if apiOf(req).lane != defaultLane {
-		c.longPolls.Add(1)
-		defer c.longPolls.Add(-1)
-	}
+	defer c.countLongPoll(req)()
 	select {
 	case c.turn <- struct{}{}:
 	case <-ctx.Done():
@@ -148,6 +146,15 @@ func (c *Conn) do(ctx context.Context, req, resp kwire.Message) error {
 	return c.roundTripDetached(ctx, req, resp)
 }
 
+// countLongPoll counts req in c.longPolls until stop is called, if the broker may hold it.
+func (c *Conn) countLongPoll(req kwire.Message) (stop func()) {
+	if apiOf(req).lane == defaultLane {
+		return func() {}
+	}
+	c.longPolls.Add(1)
+	return func() { c.longPolls.Add(-1) }
+}
+
 // roundTripDetached finishes a call in the background and then unlocks c, so that
 // canceling it does not break the connection for other callers.
 func (c *Conn) roundTripDetached(ctx context.Context, req, resp kwire.Message) error {
@@ -157,8 +164,13 @@ func (c *Conn) roundTripDetached(ctx context.Context, req, resp kwire.Message) e
 		return err
 	}
 	done := make(chan error, 1)
+	stopCounting := c.countLongPoll(req) // the request may outlast its caller
 	go func() {
 		err := c.send(ctx, context.WithoutCancel(ctx), out, resp)
+		if c.broken && ctx.Err() != nil {
+			c.Close() // the caller will not see the error, so it cannot know to close c
+		}
+		stopCounting()
 		c.unlock()
 		done <- err
 	}()

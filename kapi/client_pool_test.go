@@ -149,6 +149,40 @@ func TestBrokerSharesBusyConnsButNotLongPolls(t *testing.T) {
 	}
 }
 
+func TestBrokerAvoidsAbandonedLongPoll(t *testing.T) {
+	n, g := newNetwork(), newGate(t)
+	on(n, func(int32, *kafka.JoinGroupRequest, *kafka.JoinGroupResponse) error { return g.hold() })
+	c := n.connect(t, 1)
+	polling := must(c.Broker(t.Context(), 0))
+	ctx, cancel := context.WithCancel(t.Context())
+	wait := background(t, 1, func(int) {
+		wantError(t, errOf(kapi.DoContext(ctx, polling, kafka.NewJoinGroupRequest())), context.Canceled)
+	})
+	g.await(t, 1)
+	cancel()
+	wait()
+	if must(c.Broker(t.Context(), 0)) == polling {
+		t.Error("Broker returned a connection that still waits for a JoinGroup response")
+	}
+}
+
+func TestAbandonedTimeoutClosesConn(t *testing.T) {
+	n, _ := gatedNetwork(t)
+	conn := must(n.config().Open(t.Context(), "memory:0"))
+	defer conn.Close()
+	conn.Timeout = 10 * time.Millisecond
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	n.onWrite = func() error {
+		cancel()
+		return nil
+	}
+	if _, err := kapi.DoContext(ctx, conn, heartbeat); err == nil {
+		t.Fatal("got a response from a silent broker")
+	}
+	wantError(t, errOf(kapi.Do(conn, heartbeat)), io.ErrClosedPipe)
+}
+
 func TestCancellationSparesSharedConn(t *testing.T) {
 	n, g := gatedNetwork(t)
 	c := n.connect(t, 0)
