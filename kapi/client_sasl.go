@@ -48,8 +48,9 @@ func (s SASL) String() string {
 	return s.Mechanism + " as " + strconv.Quote(s.User)
 }
 
-// Format formats the result of String, so that printing a [Config] with %#v or any
-// other verb does not reveal the password.
+// Format formats the result of String, so that printing a [Config] does not reveal the
+// password, even with %#v. Package fmt bypasses Format for values in unexported fields, and
+// for the invalid verbs %p and %w.
 func (s SASL) Format(f fmt.State, verb rune) { fmt.Fprintf(f, fmt.FormatString(f, verb), s.String()) }
 
 type (
