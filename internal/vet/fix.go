@@ -10,6 +10,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+
+	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 )
 
 // An edit replaces source[start:end] with text. Edits never overlap.
@@ -96,6 +98,11 @@ func replaceFile(path string, content []byte) error {
 	path, err := filepath.EvalSymlinks(path)
 	if err != nil {
 		return err
+	}
+	// Redirecting would not help, because vet goes on to reload the original.
+	box := sandbox.Current()
+	if box != "" && !sandbox.Contains(string(box), sandbox.RealPath(path)) {
+		return errors.New("a check is running, and the file is outside its copy of the repository")
 	}
 	info, err := os.Stat(path)
 	if err != nil {
