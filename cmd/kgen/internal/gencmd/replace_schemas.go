@@ -25,9 +25,6 @@ func replaceSchemas(jobs []*packageJob, cmdline *generateOptions, std base.Stdio
 			concerned = append(concerned, job)
 			continue
 		}
-		if job.isRuntime() {
-			continue // independent of the schemas
-		}
 		if job.opts.flags == nil {
 			warnf(std, "skipping %s: its flags are unknown, so -schemas cannot be applied", job.dir)
 			continue
