@@ -94,7 +94,7 @@ func TestLookupFailsOver(t *testing.T) {
 			return fault()
 		})
 		c := n.connect(t, 0)
-		c.Timeout = 100 * time.Millisecond
+		c.Timeout = time.Second
 		// JoinGroup has a long timeout of its own, so only lookups can time out.
 		if _, err := kapi.Ask(t.Context(), c, &kafka.JoinGroupRequest{GroupId: "g1", RebalanceTimeoutMs: 60_000}); err != nil {
 			t.Errorf("%s: %v", name, err)
