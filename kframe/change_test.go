@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/alloc"
 	"github.com/kgen-go/kgen/kframe"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -181,6 +182,9 @@ func TestReplaceMemory(t *testing.T) {
 	}
 	if m := decode(t, kafka.NewMetadataResponse(), 12, front, rest); m.Brokers[1].Host != "a longer name" || len(m.Topics) != 2 {
 		t.Errorf("in the same buffer: got %+v", m)
+	}
+	if alloc.Race {
+		return // sync.Pool drops items at random under the race detector
 	}
 	n := 0
 	if allocs := testing.AllocsPerRun(10, func() {
