@@ -12,7 +12,6 @@ import (
 	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/codegen/standalone"
-	"github.com/kgen-go/kgen/internal/codegen/templatedata"
 	"github.com/kgen-go/kgen/internal/codegen/testgen"
 	"github.com/kgen-go/kgen/internal/codegen/usertemplate"
 	"github.com/kgen-go/kgen/internal/model"
@@ -52,7 +51,7 @@ func Generate(set *model.Set, cfg Config) ([]output.File, []schema.Finding, erro
 	if err != nil || len(diagnostics) > 0 {
 		return nil, diagnostics, err
 	}
-	templateFiles, err := cfg.Templates.Render(templatedata.Describe(set, cfg.Package))
+	templateFiles, err := cfg.Templates.Render(set, cfg.Package)
 	if err != nil {
 		return nil, nil, err
 	}

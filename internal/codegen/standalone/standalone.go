@@ -13,12 +13,13 @@ import (
 
 	"github.com/kgen-go/kgen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/gotool/directive"
 )
 
 // These directories are relative to the root of the user's module.
 const (
-	Dir     = "internal/kgen" // the launcher and, below it, the runtime
-	ToolDir = Dir + "/tool"   // the nested module that pins kgen
+	Dir     = directive.LauncherDir // the launcher and, below it, the runtime
+	ToolDir = directive.ToolDir     // the nested module that pins kgen
 )
 
 // MinGo is the oldest version of Go that builds the copy and generated code.

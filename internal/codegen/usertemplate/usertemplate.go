@@ -28,6 +28,7 @@ import (
 	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/codegen/templatedata"
+	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/text/charset"
 )
 
@@ -128,7 +129,11 @@ func isSidecar(name string) bool {
 }
 
 // Render generates the files for a set, sorted by name. It formats Go files.
-func (t *Templates) Render(set *templatedata.Set) ([]output.File, error) {
+func (t *Templates) Render(messages *model.Set, goPackage string) ([]output.File, error) {
+	if len(t.set)+len(t.message) == 0 {
+		return nil, nil // describing every version of every message is expensive
+	}
+	set := templatedata.Describe(messages, goPackage)
 	var files []output.File
 	add := func(tmpl namedTemplate, name string, data any) error {
 		f, err := render(tmpl, name, data)

@@ -7,7 +7,6 @@ import (
 	"testing/fstest"
 
 	"github.com/kgen-go/kgen/internal/codegen/output"
-	"github.com/kgen-go/kgen/internal/codegen/templatedata"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/schema"
 )
@@ -29,7 +28,7 @@ func renderDir(t *testing.T, dir string) []output.File {
 	if err != nil {
 		t.Fatal(err)
 	}
-	files, err := templates.Render(templatedata.Describe(set, "wire"))
+	files, err := templates.Render(set, "wire")
 	if err != nil {
 		t.Fatal(err)
 	}

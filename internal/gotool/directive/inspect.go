@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kgen-go/kgen/internal/gotool/gomod"
 	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 )
 
@@ -163,7 +164,7 @@ func (in *Inspection) follow(path string, weight Evidence) {
 
 func (in *Inspection) readTaskFiles(dir, runner string, weight Evidence) {
 	for _, name := range taskFiles[runner] {
-		if at := findUp(dir, name); at != "" {
+		if at := gomod.FindUp(absolute(dir), hasEntry(name)); at != "" {
 			in.readScript(filepath.Join(relative(at), name), weight)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/kgen-go/kgen/internal/gotool/gomod"
 	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 )
 
@@ -11,21 +12,19 @@ import (
 // dir: the nearest directory with .git, or else with go.work, or else with go.mod.
 func RepositoryRoot(dir string) string {
 	for _, name := range []string{".git", "go.work", "go.mod"} {
-		if root := findUp(dir, name); root != "" {
+		if root := gomod.FindUp(absolute(dir), hasEntry(name)); root != "" {
 			return root
 		}
 	}
 	return dir
 }
 
-// findUp returns the nearest directory at or above dir that contains name, or "".
-func findUp(dir, name string) string {
-	for dir = absolute(dir); !exists(filepath.Join(dir, name)); dir = filepath.Dir(dir) {
-		if dir == filepath.Dir(dir) {
-			return ""
-		}
-	}
-	return dir
+// moduleRoot returns the root of the module that contains dir, or "".
+func moduleRoot(dir string) string { return gomod.Root(absolute(dir)) }
+
+// hasEntry returns a function that reports whether a directory contains name.
+func hasEntry(name string) func(dir string) bool {
+	return func(dir string) bool { return exists(filepath.Join(dir, name)) }
 }
 
 func exists(path string) bool {

@@ -95,7 +95,7 @@ func matchImportPaths(env goEnv, patterns []string) (Match, error) {
 // includes the modules of the workspace.
 func matchTree(root string) ([]string, error) {
 	dirs, err := walkPackages(root)
-	if findUp(root, "go.mod") != "" {
+	if moduleRoot(root) != "" {
 		return dirs, err
 	}
 	env, _ := readGoEnv(root, nil) // List warns if the go command is unusable
@@ -123,7 +123,7 @@ func IsSkipped(name string) bool {
 // walkPackages returns root and the directories below it in which the go command looks
 // for packages. It continues past unreadable directories and reports them in the error.
 func walkPackages(root string) ([]string, error) {
-	isIgnored := ignoredBy(findUp(root, "go.mod"))
+	isIgnored := ignoredBy(moduleRoot(root))
 	var dirs []string
 	var errs []error
 	// The separator makes WalkDir follow a root that is a symbolic link.

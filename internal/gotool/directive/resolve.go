@@ -15,7 +15,12 @@ import (
 const (
 	kgenModule  = "github.com/kgen-go/kgen"
 	kgenPackage = kgenModule + "/cmd/kgen"
-	launcherDir = "internal/kgen" // see package standalone
+)
+
+// A module with standalone packages starts kgen from these directories, which are relative to its root.
+const (
+	LauncherDir = "internal/kgen"
+	ToolDir     = LauncherDir + "/tool"
 )
 
 // A Resolver decides whether invocations start the running kgen. It caches the go
@@ -60,14 +65,14 @@ func (r *Resolver) IsRunningKgen(inv *Invocation) bool {
 // isLauncher reports whether the program is the launcher of a standalone module.
 func (inv *Invocation) isLauncher() bool {
 	if build.IsLocalImport(inv.program) {
-		return absolute(inDir(inv.Dir, inv.program)) == filepath.Join(findUp(inv.Dir, "go.mod"), launcherDir)
+		return absolute(inDir(inv.Dir, inv.program)) == filepath.Join(moduleRoot(inv.Dir), LauncherDir)
 	}
-	return strings.HasSuffix(inv.program, "/"+launcherDir)
+	return strings.HasSuffix(inv.program, "/"+LauncherDir)
 }
 
 // launchesRunningKgen reports whether the launcher of a standalone module starts the running kgen.
 func (r *Resolver) launchesRunningKgen(inv *Invocation) bool {
-	tool := filepath.Join(findUp(inv.Dir, "go.mod"), launcherDir, "tool")
+	tool := filepath.Join(moduleRoot(inv.Dir), ToolDir)
 	m := r.kgenIn(tool, &Invocation{env: []string{"GOWORK=off", "GOFLAGS="}})
 	return m != nil && m.isRunning()
 }
@@ -78,7 +83,7 @@ func (r *Resolver) kgenIn(dir string, inv *Invocation) *module {
 	if inv.modfile != "" {
 		args = append(args, "-modfile="+absolute(inDir(inv.Dir, inv.modfile)))
 	}
-	key := fmt.Sprintln(findUp(dir, "go.mod"), args, inv.env)
+	key := fmt.Sprintln(moduleRoot(dir), args, inv.env)
 	if m, found := r.modules[key]; found {
 		return m
 	}

@@ -46,11 +46,8 @@ func FindAlone(dir string) (*Module, error) {
 	if err != nil {
 		return nil, err
 	}
-	root, found := findUp(dir, func(dir string) bool {
-		info, err := os.Stat(filepath.Join(dir, "go.mod"))
-		return err == nil && !info.IsDir()
-	})
-	if !found {
+	root := Root(dir)
+	if root == "" {
 		return nil, ErrNoModule
 	}
 	file, err := readModFile(context.Background(), root)
@@ -67,16 +64,24 @@ func FindAlone(dir string) (*Module, error) {
 // GoBefore reports whether the module's go directive is older than version, such as "1.23".
 func (m *Module) GoBefore(version string) bool { return (&modFile{Go: m.Go}).goBefore(version) }
 
-// findUp returns the first of dir and its parents that satisfies match.
-func findUp(dir string, match func(dir string) bool) (string, bool) {
+// Root returns the root of the module that contains the absolute path dir, or "".
+func Root(dir string) string {
+	return FindUp(dir, func(dir string) bool {
+		info, err := os.Stat(filepath.Join(dir, "go.mod"))
+		return err == nil && !info.IsDir()
+	})
+}
+
+// FindUp returns the nearest directory at or above the absolute path dir that satisfies match, or "".
+func FindUp(dir string, match func(dir string) bool) string {
 	for !match(dir) {
 		parent := filepath.Dir(dir)
 		if parent == dir {
-			return "", false
+			return ""
 		}
 		dir = parent
 	}
-	return dir, true
+	return dir
 }
 
 // findWorkspace sets m.Workspace. It is an error if the workspace does not use m.

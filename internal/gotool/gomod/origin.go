@@ -55,7 +55,7 @@ func findCheckout() (string, error) {
 	}
 	starts = append(starts, wd)
 	for _, start := range starts {
-		if dir, found := findUp(start, isCheckout); found {
+		if dir := FindUp(start, isCheckout); dir != "" {
 			return dir, nil
 		}
 	}
@@ -85,7 +85,7 @@ func isCheckout(dir string) bool {
 // that has any. It skips world-writable directories such
 // as /tmp, where a checkout could belong to another user.
 func nearby(dir string) (checkouts []string) {
-	findUp(dir, func(parent string) bool {
+	FindUp(dir, func(parent string) bool {
 		info, err := os.Stat(parent)
 		if err != nil || info.Mode().Perm()&0o002 != 0 || parent == filepath.Dir(parent) {
 			return false

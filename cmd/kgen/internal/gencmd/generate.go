@@ -13,6 +13,7 @@ import (
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/gotool/gomod"
 	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 )
 
@@ -73,8 +74,9 @@ type generateOptions struct {
 	history     bool
 	packages    []string // patterns of packages to work on instead of out
 
-	help  bool          // set by parseGenerate if the arguments ask for help
-	flags *flag.FlagSet // the flags that filled the options
+	help   bool          // set by parseGenerate if the arguments ask for help
+	flags  *flag.FlagSet // the flags that filled the options
+	module *gomod.Module // cached by standaloneModule
 
 	forPackage   bool   // the package was selected by a pattern
 	forRuntime   bool   // the output is a directory of the runtime that -standalone copies

@@ -1,6 +1,7 @@
 package gencmd
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -15,13 +16,13 @@ type packageJob struct {
 	opts  *generateOptions // the package's own flags
 	err   error            // why the package cannot be generated
 	named bool             // selected by name rather than by a wildcard
+	stale bool             // set by runJobs if the package is out of date or its schemas have errors
 
 	step  *step         // the directive that generates the package; nil if opts are the recorded flags
 	files []output.File // the output, if known: that of a directive run in a copy, or the standalone runtime
 }
 
-// generateEach checks or updates each package that the patterns in opts select. It
-// continues after a failure, so that every package gets a result.
+// generateEach checks or updates each package that the patterns in opts select.
 func generateEach(opts *generateOptions, std base.Stdio) error {
 	s, err := surveyPackages(opts.packages, std)
 	if err != nil {
@@ -33,21 +34,27 @@ func generateEach(opts *generateOptions, std base.Stdio) error {
 		jobs, err = replaceSchemas(jobs, opts, std)
 		errs = append(errs, err)
 	}
+	result := runJobs(jobs, opts, std, errs...)
+	for _, job := range jobs {
+		s.warnUnverified(job, job.stale || opts.update)
+	}
+	return result
+}
+
+// runJobs runs every job, even after a failure. It returns the failures, starting with
+// the earlier ones in errs. If there are none but a package is stale, it returns [base.ErrFound].
+func runJobs(jobs []*packageJob, cmdline *generateOptions, std base.Stdio, errs ...error) error {
 	var found error
 	for _, job := range jobs {
-		err := job.run(opts, std)
-		stale := errors.Is(err, base.ErrFound)
-		s.warnUnverified(job, stale || opts.update)
-		if stale {
+		err := job.run(cmdline, std)
+		job.stale = errors.Is(err, base.ErrFound)
+		if job.stale {
 			found = err
 		} else {
 			errs = append(errs, err)
 		}
 	}
-	if err := errors.Join(errs...); err != nil {
-		return err
-	}
-	return found
+	return cmp.Or(errors.Join(errs...), found)
 }
 
 // run applies the mode on the command line to the package.

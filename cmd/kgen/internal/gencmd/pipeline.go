@@ -73,7 +73,7 @@ func (opts *generateOptions) config(goPackage string) (cfg codegen.Config, err e
 		Tests:      opts.tests,
 	}
 	if opts.standalone {
-		module, err := standaloneModule(opts.out)
+		module, err := opts.standaloneModule()
 		if err != nil {
 			return cfg, err
 		}

@@ -1,6 +1,7 @@
 package gencmd
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -17,8 +18,12 @@ import (
 	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 )
 
-// standaloneModule returns the module whose copy of the runtime the package in dir uses.
-func standaloneModule(dir string) (*gomod.Module, error) {
+// standaloneModule returns the module whose copy of the runtime the package uses.
+func (opts *generateOptions) standaloneModule() (*gomod.Module, error) {
+	if opts.module != nil {
+		return opts.module, nil
+	}
+	dir := opts.out
 	module, err := gomod.FindAlone(dir)
 	if errors.Is(err, gomod.ErrNoModule) {
 		return nil, fmt.Errorf("-standalone: %s is not in a Go module", dir)
@@ -33,7 +38,11 @@ func standaloneModule(dir string) (*gomod.Module, error) {
 	if module.GoBefore(standalone.MinGo) {
 		return nil, fmt.Errorf("-standalone needs go %s or later in go.mod; run: go mod edit -go=%[1]s", standalone.MinGo)
 	}
-	return module, checkLauncherDir(root)
+	if err := checkLauncherDir(root); err != nil {
+		return nil, err
+	}
+	opts.module = module
+	return module, nil
 }
 
 // checkLauncherDir returns an error if dir holds a hand-written package.
@@ -100,7 +109,7 @@ func (s *survey) addRuntimes() {
 		if job.err != nil || job.files != nil || !job.opts.standalone {
 			continue
 		}
-		module, err := standaloneModule(job.dir)
+		module, err := job.opts.standaloneModule()
 		if err != nil {
 			job.err = fmt.Errorf("%s: %w", job.dir, err)
 			continue
@@ -118,7 +127,7 @@ func (s *survey) addRuntimes() {
 
 // generateStandalone is like generate but also covers the runtime.
 func generateStandalone(opts *generateOptions, std base.Stdio) error {
-	module, err := standaloneModule(opts.out)
+	module, err := opts.standaloneModule()
 	if err != nil {
 		return err
 	}
@@ -131,13 +140,5 @@ func generateStandalone(opts *generateOptions, std base.Stdio) error {
 	if result != nil && !onlyStale {
 		return result
 	}
-	for _, job := range jobs {
-		err := job.run(opts, std)
-		if errors.Is(err, base.ErrFound) {
-			result = err
-		} else if err != nil {
-			return err
-		}
-	}
-	return result
+	return cmp.Or(runJobs(jobs, opts, std), result)
 }
