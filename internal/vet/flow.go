@@ -112,7 +112,12 @@ func (g *flow) add(n ast.Node) {
 		}
 	case *ast.CompositeLit:
 		g.addLiteral(n)
+	case *ast.IndexExpr:
+		g.addMapKey(n.X, n.Index)
 	case *ast.CallExpr:
+		if g.builtin(n) == "delete" && len(n.Args) == 2 {
+			g.addMapKey(n.Args[0], n.Args[1])
+		}
 		g.addCall(n)
 	case *ast.ReturnStmt:
 		g.addReturn(n)
@@ -132,6 +137,13 @@ func (g *flow) isZeroTest(e *ast.BinaryExpr) bool {
 		return g.field(e.X) != nil && g.isZero(e.Y)
 	}
 	return false
+}
+
+// addMapKey records that collection, if it is a map, compares the fields of key.
+func (g *flow) addMapKey(collection, key ast.Expr) {
+	if is[*types.Map](underlying(g.info.TypeOf(collection))) && is[*types.Struct](underlying(g.info.TypeOf(key))) {
+		g.record(compared, key)
+	}
 }
 
 // addAlias records that, if element is a pointer, stores through collection may reach its target.
@@ -181,6 +193,7 @@ func (g *flow) addRange(loop *ast.RangeStmt) {
 func (g *flow) addLiteral(lit *ast.CompositeLit) {
 	for i, value := range lit.Elts {
 		if pair, ok := value.(*ast.KeyValueExpr); ok {
+			g.addMapKey(lit, pair.Key)
 			value = pair.Value
 		}
 		v := g.literalField(lit, i)
