@@ -91,9 +91,15 @@ func runBare(std base.Stdio) error {
 	return errors.New("no command; to generate with the defaults, run kgen generate")
 }
 
-// unknownCommand adds a hint to err if name is a path: other generators take their
-// input that way.
+// unknownCommand adds a hint to err if name is a mode of generate, or a path: other
+// generators take their input that way.
 func unknownCommand(name string, err error) error {
+	switch {
+	case name == "check" || name == "diff" || name == "update":
+		return base.Usagef("unknown command %q; it is a flag, as in: kgen -%[1]s ./...", name)
+	case strings.HasSuffix(name, "/..."):
+		return base.Usagef("%w; to regenerate these packages, run: kgen -update %s", err, name)
+	}
 	if _, statErr := os.Stat(name); statErr == nil {
 		return base.Usagef("%w; to read schemas from there, write -schemas %s", err, name)
 	}

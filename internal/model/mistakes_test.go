@@ -177,6 +177,7 @@ var mistakes = []mistake{
 	{"AskRequest", `"tag": 1`, `"tags": 1`, "unknown-key", `"tags"`, "did you mean tag?"},
 	{"AskRequest", `"type": "State", "versions"`, `"type": "State", "version"`, "unknown-key", `"version"`, "did you mean versions?"},
 	{"OneRecord", `"type"`, `"Type"`, "unknown-key", `"Type"`, "did you mean type?"},
+	{"AskResponse", `"[]Places"`, `"[]Places", "nullable": true`, "unknown-key", `"nullable"`, "did you mean nullableVersions?"},
 	{"AskResponse", `"[]Places"`, `"[]places"`, "type-name", `"[]places"`, "did you mean []Places?"},
 	{"TellRequest", `"name": "TellRequest"`, `"name": "Tell-Request"`, "message-name", `"Tell-Request"`, "letters and digits"},
 	{"AskRequest", `"apiKey": 900`, `"apiKey": 40000`, "api-key-range", `40000`, "16 bits"},

@@ -2,6 +2,7 @@ package model
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -30,6 +31,9 @@ func (o *objectSpec) suggestKey(key string) string {
 		return "validVersions"
 	case "validVersions":
 		return "versions"
+	}
+	if slices.Contains(o.knownKeys(), key+"Versions") { // as in "nullable": true
+		return key + "Versions"
 	}
 	return Nearest(key, o.knownKeys())
 }

@@ -144,8 +144,14 @@ func (l *loader) source(source string) error {
 	case l.hasEmbedded(source):
 		return fmt.Errorf("%s: no such file or directory; for the embedded schemas use %s%[1]s", source, EmbeddedPrefix)
 	}
-	return fmt.Errorf("cannot read schemas from %s: %w", source, underlying(err))
+	hint := ""
+	if errors.Is(err, fs.ErrNotExist) && releaseNumber.MatchString(source) {
+		hint = "; to use a Kafka release, pass the path of its kafka-clients jar"
+	}
+	return fmt.Errorf("cannot read schemas from %s: %w%s", source, underlying(err), hint)
 }
+
+var releaseNumber = regexp.MustCompile(`^v?\d+(\.\d+)+$`)
 
 // remoteSource matches URLs and Maven coordinates, which would otherwise pass for git revisions.
 var remoteSource = regexp.MustCompile(`^\w{2,}://|^\w+(\.\w+)+:[\w.-]+:\d[\w.-]*$`)

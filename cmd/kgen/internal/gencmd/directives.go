@@ -3,10 +3,13 @@ package gencmd
 import (
 	"fmt"
 	"os"
+	"path/filepath"
 	"strings"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/gotool/directive"
+	"github.com/kgen-go/kgen/internal/gotool/gomod"
+	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
@@ -23,6 +26,22 @@ func directivesFor(out string) []string {
 	if !sameDir(out, ".") {
 		directives = append(directives, directive.ReadDir(out)...)
 	}
+	return writersOf(out, directives)
+}
+
+// directivesAround returns the directives in the module and the repository that contain dir.
+func directivesAround(dir string) []directive.Directive {
+	dir = sandbox.RealPath(dir)
+	repository := directive.RepositoryRoot(dir)
+	patterns := []string{filepath.Join(repository, "...")}
+	if module := gomod.Root(dir); module != "" && module != repository {
+		patterns = append(patterns, filepath.Join(module, "..."))
+	}
+	return directive.List(patterns).Directives
+}
+
+// writersOf returns the positions of those directives that invoke kgen directly and write to out.
+func writersOf(out string, directives []directive.Directive) []string {
 	var positions []string
 	for _, d := range directives {
 		inv := d.Invocation()

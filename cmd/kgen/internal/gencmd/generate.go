@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/signal"
 	"slices"
+	"strings"
 	"syscall"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
@@ -83,6 +84,7 @@ type generateOptions struct {
 	soleWriter   bool   // go generate writes the output directory only once
 	recorded     bool   // the flags come from the package's registry
 	otherSchemas bool   // -schemas replaces the package's own schemas
+	directivePos string // with otherSchemas, the position of the package's directive, if any
 	fallback     string // package name to use if no hand-written file declares one
 }
 
@@ -153,6 +155,8 @@ func (opts *generateOptions) Complete(packages []string) error {
 	switch {
 	case modes > 1:
 		return errors.New("use only one of -check, -diff and -update")
+	case modes == 0 && len(packages) > 0 && strings.HasSuffix(packages[0], "/..."):
+		return fmt.Errorf("unexpected argument %q; packages need -check, -diff or -update", packages[0])
 	case modes == 0 && len(packages) > 0:
 		return fmt.Errorf("unexpected argument %q; to read schemas from it, write -schemas %[1]s", packages[0])
 	case opts.update && len(packages) == 0:

@@ -35,7 +35,7 @@ func replaceSchemas(jobs []*packageJob, cmdline *generateOptions, std base.Stdio
 			warnf(std, "skipping %s: its schemas are unrelated to %s; name the package to replace them", job.dir, &cmdline.schemas)
 			continue
 		case job.step != nil && cmdline.update:
-			job.err = fmt.Errorf("%s: the directive at %s names the schemas: change them there and run go generate",
+			job.err = fmt.Errorf("%s: the directive at %s names the schemas; change them there, then run kgen -update without -schemas",
 				job.dir, job.step.Pos())
 		case job.named:
 			if len(unrelated) > 0 {
@@ -44,6 +44,9 @@ func replaceSchemas(jobs []*packageJob, cmdline *generateOptions, std base.Stdio
 			job.err = job.setSchemas(cmdline.schemas)
 		default:
 			job.err = job.setSchemas(slices.Concat(cmdline.schemas, unrelated))
+		}
+		if job.step == nil && cmdline.update {
+			warnIfReverted(job.dir, std)
 		}
 		concerned = append(concerned, job)
 	}
@@ -54,10 +57,21 @@ func replaceSchemas(jobs []*packageJob, cmdline *generateOptions, std base.Stdio
 	return concerned, nil
 }
 
+// warnIfReverted warns if a directive outside the selected packages generates dir.
+func warnIfReverted(dir string, std base.Stdio) {
+	for _, position := range writersOf(dir, directivesAround(dir)) {
+		warnf(std, "%s: the directive at %s also generates this package; "+
+			"unless it names the same schemas, go generate will undo this update", dir, position)
+	}
+}
+
 func (job *packageJob) setSchemas(sources base.List) error {
 	job.files = nil
 	job.opts.schemas = nil
 	job.opts.otherSchemas = true
+	if job.step != nil {
+		job.opts.directivePos = job.step.Pos()
+	}
 	return job.opts.flags.Set("schemas", sources.String())
 }
 

@@ -104,8 +104,8 @@ func remedy(plan *output.Plan, opts *generateOptions) string {
 	if opts.forRuntime {
 		return "regenerate a standalone package to refresh the runtime"
 	}
-	if opts.otherSchemas {
-		return "to write, use -update with the same -schemas, or change the directive of the package"
+	if opts.directivePos != "" {
+		return "to switch to these schemas, edit the directive at " + opts.directivePos
 	}
 	if opts.forPackage {
 		return "use -update instead of -check to write"
