@@ -5,13 +5,11 @@ import (
 	"go/format"
 	"go/parser"
 	"go/token"
-	"io/fs"
 	"path"
 	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/kgen-go/kgen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 )
 
@@ -44,7 +42,7 @@ func redirect(source []byte, module string) ([]byte, error) {
 		if !isKgen {
 			continue
 		}
-		if _, err := fs.Stat(kgen.RuntimeSource, dir); err != nil {
+		if !isCopied(dir) {
 			return nil, fmt.Errorf("a standalone package cannot import %s", imported)
 		}
 		start, end := spec.Path.Pos()-file.FileStart, spec.Path.End()-file.FileStart

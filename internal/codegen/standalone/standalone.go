@@ -6,12 +6,9 @@ import (
 	"bytes"
 	_ "embed"
 	"fmt"
-	"io/fs"
 	"path"
 	"regexp"
-	"strings"
 
-	"github.com/kgen-go/kgen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/gotool/directive"
 )
@@ -37,26 +34,17 @@ var launcher []byte
 // Runtime returns the files of the copy for the module with the given path. The keys are
 // slash-separated directories, relative to the module root.
 func Runtime(module string) (map[string][]output.File, error) {
-	license, err := license()
-	if err != nil {
-		return nil, err
-	}
-	dirs := map[string][]output.File{Dir: {license, goFile("main.go", launcher)}}
-	err = fs.WalkDir(kgen.RuntimeSource, ".", func(name string, _ fs.DirEntry, err error) error {
-		if err != nil || path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {
-			return err
+	dirs := map[string][]output.File{}
+	license := ""
+	for _, f := range sourceFiles() {
+		if path.Ext(f.name) != ".go" {
+			license += f.text
+			continue
 		}
-		source, err := kgen.RuntimeSource.ReadFile(name)
-		if err != nil {
-			return err
-		}
-		dir := path.Join(Dir, path.Dir(name))
-		dirs[dir] = append(dirs[dir], goFile(path.Base(name), source))
-		return nil
-	})
-	if err != nil {
-		return nil, err
+		dir := path.Join(Dir, path.Dir(f.name))
+		dirs[dir] = append(dirs[dir], goFile(path.Base(f.name), []byte(f.text)))
 	}
+	dirs[Dir] = []output.File{withHeader(licenseFile, []byte("```\n"+license+"```\n")), goFile("main.go", launcher)}
 	for _, files := range dirs {
 		if err := RedirectImports(files, module); err != nil {
 			return nil, err
@@ -78,18 +66,6 @@ func goFile(name string, source []byte) output.File {
 	file := withHeader(name, generatorLine.ReplaceAll(source, nil))
 	file.Content = output.Below(notice, name, file.Content)
 	return file
-}
-
-func license() (output.File, error) {
-	var texts [][]byte
-	for _, name := range []string{"NOTICE", "LICENSE"} {
-		text, err := kgen.RuntimeSource.ReadFile(name)
-		if err != nil {
-			return output.File{}, err
-		}
-		texts = append(texts, text)
-	}
-	return withHeader(licenseFile, fmt.Appendf(nil, "```\n%s```\n", bytes.Join(texts, nil))), nil
 }
 
 // withHeader marks content as generated. It also normalizes line endings, because git

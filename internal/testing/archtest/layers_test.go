@@ -30,7 +30,6 @@ var layers = map[string][]string{
 	"gen/...":            {"kwire", "kwire/codec", "kerror"},
 
 	// Leaves.
-	module:                   {},
 	"schemas":                {},
 	"templates":              {},
 	"internal/text/...":      {},
@@ -44,7 +43,7 @@ var layers = map[string][]string{
 
 	// The uses of the model. Tests compare inspect with generated code, so it
 	// imports neither the generator nor kwire/codec.
-	"internal/codegen/...": modelAnd("internal/codegen/...", "internal/gotool/...", "templates", module, strcase, goInternal),
+	"internal/codegen/...": modelAnd("internal/codegen/...", "internal/gotool/...", "templates", strcase, goInternal),
 	"internal/compare/...": modelAnd("internal/compare/...", "internal/codegen/..."),
 	"internal/vet/...":     modelAnd("internal/vet/...", "internal/codegen/...", "internal/gotool/..."),
 	"internal/inspect/...": modelAnd("internal/inspect/...", "kwire/records", "kerror", strcase, compress, lz4),
