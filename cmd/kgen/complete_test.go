@@ -13,27 +13,27 @@ import (
 
 func TestCandidates(t *testing.T) {
 	tests := map[string][]string{
-		"lay":                                     {"layout"},
-		"help out":                                {"output"},
-		"completion ":                             {"bash", "zsh", "fish"},
-		"layout DeleteRecordsR":                   {"DeleteRecordsRequest", "DeleteRecordsResponse"},
-		"layout Fetch ":                           nil, // it takes one name
-		"layout -ki":                              {"-kind"},
-		"layout -kind coordinator":                {"coordinator-key", "coordinator-value"},
-		"layout -kind=coordinator-k":              {"-kind=coordinator-key"},
-		"layout --kind=coordinator-k":             {"--kind=coordinator-key"},
-		"-schemas embedded:h":                     {"embedded:headers"},
-		"layout -schemas embedded:raf":            {"embedded:raft"},
-		"layout -schemas embedded:raft Quorum":    {"QuorumStateData"},
-		"-check -only Fetch,DeleteRecordsReq":     {"Fetch,DeleteRecordsRequest"},
-		"generate -listener contr":                {"controller"},
-		"-versions DeleteRecords":                 {"DeleteRecords=0-2"},
-		"-since 2.8":                              {"2.8"},
-		"lint -accept unknown-k":                  {"unknown-key"},
-		"-out ":                                   nil, // names of files
-		"nothing ":                                nil,
-		"decode -no-such-flag ":                   nil,
-		"layout -schemas no-such-folder DeleteRe": nil,
+		"lay":                                        {"layout"},
+		"help out":                                   {"output"},
+		"completion ":                                {"bash", "zsh", "fish"},
+		"layout DeleteRecordsR":                      {"DeleteRecordsRequest", "DeleteRecordsResponse"},
+		"layout Fetch ":                              nil, // it takes one name
+		"layout -ki":                                 {"-kind"},
+		"layout -kind coordinator":                   {"coordinator-key", "coordinator-value"},
+		"layout -kind=coordinator-k":                 {"-kind=coordinator-key"},
+		"layout --kind=coordinator-k":                {"--kind=coordinator-key"},
+		"-schemas embedded:h":                        {"embedded:headers"},
+		"layout -schemas embedded:raf":               {"embedded:raft"},
+		"layout -schemas embedded:raft Quorum":       {"QuorumStateData"},
+		"-check -only Fetch,DeleteRecordsReq":        {"Fetch,DeleteRecordsRequest"},
+		"generate -listener contr":                   {"controller"},
+		"-versions DeleteRecords":                    {"DeleteRecords=0-2"},
+		"-since 2.8":                                 {"2.8"},
+		"lint -accept unknown-k":                     {"unknown-key"},
+		"-out ":                                      nil, // names of files
+		"nothing ":                                   nil,
+		"decode -no-such-flag ":                      nil,
+		"layout -schemas no-such-directory DeleteRe": nil,
 	}
 	for line, want := range tests {
 		var got []string

@@ -138,8 +138,8 @@ func captureOf(t *testing.T, packets string) string {
 }
 
 func TestDecodeCapture(t *testing.T) {
-	// ApiVersions v99, which the broker does not know and answers in version 0, then
-	// Heartbeat v0 twice, the second time without an answer.
+	// ApiVersions v99, which the broker does not know and rejects in version 0, then
+	// Heartbeat v0 twice, the second time without a response.
 	path := captureOf(t, `
 		> 0000000d 0012 0063 00000001 0001 63 0000
 		< 0000000a 00000001 0023 00000000

@@ -34,7 +34,7 @@ func writeFile(t *testing.T, path, text string) {
 // readFiles returns the contents of the files in dir by their names.
 func readFiles(t *testing.T, dir string) map[string]string {
 	t.Helper()
-	state, err := readFolder(dir)
+	state, err := readDirState(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -45,7 +45,7 @@ func readFiles(t *testing.T, dir string) map[string]string {
 	return files
 }
 
-// kgen runs the tool in the folder dir, or in the working directory if dir is empty.
+// kgen runs the tool in the directory dir, or in the working directory if dir is empty.
 // The test fails unless kgen succeeds and prints nothing.
 func kgen(t *testing.T, dir string, args ...string) {
 	t.Helper()
@@ -69,8 +69,8 @@ func determinismModule(t *testing.T) (dir string, schemas []string) {
 	dir = t.TempDir()
 	writeFile(t, filepath.Join(dir, "go.mod"), "module example.com/downstream\n\ngo 1.24.0\n")
 	writeFile(t, filepath.Join(dir, "out", "doc.go"), "// Package out is for the test.\npackage out\n\n//go:generate kgen -schemas ../schemas\n")
-	folder := filepath.Join(dir, "schemas")
-	writeFile(t, filepath.Join(folder, "ManyRequest.json"), `{
+	schemaDir := filepath.Join(dir, "schemas")
+	writeFile(t, filepath.Join(schemaDir, "ManyRequest.json"), `{
   "apiKey": 930, "type": "request", "listeners": ["broker"], "name": "ManyRequest",
   "validVersions": "0-1", "flexibleVersions": "1+",
   "commonStructs": [
@@ -88,22 +88,22 @@ func determinismModule(t *testing.T) (dir string, schemas []string) {
     {"name": "Tag2", "type": "int8", "versions": "1+", "tag": 2, "taggedVersions": "1+"}
   ]
 }`)
-	writeFile(t, filepath.Join(folder, "ManyResponse.json"), `{
+	writeFile(t, filepath.Join(schemaDir, "ManyResponse.json"), `{
   "apiKey": 930, "type": "response", "name": "ManyResponse", "validVersions": "0-1", "flexibleVersions": "1+",
   "fields": [{"name": "ErrorCode", "type": "int16", "versions": "0+"}]
 }`)
 	for _, name := range []string{"Beta", "Omega", "Iota"} {
-		writeSchema(t, folder, name, `{"name": "S", "type": "[]Item", "versions": "0+", "fields": [
+		writeSchema(t, schemaDir, name, `{"name": "S", "type": "[]Item", "versions": "0+", "fields": [
 			{"name": "Key", "type": "string", "versions": "0+", "nullableVersions": "1+"}]}`)
 	}
 	for _, name := range []string{"ManyRequest", "ManyResponse", "Beta", "Omega", "Iota"} {
-		schemas = append(schemas, filepath.Join(folder, name+".json"))
+		schemas = append(schemas, filepath.Join(schemaDir, name+".json"))
 	}
 	return dir, schemas
 }
 
 // The output must depend only on the schemas and the package name, not on the order of
-// arguments, the scheduler, the environment or the folder.
+// arguments, the scheduler, the environment or the directory.
 func TestDeterministic(t *testing.T) {
 	t.Parallel()
 	module, schemas := determinismModule(t)
@@ -146,7 +146,7 @@ func TestDeterministic(t *testing.T) {
 	want = readFiles(t, out)
 	clean()
 	kgen(t, out, "-schemas", "../schemas")
-	check("from the package's folder")
+	check("from the package's directory")
 	if !testing.Short() { // it starts the go command
 		clean()
 		runQuietly(t, module, []string{"GOWORK=off", "GOFLAGS="}, "go", "generate", "./...")

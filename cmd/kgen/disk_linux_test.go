@@ -14,9 +14,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// The error must name the folder, and not a temporary file. Root can write to
-// read-only folders, so root runs kgen as another user.
-func TestReadOnlyFolder(t *testing.T) {
+// The error must name the directory, and not a temporary file. Root can write to
+// read-only directories, so root runs kgen as another user.
+func TestReadOnlyDirectory(t *testing.T) {
 	t.Parallel()
 	base := t.TempDir()
 	tool := publicKgen(t, base)

@@ -13,7 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// Commands must print and write the same for schemas, templates and licences in all
+// Commands must print and write the same for schemas, templates and licenses in all
 // encodings that editors use.
 func TestEncodings(t *testing.T) {
 	files := map[string]string{
@@ -25,7 +25,7 @@ func TestEncodings(t *testing.T) {
   ]
 }
 `,
-		"LICENCE":                     "Copyright ©\n\nAll rights reserved\n",
+		"LICENSE":                     "Copyright ©\n\nAll rights reserved\n",
 		"templates/set/names.md.tmpl": "# Überblick\n{{range .Messages}}\n- {{.Name}}{{end}}\n",
 		"templates/override/defaults.tmpl": `{{define "set defaults"}}
 
@@ -54,7 +54,7 @@ func (m *{{.Go}}) SetDefaults() { *m = {{.Go}}{} }{{end}}`,
 	}
 	commands := []string{
 		"lint schemas", "model -schemas schemas", "layout -schemas schemas Note", "compare schemas embedded:storage",
-		"generate -schemas schemas -out wire -licence LICENCE -templates templates",
+		"generate -schemas schemas -out wire -licence LICENSE -templates templates",
 	}
 	var want []string
 	for i, encoding := range encodings {

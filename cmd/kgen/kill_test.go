@@ -141,7 +141,7 @@ func signalWhileWriting(t *testing.T, dir string, signal os.Signal, after time.D
 	return time.Since(began)
 }
 
-// lastChange returns the modification time of the folder, which changes when files are
+// lastChange returns the modification time of the directory, which changes when files are
 // created or removed.
 func lastChange(t *testing.T, dir string) time.Time {
 	t.Helper()

@@ -7,7 +7,7 @@ import (
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 )
 
-// People type -v to see a version, but in go:generate lines and scripts it lists the
+// People type -v to see a version, but in directives and scripts it lists the
 // generated files.
 func TestAsksForVersion(t *testing.T) {
 	for _, test := range []struct {

@@ -32,19 +32,19 @@ func goEnv(env *testscript.Env) error {
 	}
 	env.Setenv("GOPATH", filepath.Join(env.WorkDir, ".gopath"))
 	env.Setenv("GOTOOLCHAIN", "local")
-	// Scripts run in a new folder each time. Without its path in compiled packages,
+	// Scripts run in a new directory each time. Without its path in compiled packages,
 	// the go command finds them in its cache.
 	env.Setenv("GOFLAGS", "-trimpath")
 	return nil
 }
 
 // kgenmodule writes a go.mod with kgen from this checkout as a tool, to the given
-// folder or to the working directory:
+// directory or to the working directory:
 //
-//	kgenmodule [folder]
+//	kgenmodule [directory]
 func kgenmodule(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) > 1 {
-		ts.Fatalf("usage: kgenmodule [folder]")
+		ts.Fatalf("usage: kgenmodule [directory]")
 	}
 	dir := ts.MkAbs(strings.Join(args, ""))
 	root, err := filepath.Abs(filepath.Join("..", ".."))

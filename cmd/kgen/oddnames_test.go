@@ -9,7 +9,7 @@ import (
 )
 
 // Schema files can have names that are not valid in a Go comment. Kgen must escape them
-// in its first line, and still recognise the generated files.
+// in its first line, and still recognize the generated files.
 func TestOddFileNames(t *testing.T) {
 	t.Parallel()
 	for base, from := range map[string]string{
@@ -29,15 +29,15 @@ func TestOddFileNames(t *testing.T) {
 		archive := filepath.Join(dir, "set.jar")
 		writeArchive(t, archive, "set/"+base+".json", schema)
 		checkOddName(t, archive, from)
-		folder := filepath.Join(dir, "set")
-		if err := os.Mkdir(folder, 0o755); err != nil {
+		schemaDir := filepath.Join(dir, "set")
+		if err := os.Mkdir(schemaDir, 0o755); err != nil {
 			t.Fatal(err)
 		}
-		if err := os.WriteFile(filepath.Join(folder, base+".json"), []byte(schema), 0o644); err != nil {
+		if err := os.WriteFile(filepath.Join(schemaDir, base+".json"), []byte(schema), 0o644); err != nil {
 			t.Logf("%q cannot be the name of a file here: %v", base, err)
 			continue
 		}
-		checkOddName(t, folder, from)
+		checkOddName(t, schemaDir, from)
 	}
 }
 

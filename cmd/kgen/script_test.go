@@ -43,7 +43,7 @@ func TestScript(t *testing.T) {
 			for _, name := range []string{"GORACE", "KGEN_MUTANT", "KGEN_MUTANT_REACHED"} { // for make mutants
 				env.Setenv(name, os.Getenv(name))
 			}
-			env.Values[snapshots{}] = map[string]folderState{}
+			env.Values[snapshots{}] = map[string]dirState{}
 			return goEnv(env)
 		},
 	})
@@ -99,21 +99,21 @@ func crlf(ts *testscript.TestScript, neg bool, args []string) {
 	}
 }
 
-// folderState has the content and modification time of each file in a folder. Both are
-// empty for folders in it.
-type folderState map[string]fileState
+// dirState has the content and modification time of each file in a directory. Both are
+// empty for directories in it.
+type dirState map[string]fileState
 
 type fileState struct {
 	Content string
 	ModTime time.Time
 }
 
-func readFolder(dir string) (folderState, error) {
+func readDirState(dir string) (dirState, error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
 		return nil, err
 	}
-	state := folderState{}
+	state := dirState{}
 	for _, e := range entries {
 		if e.IsDir() {
 			state[e.Name()] = fileState{}
@@ -132,16 +132,16 @@ func readFolder(dir string) (folderState, error) {
 	return state, nil
 }
 
-type snapshots struct{} // the key of a script's map from folders to snapshots
+type snapshots struct{} // the key of a script's map from directories to snapshots
 
-// snapshot records the state of a folder for untouched. It sets old modification times,
+// snapshot records the state of a directory for untouched. It sets old modification times,
 // so that every later write changes them.
 func snapshot(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) != 1 {
-		ts.Fatalf("usage: snapshot folder")
+		ts.Fatalf("usage: snapshot directory")
 	}
 	dir := ts.MkAbs(args[0])
-	state, err := readFolder(dir)
+	state, err := readDirState(dir)
 	ts.Check(err)
 	longAgo := time.Date(2001, 2, 3, 4, 5, 6, 0, time.UTC)
 	for name, file := range state {
@@ -150,23 +150,23 @@ func snapshot(ts *testscript.TestScript, neg bool, args []string) {
 		}
 		ts.Check(os.Chtimes(filepath.Join(dir, name), longAgo, longAgo))
 	}
-	state, err = readFolder(dir)
+	state, err = readDirState(dir)
 	ts.Check(err)
-	ts.Value(snapshots{}).(map[string]folderState)[dir] = state
+	ts.Value(snapshots{}).(map[string]dirState)[dir] = state
 }
 
-// untouched checks that no file in a folder was written, created or removed since its
-// snapshot. The files named after the folder must have changed.
+// untouched checks that no file in a directory was written, created or removed since its
+// snapshot. The files named after the directory must have changed.
 func untouched(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) == 0 {
-		ts.Fatalf("usage: untouched folder [except...]")
+		ts.Fatalf("usage: untouched directory [except...]")
 	}
 	dir := ts.MkAbs(args[0])
-	before, found := ts.Value(snapshots{}).(map[string]folderState)[dir]
+	before, found := ts.Value(snapshots{}).(map[string]dirState)[dir]
 	if !found {
 		ts.Fatalf("no snapshot of %s", args[0])
 	}
-	after, err := readFolder(dir)
+	after, err := readDirState(dir)
 	ts.Check(err)
 	for _, name := range args[1:] {
 		if before[name] == after[name] {

@@ -32,7 +32,7 @@ func TestWholeProtocol(t *testing.T) {
 	}
 }
 
-// goFiles returns the contents of the Go files in a folder, or only of the generated
+// goFiles returns the contents of the Go files in a directory, or only of the generated
 // ones.
 func goFiles(t *testing.T, dir string, generatedOnly bool) map[string]string {
 	t.Helper()

@@ -61,7 +61,7 @@ func TestAccept(t *testing.T) {
 		}
 		_, findings := BuildSound(files, earlier, Options{Accept: accept})
 		if len(findings) != 4 {
-			t.Errorf("with %s: got findings %v, want 4", test.words, findings)
+			t.Errorf("with %s: got diagnostics %v, want 4", test.words, findings)
 		}
 		var errors []string
 		for _, f := range findings {

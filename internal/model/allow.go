@@ -44,7 +44,7 @@ func allow(files []*schema.File, findings []schema.Finding) []schema.Finding {
 			case !rule.Warning && rule.Accepted == Never:
 				problem = fmt.Sprintf("%s cannot be allowed, because a schema that violates it has no defined meaning", a.rule)
 			case i < 0:
-				problem = fmt.Sprintf("%s has no finding here; remove the comment", a.rule)
+				problem = fmt.Sprintf("%s reports nothing here; remove the comment", a.rule)
 			default:
 				findings = slices.Delete(findings, i, i+1)
 			}

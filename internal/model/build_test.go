@@ -31,13 +31,13 @@ func build(t *testing.T, texts ...string) *Set {
 	t.Helper()
 	set, findings := Build(parse(t, texts...), Options{})
 	if set == nil {
-		t.Fatalf("unexpected findings: %v", findings)
+		t.Fatalf("unexpected diagnostics: %v", findings)
 	}
 	return set
 }
 
 // fetchRequest resembles Kafka's schema but also uses other features.
-const fetchRequest = `// The licence stands here.
+const fetchRequest = `// The license goes here.
 
 {
   "apiKey": 1, "type": "request", "listeners": ["broker", "controller"], "name": "PullRequest",
@@ -248,7 +248,7 @@ func TestBuildOrder(t *testing.T) {
 			}
 		}
 		if diff := cmp.Diff(wantFindings, got); diff != "" {
-			t.Errorf("with files in order %v, findings differ (-want +got):\n%s", order, diff)
+			t.Errorf("with files in order %v, diagnostics differ (-want +got):\n%s", order, diff)
 		}
 	}
 }
@@ -291,7 +291,7 @@ func TestBuildSound(t *testing.T) {
 		`{ "type": "data", "name": "File1", "validVersions": "0", "flexibleVersions": "none" }`)
 	set, findings := BuildSound(files, nil, Options{})
 	if len(findings) != 2 || findings[0].Warning || !findings[1].Warning {
-		t.Errorf("findings are %v, want an error and a warning", findings)
+		t.Errorf("diagnostics are %v, want an error and a warning", findings)
 	}
 	if len(set.Messages) != 1 || set.Messages[0].Name != "File1" {
 		t.Errorf("got messages %v, want only File1", set.Messages)

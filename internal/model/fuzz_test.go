@@ -24,11 +24,11 @@ func FuzzBuild(f *testing.F) {
 			set, findings := Build([]*schema.File{file}, Options{Accept: Accept{Level: level}})
 			for _, finding := range findings {
 				if !finding.Pos.IsValid() || finding.Path != "X.json" || finding.Message == "" || finding.Rule == "" {
-					t.Fatalf("finding is %+v", finding)
+					t.Fatalf("diagnostic is %+v", finding)
 				}
 			}
 			if (set == nil) != schema.HasErrors(findings) {
-				t.Fatalf("set %v with findings %v", set, findings)
+				t.Fatalf("set %v with diagnostics %v", set, findings)
 			}
 			if set != nil {
 				checkWhole(t, set)

@@ -14,7 +14,7 @@ import (
 
 // The project's own schemas must have no errors and few warnings. The same
 // applies to the schemas in the directory KGEN_SCHEMAS, if it is set. It can
-// contain jars of Kafka releases, or a subfolder for each set.
+// contain jars of Kafka releases, or a subdirectory for each set.
 func TestKafkaSchemas(t *testing.T) {
 	embedded, err := fs.ReadDir(schemas.FS(), ".")
 	if err != nil {

@@ -192,7 +192,7 @@ const tellRequest = `{ "apiKey": 901, "type": "request", "listeners": ["broker"]
 
 func TestMistakes(t *testing.T) {
 	if findings := lintTexts(validSet); len(findings) > 0 {
-		t.Fatalf("the valid set has findings: %v", findings)
+		t.Fatalf("the valid set has diagnostics: %v", findings)
 	}
 	for _, m := range mistakes {
 		file := m.file + ".json"
@@ -210,7 +210,7 @@ func TestMistakes(t *testing.T) {
 			continue
 		}
 		if len(findings) != 1 {
-			t.Errorf("%s: %q causes %d findings, want 1: %v", file, m.new, len(findings), findings)
+			t.Errorf("%s: %q causes %d diagnostics, want 1: %v", file, m.new, len(findings), findings)
 			continue
 		}
 		f := findings[0]
@@ -219,7 +219,7 @@ func TestMistakes(t *testing.T) {
 		}
 		lines := strings.Split(strings.ReplaceAll(texts[f.Path], "\r\n", "\n"), "\n")
 		if line := lines[f.Pos.Line-1]; !strings.HasPrefix(line[f.Pos.Col-1:], m.at) {
-			t.Errorf("%s: %q: finding is at %s, %q, want %q", file, m.new, f.Pos, line[f.Pos.Col-1:], m.at)
+			t.Errorf("%s: %q: diagnostic is at %s, %q, want %q", file, m.new, f.Pos, line[f.Pos.Col-1:], m.at)
 		}
 	}
 }

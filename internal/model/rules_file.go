@@ -55,7 +55,7 @@ func fileRules() []Rule {
 		},
 		{
 			ID: ruleAllow, Warning: true,
-			Purpose: "A kgen:allow comment must have a rule and a reason, and hide a finding of this rule.",
+			Purpose: "A kgen:allow comment must have a rule and a reason, and suppress a diagnostic of that rule.",
 		},
 	}
 }

@@ -70,7 +70,7 @@ func TestRules(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			set, findings := Build(parseSet(t, files), Options{})
 			if (set == nil) != schema.HasErrors(findings) {
-				t.Errorf("set is %v with findings %v", set, findings)
+				t.Errorf("set is %v with diagnostics %v", set, findings)
 			}
 			for _, file := range files {
 				for number, line := range strings.Split(string(file.Data), "\n") {
@@ -88,7 +88,7 @@ func TestRules(t *testing.T) {
 			}
 			for _, f := range findings {
 				if f.Rule != "file-name" { // the file names describe the test cases
-					t.Errorf("unexpected finding: %v", f)
+					t.Errorf("unexpected diagnostic: %v", f)
 				}
 			}
 		})
@@ -111,7 +111,7 @@ func dropExpected(t *testing.T, findings []schema.Finding, file string, number i
 		}
 		return slices.Delete(slices.Clone(findings), i, i+1)
 	}
-	t.Errorf("%s:%d: missing finding: %s %q [%s] at %s", file, number, group(1), group(2), group(3), group(4))
+	t.Errorf("%s:%d: missing diagnostic: %s %q [%s] at %s", file, number, group(1), group(2), group(3), group(4))
 	return findings
 }
 
@@ -151,7 +151,7 @@ func TestRuleTable(t *testing.T) {
 			t.Errorf("testdata/rules has no schema that violates rule %s", rule.ID)
 		}
 		if tested[rule.ID] && rule.Accepted == Never && rule.Warning != warns[rule.ID] {
-			t.Errorf("rule %s: Warning is %v, but its findings differ", rule.ID, rule.Warning)
+			t.Errorf("rule %s: Warning is %v, but its diagnostics differ", rule.ID, rule.Warning)
 		}
 	}
 	for id := range examples {
@@ -183,13 +183,13 @@ func TestUnknownKeysAsWarnings(t *testing.T) {
 		got = append(got, f.String())
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("findings differ (-want +got):\n%s", diff)
+		t.Errorf("diagnostics differ (-want +got):\n%s", diff)
 	}
 	if set == nil || set.Messages[0].Name != "LampRequest" || set.Messages[0].Body.Fields[0].EntityType != "lampId" {
 		t.Error("want a set that contains the unknown values")
 	}
 	if set, findings := Build(files, Options{}); set != nil || len(findings) != 4 || !schema.HasErrors(findings) {
-		t.Errorf("without the option got set %v, findings %v", set, findings)
+		t.Errorf("without the option got set %v, diagnostics %v", set, findings)
 	}
 }
 
@@ -201,6 +201,6 @@ func TestMisspeltKeyAccepted(t *testing.T) {
 	set, findings := Build(files, Options{Accept: Accept{Level: AcceptAll}})
 	missing := func(f schema.Finding) bool { return f.Rule == "name-required" && !f.Warning }
 	if set != nil || !slices.ContainsFunc(findings, missing) {
-		t.Errorf("got set %v, findings %v", set, findings)
+		t.Errorf("got set %v, diagnostics %v", set, findings)
 	}
 }

@@ -53,7 +53,7 @@ func Nearest(s string, words []string) string {
 }
 
 // editDistance returns the number of edits that turn a into b. An edit inserts,
-// removes or replaces a byte, or swaps two neighbours. Results above 2 are not
+// removes or replaces a byte, or swaps two adjacent bytes. Results above 2 are not
 // exact.
 func editDistance(a, b string) int {
 	if len(a) > len(b)+2 || len(b) > len(a)+2 {

@@ -7,7 +7,7 @@ import (
 )
 
 func TestComments(t *testing.T) {
-	file := mustParse(t, `// licence
+	file := mustParse(t, `// license
 //   more
 
 /***
@@ -41,7 +41,7 @@ func TestComments(t *testing.T) {
 		name      string
 		got, want []Comment
 	}{
-		{"before root", root.Comments, []Comment{line(1, 1, "licence"), line(2, 1, "more"), line(4, 1, "", "block, line two", "", "")}},
+		{"before root", root.Comments, []Comment{line(1, 1, "license"), line(2, 1, "more"), line(4, 1, "", "block, line two", "", "")}},
 		{"before a", a.Comments, []Comment{line(9, 3, "before a")}},
 		{"before a's value", a.Value.Comments, []Comment{line(10, 8, "before the value")}},
 		{"after a", a.Value.Trailing, []Comment{line(10, 34, "after a")}},

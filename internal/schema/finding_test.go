@@ -53,9 +53,9 @@ func TestSortFindings(t *testing.T) {
 		{Path: "C", Pos: Pos{1, 2}, Message: "x", Rule: "r"},
 	}
 	if !HasErrors(list) || HasErrors(want[1:2]) || HasErrors(nil) {
-		t.Error("HasErrors must be true for the list, and false for a single warning and for no findings")
+		t.Error("HasErrors must be true for the list, and false for a single warning and for no diagnostics")
 	}
 	if diff := cmp.Diff(want, SortFindings(list)); diff != "" {
-		t.Errorf("findings differ (-want +got):\n%s", diff)
+		t.Errorf("diagnostics differ (-want +got):\n%s", diff)
 	}
 }

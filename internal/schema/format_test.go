@@ -21,7 +21,7 @@ func formatted(t *testing.T, text string) string {
 // TestFormat: short members must share lines, and comments must stay with the
 // same value.
 func TestFormat(t *testing.T) {
-	got := formatted(t, `// the licence
+	got := formatted(t, `// the license
 {"type": "data", "name": "A \"test\"",   "empty": [ ],
   "after": [1 , // one
     2],

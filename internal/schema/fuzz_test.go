@@ -15,7 +15,7 @@ import (
 var fuzzSeeds = []string{
 	`{}`,
 	`{"a": [1, -2.5e3, true, null, "x\u00e4\n"], "b": {"c": {}}}`,
-	"\ufeff// licence\r\n{\r\n  \"name\": \"X\", // trailing\r\n  /* block\r\n */ \"fields\": []\r\n}\r\n",
+	"\ufeff// license\r\n{\r\n  \"name\": \"X\", // trailing\r\n  /* block\r\n */ \"fields\": []\r\n}\r\n",
 	"{\"a\": 1, \"a\": 1, \"a\": 2}",
 	"{\"a\": 1\n\"b\": 2}",
 	"{\"a\": [1,]}",
@@ -48,7 +48,7 @@ func FuzzParse(f *testing.F) {
 		}
 		wrong := slices.ContainsFunc(findings, func(f Finding) bool { return f.Rule == RuleSyntax })
 		if (file == nil) != wrong {
-			t.Fatalf("file %v with findings %v", file, findings)
+			t.Fatalf("file %v with diagnostics %v", file, findings)
 		}
 		if file != nil {
 			checkTree(t, text, offsets, file.Root)

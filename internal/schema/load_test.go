@@ -88,7 +88,7 @@ var embedded = fstest.MapFS{
 	"kafka/B.json":    {Data: []byte(aSchema)},
 	"kafka/A.json":    {Data: []byte(aSchema)},
 	"metadata/M.json": {Data: []byte(aSchema)},
-	"README.md":       {Data: []byte("not a folder")},
+	"README.md":       {Data: []byte("not a directory")},
 }
 
 func paths(files []*File) []string {
@@ -122,16 +122,16 @@ func TestLoad(t *testing.T) {
 		sources []string
 		want    []string
 	}{
-		{"folder, sorted by name, without subfolders", []string{"s"}, []string{"s/A.json", "s/B.json"}},
-		{"folder with slash", []string{"s/"}, []string{"s/A.json", "s/B.json"}},
+		{"directory, sorted by name, without subdirectories", []string{"s"}, []string{"s/A.json", "s/B.json"}},
+		{"directory with slash", []string{"s/"}, []string{"s/A.json", "s/B.json"}},
 		{"working directory", []string{"./s/old/../../one"}, []string{"one/README.json"}},
 		{"file in the working directory", []string{"D.json"}, []string{"D.json"}},
 		{"file", []string{"s/old/C.json"}, []string{"s/old/C.json"}},
 		{"order of sources", []string{"s/old", "s/A.json"}, []string{"s/old/C.json", "s/A.json"}},
 		{"the same file twice", []string{"s/A.json", "./s", "s/../s/B.json"}, []string{"s/A.json", "s/B.json"}},
-		{"archive with one folder", []string{"one.jar"}, []string{"one.jar!common/message/A.json", "one.jar!common/message/B.json"}},
-		{"folder of an archive", []string{"Two.ZIP!b"}, []string{"Two.ZIP!b/B.json"}},
-		{"folder of an archive with slash", []string{"Two.ZIP!/a/"}, []string{"Two.ZIP!a/A.json"}},
+		{"archive with one directory", []string{"one.jar"}, []string{"one.jar!common/message/A.json", "one.jar!common/message/B.json"}},
+		{"directory of an archive", []string{"Two.ZIP!b"}, []string{"Two.ZIP!b/B.json"}},
+		{"directory of an archive with slash", []string{"Two.ZIP!/a/"}, []string{"Two.ZIP!a/A.json"}},
 		{"file of an archive", []string{"Two.ZIP!a/sub/C.json"}, []string{"Two.ZIP!a/sub/C.json"}},
 		{"archive twice", []string{"one.jar!common/message", "one.jar"}, []string{"one.jar!common/message/A.json", "one.jar!common/message/B.json"}},
 		{"embedded", []string{"embedded:kafka"}, []string{"embedded:kafka/A.json", "embedded:kafka/B.json"}},
@@ -142,7 +142,7 @@ func TestLoad(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			files, findings, err := Load(test.sources, embedded)
 			if err != nil || len(findings) > 0 {
-				t.Fatalf("findings %v, error %v", findings, err)
+				t.Fatalf("diagnostics %v, error %v", findings, err)
 			}
 			if diff := cmp.Diff(test.want, paths(files)); diff != "" {
 				t.Errorf("files differ (-want +got):\n%s", diff)
@@ -153,7 +153,7 @@ func TestLoad(t *testing.T) {
 	t.Run("syntax error in an archive", func(t *testing.T) {
 		files, findings, err := Load([]string{"faulty.zip", "s/A.json"}, nil)
 		if err != nil || len(findings) != 1 || findings[0].Path != "faulty.zip!a/A.json" {
-			t.Errorf("findings %v, error %v", findings, err)
+			t.Errorf("diagnostics %v, error %v", findings, err)
 		}
 		if diff := cmp.Diff([]string{"s/A.json"}, paths(files)); diff != "" {
 			t.Errorf("files differ (-want +got):\n%s", diff)
@@ -216,11 +216,11 @@ func TestLoadErrors(t *testing.T) {
 	writeZip(t, "two.jar", entry{"a/A.json", aSchema}, entry{"a/b/B.json", aSchema}, entry{"a/c.json", aSchema})
 	writeZip(t, "large.zip", entry{"a/A.json", large})
 	writeZip(t, "twice.zip", entry{"a/A.json", aSchema}, entry{"a/A.json", aSchema})
-	var folders []entry
+	var dirs []entry
 	for _, c := range "abcdefghijklmnopqrstuv" {
-		folders = append(folders, entry{string(c) + "/A.json", aSchema})
+		dirs = append(dirs, entry{string(c) + "/A.json", aSchema})
 	}
-	writeZip(t, "many.zip", folders...)
+	writeZip(t, "many.zip", dirs...)
 	// A path with ".." in an archive must not give access to files outside.
 	writeZip(t, "hostile.zip", entry{"../../../etc/A.json", aSchema})
 
@@ -266,7 +266,7 @@ func TestLoadErrors(t *testing.T) {
 			t.Errorf("%s: got error  %v\nwant %s", test.source, err, test.want)
 		}
 		if files != nil || findings != nil {
-			t.Errorf("%s: got files %v and findings %v with the error", test.source, files, findings)
+			t.Errorf("%s: got files %v and diagnostics %v with the error", test.source, files, findings)
 		}
 	}
 

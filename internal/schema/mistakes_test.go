@@ -121,7 +121,7 @@ func TestParseSingleTypo(t *testing.T) {
 		typos++
 		_, findings := Parse(name, name, slices.Concat(text[:at], by, text[end:]))
 		if n := len(slices.DeleteFunc(findings, func(f Finding) bool { return f.Warning })); n > 1 {
-			t.Errorf("%s: %s at byte %d causes %d findings, want 1: %v", name, change, at, n, findings)
+			t.Errorf("%s: %s at byte %d causes %d diagnostics, want 1: %v", name, change, at, n, findings)
 		}
 	}
 	for _, name := range names {
@@ -145,9 +145,9 @@ func TestParseSingleTypo(t *testing.T) {
 }
 
 // Parse must stop after maxMistakes syntax errors.
-func TestParseManyMistakes(t *testing.T) {
+func TestParseManyErrors(t *testing.T) {
 	_, findings := Parse("X.json", "X.json", []byte(`{"a": [`+strings.Repeat(",", 1_000_000)+"]}"))
 	if len(findings) != maxMistakes {
-		t.Errorf("got %d findings, want %d", len(findings), maxMistakes)
+		t.Errorf("got %d diagnostics, want %d", len(findings), maxMistakes)
 	}
 }

@@ -24,7 +24,7 @@ func TestOverlay(t *testing.T) {
 	base := loadAll(t, "base")
 	got, err := base.Overlay(loadAll(t, "mine"))
 	if err != nil || len(got.Findings) > 0 {
-		t.Fatalf("error %v, findings %v", err, got.Findings)
+		t.Fatalf("error %v, diagnostics %v", err, got.Findings)
 	}
 	var from []string
 	for _, file := range got.Files {
@@ -38,7 +38,7 @@ func TestOverlay(t *testing.T) {
 	// that are not replaced must stay.
 	got, err = base.Overlay(loadAll(t, "wrong"))
 	if err != nil || len(got.Findings) != 2 || got.Findings[0].Path != "base/Broken.json" || got.Findings[1].Path != "wrong/A.json" || len(got.Files) != 1 {
-		t.Errorf("overlay with a syntax error: error %v, files %v, findings %v", err, paths(got.Files), got.Findings)
+		t.Errorf("overlay with a syntax error: error %v, files %v, diagnostics %v", err, paths(got.Files), got.Findings)
 	}
 	if _, err := base.Overlay(loadAll(t, "new/wrong")); err == nil || !strings.Contains(err.Error(), "D.json does not match any schema file") {
 		t.Errorf("new file with a syntax error: got error %v", err)
@@ -54,7 +54,7 @@ func TestLoadSkipsHiddenFiles(t *testing.T) {
 	})
 	loaded := loadAll(t, ".")
 	if len(loaded.Files) != 1 || len(loaded.Findings) > 0 {
-		t.Errorf("got %d files, findings %v", len(loaded.Files), loaded.Findings)
+		t.Errorf("got %d files, diagnostics %v", len(loaded.Files), loaded.Findings)
 	}
 	if len(loaded.Skipped) != 2 || !strings.HasSuffix(loaded.Skipped[0], ".#A.json") || !strings.HasSuffix(loaded.Skipped[1], "._A.json") {
 		t.Errorf("skipped %q", loaded.Skipped)

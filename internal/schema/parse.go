@@ -36,7 +36,7 @@ const maxDepth = 200
 //   - Extra closing brackets at the end are a warning.
 //
 // Parse accepts UTF-8, UTF-16 with a byte order mark, and all three kinds of
-// line ends. The File does not share memory with text.
+// line ends. The File does not alias text.
 func Parse(path, name string, text []byte) (*File, []Finding) {
 	text, err := charset.UTF8(text)
 	if err != nil {

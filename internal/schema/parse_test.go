@@ -41,7 +41,7 @@ func mustParse(t *testing.T, text string) *File {
 	t.Helper()
 	file, findings := Parse("dir/X.json", "X.json", []byte(text))
 	if len(findings) > 0 {
-		t.Fatalf("unexpected findings: %v", findings)
+		t.Fatalf("unexpected diagnostics: %v", findings)
 	}
 	return file
 }
@@ -183,7 +183,7 @@ func TestParseSyntaxErrors(t *testing.T) {
 		{"letter in an escape", `{"a": "\u12g4"}`, `1:8: \u needs four hex digits`},
 		{"other half without backslash", `{"a": "\ud83dxude00"}`, `1:8: \ud83d is half of a surrogate pair: the other half is missing`},
 		{"other half with another escape", `{"a": "\ud83d\xde00"}`, `1:8: \ud83d is half of a surrogate pair: the other half is missing`},
-		{"other half cut off", `{"a": "\ud83d\ude0"}`, `1:8: \ud83d is half of a surrogate pair: the other half is missing`},
+		{"other half truncated", `{"a": "\ud83d\ude0"}`, `1:8: \ud83d is half of a surrogate pair: the other half is missing`},
 		{"second byte of a character", "{\"a\": \"\x80\"}", `1:8: found byte 0x80, which is not UTF-8`},
 		{"backquotes", "{\"a\": `b`}", "1:7: want a value, found '`'"},
 		{"replacement character", "{\"a\": \ufffd}", "1:7: want a value, found '\ufffd'"},
@@ -220,14 +220,14 @@ func TestParseSyntaxErrors(t *testing.T) {
 				t.Error("got a file, want none for a syntax error")
 			}
 			if len(findings) != 1 {
-				t.Fatalf("got %d findings, want one: %v", len(findings), findings)
+				t.Fatalf("got %d diagnostics, want one: %v", len(findings), findings)
 			}
 			f := findings[0]
 			if got := f.Pos.String() + ": " + f.Message; got != test.want {
 				t.Errorf("got  %s\nwant %s", got, test.want)
 			}
 			if f.Rule != RuleSyntax || f.Warning || f.Path != "X.json" {
-				t.Errorf("finding is %+v", f)
+				t.Errorf("diagnostic is %+v", f)
 			}
 		})
 	}
@@ -249,7 +249,7 @@ func TestParseDepth(t *testing.T) {
 	}
 	_, findings = Parse("X.json", "X.json", []byte(strings.Repeat(`{"a":`, 1_000_000)))
 	if len(findings) != 1 {
-		t.Errorf("got %d findings for a million nested objects, want one", len(findings))
+		t.Errorf("got %d diagnostics for a million nested objects, want one", len(findings))
 	}
 }
 
@@ -262,7 +262,7 @@ func TestParseRepeatedKeys(t *testing.T) {
 			Also:    &Place{"X.json", Pos{2, 3}, "first used"},
 		}}
 		if diff := cmp.Diff(want, findings); diff != "" {
-			t.Errorf("findings differ (-want +got):\n%s", diff)
+			t.Errorf("diagnostics differ (-want +got):\n%s", diff)
 		}
 		if file == nil || file.Root.Member("a").Value.Text != "1" {
 			t.Error("want a file with the first value")
@@ -279,7 +279,7 @@ func TestParseRepeatedKeys(t *testing.T) {
 			`X.json:1:28: warning: duplicate key "a" (first used at 1:2) [json-repeated-key]`,
 		}
 		if diff := cmp.Diff(want, got); diff != "" {
-			t.Errorf("findings differ (-want +got):\n%s", diff)
+			t.Errorf("diagnostics differ (-want +got):\n%s", diff)
 		}
 		if file == nil || len(file.Root.Members) != 1 {
 			t.Error("want a file with the first value")
@@ -302,14 +302,14 @@ func TestParseExtraBracket(t *testing.T) {
 		Message: "extra ']' after the end of the schema; remove it",
 	}}
 	if diff := cmp.Diff(want, findings); diff != "" {
-		t.Errorf("findings differ (-want +got):\n%s", diff)
+		t.Errorf("diagnostics differ (-want +got):\n%s", diff)
 	}
 	if file == nil || file.Root.Member("a") == nil {
 		t.Error("got no file, want one")
 	}
 	file, findings = Parse("X.json", "X.json", []byte("{} ] {}"))
 	if file != nil || len(findings) != 2 || findings[1].Message != "want the end of the file after the schema, found '{'" {
-		t.Errorf("a second object must be an error: got file %v, findings %v", file, findings)
+		t.Errorf("a second object must be an error: got file %v, diagnostics %v", file, findings)
 	}
 }
 

@@ -45,11 +45,11 @@ func TestLoadRevision(t *testing.T) {
 		{[]string{"v1:s"}, []string{"v1:s/A.json", "v1:s/B.json"}},
 		{[]string{"HEAD:s/"}, []string{"HEAD:s/A.json", "HEAD:s/B.json"}},
 		{[]string{"v1:s/B.json", "v1:s/B.json"}, []string{"v1:s/B.json"}},
-		{[]string{"x:s"}, []string{"x:s/C.json"}}, // an existing folder takes precedence
+		{[]string{"x:s"}, []string{"x:s/C.json"}}, // an existing directory takes precedence
 	} {
 		files, findings, err := Load(test.sources, nil)
 		if err != nil || len(findings) > 0 {
-			t.Errorf("%v: findings %v, error %v", test.sources, findings, err)
+			t.Errorf("%v: diagnostics %v, error %v", test.sources, findings, err)
 		}
 		if diff := cmp.Diff(test.want, paths(files)); diff != "" {
 			t.Errorf("%v: files differ (-want +got):\n%s", test.sources, diff)
@@ -62,9 +62,9 @@ func TestLoadRevision(t *testing.T) {
 	}
 }
 
-// Load must work in any subfolder of the repository, even if the revision does
+// Load must work in any subdirectory of the repository, even if the revision does
 // not have that directory.
-func TestLoadRevisionFromSubfolder(t *testing.T) {
+func TestLoadRevisionFromSubdirectory(t *testing.T) {
 	repository(t, map[string]string{"s/A.json": aSchema, "s/s/B.json": aSchema})
 	if err := os.Mkdir("new", 0o755); err != nil {
 		t.Fatal(err)
@@ -141,7 +141,7 @@ func TestLoadExplodingRevision(t *testing.T) {
 }
 
 // Load must return the error of git if an object is corrupt.
-func TestLoadDamagedRevision(t *testing.T) {
+func TestLoadCorruptRevision(t *testing.T) {
 	repository(t, map[string]string{"s/A.json": aSchema})
 	id, err := git("rev-parse", "v1:s/A.json")
 	if err != nil {

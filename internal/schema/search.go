@@ -36,7 +36,7 @@ func isClientJar(name string) bool {
 
 var companionJar = regexp.MustCompile(`-(tests?|test-fixtures|sources|javadoc)\.jar$`)
 
-// A survey lists the places in a directory tree or archive that hold schemas.
+// A survey lists the locations in a directory tree or archive that hold schemas.
 type survey struct {
 	clients  []string // Kafka's client schemas: source directories and jars
 	dirs     []string // directories with any schemas; not collected in a Kafka source tree

@@ -49,9 +49,9 @@ func TestApplyAtOnce(t *testing.T) {
 	}
 }
 
-// TestApplyEnded: if the context ends before files are replaced, Apply must not
+// TestApplyCanceled: if the context is canceled before files are replaced, Apply must not
 // change anything and must return the cause.
-func TestApplyEnded(t *testing.T) {
+func TestApplyCanceled(t *testing.T) {
 	before := map[string]string{"f000.go": generated("// old"), "stale.go": generated("")}
 	dir := writeTree(t, before)
 	ctx, cancel := context.WithCancelCause(t.Context())

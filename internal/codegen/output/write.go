@@ -11,7 +11,7 @@ import (
 )
 
 // stagingName matches the names of staging directories. Files are written to a
-// staging directory and then moved to their final place. The go command ignores
+// staging directory and then moved into place. The go command ignores
 // these directories, because their names start with a dot.
 var stagingName = regexp.MustCompile(`^\.kgen-[0-9]+\.tmp$`)
 

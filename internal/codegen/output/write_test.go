@@ -77,7 +77,7 @@ func stat(t *testing.T, dir, name string) os.FileInfo {
 	return info
 }
 
-func TestWriteCreatesFolders(t *testing.T) {
+func TestWriteCreatesDirectories(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "a", "b")
 	files := []File{{"a.go", []byte(generated(""))}}
 	if err := compare(t, dir, files...).write(t.Context()); err != nil {

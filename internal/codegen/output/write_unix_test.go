@@ -68,9 +68,9 @@ func TestNoMoreFiles(t *testing.T) {
 	}
 }
 
-// TestLongFolder: the functions must return an error if the path of the directory
+// TestLongDirectory: the functions must return an error if the path of the directory
 // is so long that no file in it can have a valid path.
-func TestLongFolder(t *testing.T) {
+func TestLongDirectory(t *testing.T) {
 	plan := compare(t, t.TempDir(), contents(1, "new")...)
 	dir := t.TempDir()
 	for _, name := range []string{strings.Repeat("d", 200), "d"} {

@@ -24,7 +24,7 @@ const (
 )
 
 // A Resolver decides whether invocations start the running kgen. It caches the go
-// command's answers. The zero value is ready to use.
+// command's output. The zero value is ready to use.
 type Resolver struct {
 	modules map[string]*module
 }

@@ -147,10 +147,10 @@ func TestSet(t *testing.T) {
 			[]string{"HeartbeatRequest 0-4", "HeartbeatResponse 0-4", "RequestHeader 1-2", "ResponseHeader 0-1"}},
 		"message and data": {Selection{Names: []string{"HeartbeatRequest", "EndTxnMarker"}},
 			[]string{"EndTxnMarker 0", "HeartbeatRequest 0-4", "RequestHeader 1-2", "ResponseHeader 0-1"}},
-		// version of ApiVersions answer in version 0.
+		// version of ApiVersions respond in version 0.
 		// Kafka 2.8 has Fetch up to version 12. For ApiVersions, all versions
 		// must be kept.
-		// version of ApiVersions answer in version 0.
+		// version of ApiVersions respond in version 0.
 		"since": {Selection{Names: []string{"Fetch", "ApiVersions"}, Since: "2.8"},
 			[]string{"ApiVersionsRequest 0-5", "ApiVersionsResponse 0-5", "FetchRequest 12-18", "FetchResponse 12-18", "RequestHeader 1-2", "ResponseHeader 0-1"}},
 		// ConsumerGroupHeartbeat exists since Kafka 3.7, in version 0.

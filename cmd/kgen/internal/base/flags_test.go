@@ -8,7 +8,7 @@ import (
 
 // On Windows, a backslash before a comma can end the name of a directory.
 func TestSplitAfterDirs(t *testing.T) {
-	folders := []string{"schemas", "more", "with,comma", "with"}
+	dirs := []string{"schemas", "more", "with,comma", "with"}
 	for text, want := range map[string]string{
 		`schemas\,more`:             "schemas|more",
 		`schemas\,more\,with`:       "schemas|more|with",
@@ -17,7 +17,7 @@ func TestSplitAfterDirs(t *testing.T) {
 		`a\,b`:                      "a,b",
 		`more,a\,b`:                 "more|a,b",
 	} {
-		got := splitAfterDirs(strings.ReplaceAll(text, `\,`, comma), func(path string) bool { return slices.Contains(folders, path) })
+		got := splitAfterDirs(strings.ReplaceAll(text, `\,`, comma), func(path string) bool { return slices.Contains(dirs, path) })
 		if got = strings.NewReplacer(",", "|", comma, ",").Replace(got); got != want {
 			t.Errorf("%s: got %s, want %s", text, got, want)
 		}
