@@ -68,7 +68,7 @@ func (p *Proxy) advertise(a *api) bool {
 		return p.Prefix == ""
 	}
 	a.MaxVersion = min(a.MaxVersion, ours.Highest)
-	// Unless Produce v0 is advertised, librdkafka turns off gzip, snappy and LZ4.
+	// Unless Produce v0 is advertised, librdkafka before 2.11.1 turns off gzip, snappy and LZ4.
 	if p.Prefix != "" && a.ApiKey != kafka.KeyProduce {
 		a.MinVersion = max(a.MinVersion, ours.Lowest)
 	}
