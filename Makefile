@@ -1,4 +1,4 @@
-# Every target is a thin wrapper: each line works as well when typed by hand.
+# Every target is a thin wrapper: its commands also work when run by hand.
 SHELL = bash
 .SHELLFLAGS = -o pipefail -ec
 GO ?= go
@@ -11,12 +11,12 @@ build test testall test32 race oldest newest windows lint: export GOGC ?= 400
 
 .DEFAULT_GOAL := build
 
-build: ## build bin/kgen and show what it does; needs only Go
+build: ## build bin/kgen and run a short demo; needs only Go
 	@echo "Building bin/kgen. The first time takes about a minute."
 	@$(GO) build -o bin/kgen ./cmd/kgen
 	@examples/tour.sh
 
-generate: ## generate gen/ anew from schemas/
+generate: ## regenerate gen/ from schemas/
 	$(GO) generate ./...
 
 # make test skips go vet, the docs, the examples and the tests of the test tools.
@@ -52,9 +52,9 @@ newest: ## run the quick tests with the newest version of every dependency
 windows: ## run the quick tests as Windows programs, if Wine can be installed
 	.ci/windows $(PACKAGES)
 
-check: lint testall race test32 ## lint, testall, race and test32
+check: lint testall race test32 ## run lint, testall, race and test32
 
-lint: ## formatting, vet, staticcheck, tidy modules, generated code up to date, API compatibility
+lint: ## run gofmt, vet and staticcheck; check go.mod, generated code and API compatibility
 	@unformatted=$$(gofmt -l .); echo "gofmt -l . $$unformatted"; test -z "$$unformatted"
 	$(GO) vet ./...
 	$(STATICCHECK) ./...
@@ -64,45 +64,45 @@ lint: ## formatting, vet, staticcheck, tidy modules, generated code up to date, 
 	for module in $(OTHER_MODULES); do (cd $$module; $(GO) vet ./...; $(STATICCHECK) ./...; $(GO) mod tidy -diff); done
 	$(GO) test -count=1 -v ./internal/testing/compat -run APIDiff -apidiff $(APIDIFF)
 
-vectors: ## say how many of Kafka's vectors are identical, and how many checks each case makes
+vectors: ## report how many of Kafka's test vectors match, and the number of checks per case
 	$(GO) test -count=1 -v -run '^Test(Vectors|HistoryVectors|Cases|Constructs)$$' ./internal/testing/vectors ./internal/testing/cases | grep -v '^ *===\|^ *---'
 
 vectortable: ## write Kafka's vectors to bin/ as a table for other languages; see examples/vectors
 	$(GO) run ./internal/testing/vectors/table bin
 
-interop: ## tests against other Go clients
+interop: ## test against other Go clients
 	cd interop && $(GO) test -timeout 40m -json ./... | (cd .. && $(RESULTS))
 
-conformance: ## tests against Kafka's own Java classes; needs Java and Maven
+conformance: ## test against Kafka's own Java classes; needs Java and Maven
 	cd conformance && $(GO) test -timeout 60m -v ./... 2>&1 | grep -v "^=== "
 
-seeds: ## run the tests of random schemas and values with each of SEEDS, such as "1 2 3"; other results come from the cache
+seeds: ## rerun the randomized tests with each of SEEDS, such as "1 2 3"
 	for seed in $(SEEDS); do \
 		export KGEN_SEED=$$seed; \
 		$(GO) test -run Random ./cmd/kgen ./internal/testing/samples; \
 		(cd conformance && $(GO) test -timeout 60m ./...); \
 	done
 
-follow: ## say what differs from the Kafka release KAFKA (4.3.1, 4.3 or newest), and what to write; check the table of releases
+follow: ## list the updates needed for release KAFKA (4.3.1, 4.3 or newest), and check the release table
 	cd conformance && $(GO) run ./follow -kafka $(KAFKA)
 	cd conformance && $(GO) test ./versiontable
 
-releases: ## make the table of releases that kgen -since and kapi go by; needs Maven
+releases: ## regenerate the release table that kgen -since and kapi use; needs Maven
 	cd conformance && $(GO) run ./versiontable -out ../internal/kafkadata/releases/releases.txt
 
-releasetable: ## generate, vet, show, document and compare the schemas of every release since 2.3; takes minutes
+releasetable: ## run kgen on the schemas of every Kafka release since 2.3 and vet the output; takes minutes
 	cd conformance && KGEN_ALL=1 $(GO) test ./releases -run Table -timeout 30m
 
-sizes: ## what packages of different extent cost; the table in docs/generating.md
+sizes: ## measure code size and compile time for the table in docs/generating.md
 	docs/sizes.sh
 
-bench: ## benchmarks against other Go codecs; writes interop/bench/RESULTS.md
+bench: ## benchmark against other Go codecs; writes interop/bench/RESULTS.md
 	cd interop && $(GO) run ./bench/cmd/bench
 
 fuzz: ## fuzz each target for FUZZTIME (default 10s)
 	.ci/fuzz
 
-mutants: ## change the code of PKG in small ways, tell what no test notices; FLAGS such as "-sample 150"
+mutants: ## run mutation tests on PKG, with optional FLAGS such as "-sample 150"
 	$(GO) -C internal/testing/mutants build -o "$(CURDIR)/bin/" .
 	bin/mutants $(FLAGS) $(PKG)
 

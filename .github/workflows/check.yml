@@ -1,4 +1,4 @@
-# What .ci/run does, and the tests on other systems.
+# Runs .ci/run on Linux, and the tests on every supported platform.
 name: check
 
 on:

@@ -1,6 +1,5 @@
-# A tag such as v0.3.0 makes a release with that version's notes from
-# CHANGELOG.md and the figures of the benchmarks. go install and go get need the
-# tag alone.
+# Pushing a tag such as v0.3.0 publishes a release with its notes from CHANGELOG.md and
+# the benchmark results. go install and go get need only the tag.
 name: release
 
 on:
@@ -18,12 +17,12 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version: stable
-      - name: Notes of the version
+      - name: Extract the release notes
         run: |
           awk -v version="${GITHUB_REF_NAME#v}" '
             /^## / { inside = ($2 == version) ; next }
             inside' CHANGELOG.md >notes.md
-          grep -q . notes.md || { echo "CHANGELOG.md says nothing of $GITHUB_REF_NAME"; exit 1; }
+          grep -q . notes.md || { echo "CHANGELOG.md has no section for $GITHUB_REF_NAME"; exit 1; }
       - run: go test -timeout 30m ./...
       - run: make bench
       - run: gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file notes.md interop/bench/RESULTS.md

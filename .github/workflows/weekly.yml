@@ -26,9 +26,9 @@ jobs:
         run: make follow KAFKA=newest
       - uses: actions/upload-artifact@v5
         with:
-          name: what-to-write
+          name: schema-updates
           path: conformance/work/follow-*.md
-      - name: Fail if there is something to write
+      - name: Fail if the schemas need updating
         run: cat conformance/work/follow-*.md && grep -q '^Nothing' conformance/work/follow-*.md
 
   releases:
@@ -42,7 +42,7 @@ jobs:
         with:
           distribution: temurin
           java-version: "21"
-      - name: Vet the Go of every release
+      - name: Vet the generated code for every Kafka release
         run: make releasetable
 
   fuzz:
