@@ -30,7 +30,7 @@ const (
 	UnknownTopicOrPartition Code = 3
 
 	// InvalidFetchSize is INVALID_FETCH_SIZE. The size limit in a fetch request is
-	// invalid, for example negative. Correct the settings of the client.
+	// invalid, for example negative. Correct the client's configuration.
 	InvalidFetchSize Code = 4
 
 	// LeaderNotAvailable is LEADER_NOT_AVAILABLE, retriable. The partition has no
@@ -44,9 +44,9 @@ const (
 	NotLeaderOrFollower Code = 6
 
 	// RequestTimedOut is REQUEST_TIMED_OUT, retriable. The broker could not
-	// complete the operation in time, for example because too few replicas have
-	// confirmed a write. Retry, but note that the operation may have succeeded
-	// nevertheless.
+	// complete the operation in time, for example because too few replicas
+	// acknowledged a write. Retry, but note that the operation may still have
+	// succeeded.
 	RequestTimedOut Code = 7
 
 	// BrokerNotAvailable is BROKER_NOT_AVAILABLE. The node cannot serve the
@@ -77,7 +77,7 @@ const (
 
 	// NetworkException is NETWORK_EXCEPTION, retriable. The connection failed
 	// before the response arrived. Client libraries report this code, brokers do
-	// not send it. Reconnect and retry, but note that the first one may have
+	// not send it. Reconnect and retry, but note that the request may have
 	// succeeded.
 	NetworkException Code = 13
 
@@ -119,18 +119,18 @@ const (
 	NotEnoughReplicasAfterAppend Code = 20
 
 	// InvalidRequiredAcks is INVALID_REQUIRED_ACKS. The acks in a Produce request
-	// are not 0, 1 or -1. Correct the configuration of the producer.
+	// are not 0, 1 or -1. Correct the producer's configuration.
 	InvalidRequiredAcks Code = 21
 
 	// IllegalGeneration is ILLEGAL_GENERATION. The generation or member epoch in
-	// the request is not the current one of the group. The member must join the
-	// group again. An offset commit with this code was not stored.
+	// the request is not the current one of the group. The member must rejoin the
+	// group. An offset commit with this code was not stored.
 	IllegalGeneration Code = 22
 
 	// InconsistentGroupProtocol is INCONSISTENT_GROUP_PROTOCOL. The group has no
-	// protocol that all its members support, or the member has another protocol
-	// type than the group, or no protocols at all. Configure all members in the
-	// same way.
+	// protocol that all its members support, or the member has a different
+	// protocol type from the group's, or no protocols at all. Configure all
+	// members in the same way.
 	InconsistentGroupProtocol Code = 23
 
 	// InvalidGroupId is INVALID_GROUP_ID. The group ID is empty or not allowed for
@@ -138,8 +138,8 @@ const (
 	InvalidGroupId Code = 24
 
 	// UnknownMemberId is UNKNOWN_MEMBER_ID. The group has no member with this ID,
-	// usually because the member has missed its heartbeats and was removed. Join
-	// the group again as a new member.
+	// usually because the member has missed its heartbeats and was removed. Rejoin
+	// as a new member.
 	UnknownMemberId Code = 25
 
 	// InvalidSessionTimeout is INVALID_SESSION_TIMEOUT. The session timeout of the
@@ -207,9 +207,9 @@ const (
 	// Decrease it or add brokers.
 	InvalidReplicationFactor Code = 38
 
-	// InvalidReplicaAssignment is INVALID_REPLICA_ASSIGNMENT. The manual
-	// assignment of replicas is invalid, for example because a broker is unknown
-	// or used twice. Correct the assignment.
+	// InvalidReplicaAssignment is INVALID_REPLICA_ASSIGNMENT. The manual replica
+	// assignment is invalid, for example because a broker is unknown or used
+	// twice. Correct the assignment.
 	InvalidReplicaAssignment Code = 39
 
 	// InvalidConfig is INVALID_CONFIG. A configuration entry has an unknown name
@@ -222,8 +222,8 @@ const (
 	NotController Code = 41
 
 	// InvalidRequest is INVALID_REQUEST. The request can be decoded, but its
-	// values are missing, invalid or contradictory. Correct the client. The log of
-	// the broker may contain the reason.
+	// values are missing, invalid or contradictory. Correct the client. The
+	// broker's log may contain the reason.
 	InvalidRequest Code = 42
 
 	// UnsupportedForMessageFormat is UNSUPPORTED_FOR_MESSAGE_FORMAT. The topic
@@ -360,8 +360,8 @@ const (
 	// ID.
 	GroupIdNotFound Code = 69
 
-	// FetchSessionIdNotFound is FETCH_SESSION_ID_NOT_FOUND, retriable. The broker
-	// has closed the fetch session, for example to make space for others. Send a
+	// FetchSessionIdNotFound is FETCH_SESSION_ID_NOT_FOUND, retriable. The fetch
+	// session no longer exists, for example because the broker evicted it. Send a
 	// full fetch request to open a new session.
 	FetchSessionIdNotFound Code = 70
 
@@ -373,7 +373,7 @@ const (
 
 	// ListenerNotFound is LISTENER_NOT_FOUND, retriable. The leader of the
 	// partition does not have the listener that the client uses. Retry later, or
-	// add the listener to the configuration of the broker.
+	// add the listener to the broker's configuration.
 	ListenerNotFound Code = 72
 
 	// TopicDeletionDisabled is TOPIC_DELETION_DISABLED. Topics cannot be deleted
@@ -522,7 +522,7 @@ const (
 
 	// InconsistentTopicId is INCONSISTENT_TOPIC_ID, retriable. The topic ID in the
 	// request does not match the one in the log of the partition, for example
-	// because the topic was deleted and created again. Refresh the metadata.
+	// because the topic was deleted and recreated. Refresh the metadata.
 	InconsistentTopicId Code = 103
 
 	// InconsistentClusterId is INCONSISTENT_CLUSTER_ID. The request was sent to
@@ -599,7 +599,7 @@ const (
 
 	// InvalidRegistration is INVALID_REGISTRATION. The controller rejected the
 	// registration of the broker, for example because its features or directories
-	// do not match the cluster. Correct the configuration of the broker.
+	// do not match the cluster. Correct the broker's configuration.
 	InvalidRegistration Code = 119
 
 	// TransactionAbortable is TRANSACTION_ABORTABLE. The current transaction has
@@ -641,13 +641,12 @@ const (
 	VoterNotFound Code = 127
 
 	// InvalidRegularExpression is INVALID_REGULAR_EXPRESSION. The regular
-	// expression of the subscription is invalid. Correct it. The broker uses the
-	// syntax of RE2, which differs from that of Java.
+	// expression of the subscription is invalid. Correct it. The broker uses RE2
+	// syntax, which differs from Java's.
 	InvalidRegularExpression Code = 128
 
-	// RebootstrapRequired is REBOOTSTRAP_REQUIRED. The metadata of the client is
-	// too old to be updated. Discard it and connect to the bootstrap servers
-	// again.
+	// RebootstrapRequired is REBOOTSTRAP_REQUIRED. The client's metadata is too
+	// stale to refresh. Discard it and connect to the bootstrap servers again.
 	RebootstrapRequired Code = 129
 
 	// StreamsInvalidTopology is STREAMS_INVALID_TOPOLOGY. The topology of the
@@ -701,16 +700,16 @@ var meanings = [...]string{
 	"A fetch request asks for an offset before the start or after the end of the log. Find a valid offset with ListOffsets and continue from there.",
 	"A record batch has a wrong checksum, or the broker cannot accept its content, for example because a record in a compacted topic has no key. Send or fetch it again. If this does not help, the data itself is invalid.",
 	"The broker does not have the topic or partition. It may not exist, may have been deleted, or may be so new that the broker does not know it yet. Refresh the metadata and retry for a limited time.",
-	"The size limit in a fetch request is invalid, for example negative. Correct the settings of the client.",
+	"The size limit in a fetch request is invalid, for example negative. Correct the client's configuration.",
 	"The partition has no leader at the moment, usually because an election is in progress or the topic is new. Back off, refresh the metadata and retry.",
 	"The broker is not the leader of the partition, and not a follower that can serve the request either. Refresh the metadata and send the request to the current leader.",
-	"The broker could not complete the operation in time, for example because too few replicas have confirmed a write. Retry, but note that the operation may have succeeded nevertheless.",
+	"The broker could not complete the operation in time, for example because too few replicas acknowledged a write. Retry, but note that the operation may still have succeeded.",
 	"The node cannot serve the request, for example because a KRaft controller is shutting down. Try another node. Clients rarely see this code today.",
 	"A replica is not available at the moment, for example in DescribeLogDirs, or because a broker in the metadata is down. Refresh the metadata. Reading and writing are not affected.",
 	"A record batch is larger than max.message.bytes of the topic or message.max.bytes of the broker. Split the batch or increase the limit. Retrying does not help.",
 	"A request between nodes of the cluster contains the epoch of a former controller. The sender must find the current controller. Clients do not see this code.",
 	"The metadata of an offset commit is longer than offset.metadata.max.bytes. Shorten it and commit again.",
-	"The connection failed before the response arrived. Client libraries report this code, brokers do not send it. Reconnect and retry, but note that the first one may have succeeded.",
+	"The connection failed before the response arrived. Client libraries report this code, brokers do not send it. Reconnect and retry, but note that the request may have succeeded.",
 	"The coordinator is still loading its state after it has taken over the group or transactional ID. Back off and retry on the same broker.",
 	"There is no coordinator for the group or transactional ID at the moment, for example because its internal topic is being created. Back off and look up the coordinator again.",
 	"The broker is not the coordinator of the group or transactional ID. Find the coordinator with FindCoordinator and send the request there.",
@@ -718,11 +717,11 @@ var meanings = [...]string{
 	"A record batch is larger than segment.bytes of the topic. Send smaller batches.",
 	"A write with acks=all was rejected because there are fewer in-sync replicas than min.insync.replicas. Nothing was stored. Retry until enough replicas are available.",
 	"A write with acks=all was stored by the leader, but there were fewer in-sync replicas than min.insync.replicas afterwards. You can retry, but without an idempotent producer this may store the records twice.",
-	"The acks in a Produce request are not 0, 1 or -1. Correct the configuration of the producer.",
-	"The generation or member epoch in the request is not the current one of the group. The member must join the group again. An offset commit with this code was not stored.",
-	"The group has no protocol that all its members support, or the member has another protocol type than the group, or no protocols at all. Configure all members in the same way.",
+	"The acks in a Produce request are not 0, 1 or -1. Correct the producer's configuration.",
+	"The generation or member epoch in the request is not the current one of the group. The member must rejoin the group. An offset commit with this code was not stored.",
+	"The group has no protocol that all its members support, or the member has a different protocol type from the group's, or no protocols at all. Configure all members in the same way.",
 	"The group ID is empty or not allowed for this operation. Set a valid group.id.",
-	"The group has no member with this ID, usually because the member has missed its heartbeats and was removed. Join the group again as a new member.",
+	"The group has no member with this ID, usually because the member has missed its heartbeats and was removed. Rejoin as a new member.",
 	"The session timeout of the member is outside the limits of the broker. Choose a value from group.min.session.timeout.ms to group.max.session.timeout.ms.",
 	"The group is rebalancing, so the member will lose its current assignment. Finish the current work and send JoinGroup again.",
 	"The offset commit is too large for a record in the offsets topic. Commit fewer partitions at a time, or less metadata.",
@@ -736,10 +735,10 @@ var meanings = [...]string{
 	"CreateTopics was called for a topic that already exists. Use the existing topic or choose another name.",
 	"The number of partitions is not positive, or not larger than the current number when partitions are added. Use a valid number.",
 	"The replication factor is not positive, or larger than the number of available brokers. Decrease it or add brokers.",
-	"The manual assignment of replicas is invalid, for example because a broker is unknown or used twice. Correct the assignment.",
+	"The manual replica assignment is invalid, for example because a broker is unknown or used twice. Correct the assignment.",
 	"A configuration entry has an unknown name or an invalid value. Correct the entry.",
 	"Only the active controller can execute the request, and this node is not the active controller. Find the controller and send the request there.",
-	"The request can be decoded, but its values are missing, invalid or contradictory. Correct the client. The log of the broker may contain the reason.",
+	"The request can be decoded, but its values are missing, invalid or contradictory. Correct the client. The broker's log may contain the reason.",
 	"The topic uses an old record format that does not support the request, such as a search by timestamp. This only happens with formats before v2.",
 	"A policy of the broker forbids the operation, for example for the creation of topics. The error message explains the reason.",
 	"An earlier batch of the idempotent producer is missing, because there is a gap between the sequence numbers. The producer cannot just continue: it needs a new epoch or must report lost records.",
@@ -767,9 +766,9 @@ var meanings = [...]string{
 	"The principal for the delegation token does not have the type User. Use a principal of this type.",
 	"The group still has members, so it cannot be deleted or changed. Stop the members and retry.",
 	"The coordinator has no group with this ID, or the group has a type that the API does not support. Check the ID.",
-	"The broker has closed the fetch session, for example to make space for others. Send a full fetch request to open a new session.",
+	"The fetch session no longer exists, for example because the broker evicted it. Send a full fetch request to open a new session.",
 	"The epoch of the fetch session is not the one that the broker expects, for example because a response was lost. Send a full fetch request to open a new session.",
-	"The leader of the partition does not have the listener that the client uses. Retry later, or add the listener to the configuration of the broker.",
+	"The leader of the partition does not have the listener that the client uses. Retry later, or add the listener to the broker's configuration.",
 	"Topics cannot be deleted because delete.topic.enable is false. Change this setting first.",
 	"The leader epoch in the request is older than that of the broker, so the client's metadata is stale. Refresh the metadata and retry with the current epoch.",
 	"The leader epoch in the request is newer than that of the broker. Wait until the broker is up to date, and retry.",
@@ -800,7 +799,7 @@ var meanings = [...]string{
 	"The broker does not know the topic ID, because the topic was deleted or is new. Refresh the metadata and retry for a limited time.",
 	"The node ID of the broker is already in use by another live broker. Use a different node.id for each broker. After a crash, wait until the old session ends.",
 	"The request contains a broker that is not registered. Check the node ID. If the sender is this broker, it must register again.",
-	"The topic ID in the request does not match the one in the log of the partition, for example because the topic was deleted and created again. Refresh the metadata.",
+	"The topic ID in the request does not match the one in the log of the partition, for example because the topic was deleted and recreated. Refresh the metadata.",
 	"The request was sent to the wrong cluster. Check the addresses, and the cluster ID in the storage of the node.",
 	"The coordinator does not know the transactional ID. It was never used or has expired.",
 	"A fetch session cannot use both names and IDs for its topics. Send a full fetch request to open a new session.",
@@ -816,7 +815,7 @@ var meanings = [...]string{
 	"The node does not know a controller with this ID. Look up the controllers again.",
 	"The client has sent metrics for an old subscription. Get the current one with GetTelemetrySubscriptions.",
 	"The client has sent more metrics than telemetry.max.bytes allows. Send less at a time, or discard the data.",
-	"The controller rejected the registration of the broker, for example because its features or directories do not match the cluster. Correct the configuration of the broker.",
+	"The controller rejected the registration of the broker, for example because its features or directories do not match the cluster. Correct the broker's configuration.",
 	"The current transaction has failed, but the producer can continue. Abort the transaction and begin a new one.",
 	"A share consumer has acknowledged records that it does not hold. The lock has expired, or the records were already acknowledged. They may be delivered again.",
 	"The broker has closed the share session. Start a new one with epoch 0. Records may be delivered again.",
@@ -825,8 +824,8 @@ var meanings = [...]string{
 	"The voter ID and directory ID in a KRaft request do not match the receiver, for example because a disk was replaced. Look up the current voters.",
 	"The new controller is already a voter. Check the ID if you wanted to add another one.",
 	"The controller that should be removed or updated is not a voter. Check its ID and directory ID.",
-	"The regular expression of the subscription is invalid. Correct it. The broker uses the syntax of RE2, which differs from that of Java.",
-	"The metadata of the client is too old to be updated. Discard it and connect to the bootstrap servers again.",
+	"The regular expression of the subscription is invalid. Correct it. The broker uses RE2 syntax, which differs from Java's.",
+	"The client's metadata is too stale to refresh. Discard it and connect to the bootstrap servers again.",
 	"The topology of the Streams member is invalid. Correct the application.",
 	"The topology epoch of the Streams member does not match that of the group. Use the same version of the application for all members.",
 	"The Streams member uses an older topology than the group. Upgrade this instance of the application.",

@@ -26,8 +26,9 @@ func (s *Selection[T]) Replace(dst []byte, f Frame, change func(*T)) (front, res
 	})
 }
 
-// Filter is like [Selection.Replace], but if keep returns false, it removes the array
-// element with the value. This is an error if the value is not in an array.
+// Filter is like [Selection.Replace], but removes the enclosing array element of each
+// value for which keep returns false. Removing a value that is not in an array is an
+// error.
 func (s *Selection[T]) Filter(dst []byte, f Frame, keep func(*T) bool) (front, rest []byte, err error) {
 	p, err := s.program(f.Message, f.Version)
 	if err != nil {

@@ -69,7 +69,8 @@ func structColumns(columns []column, t reflect.Type, offset uintptr) ([]column, 
 			tag = f.Name
 		}
 		c := column{name: tag, goType: f.Type, offset: offset + f.Offset}
-		if c.name, c.isIndex = strings.CutPrefix(tag, "#"); c.isIndex && f.Type.Kind() != reflect.Int {
+		c.name, c.isIndex = strings.CutPrefix(tag, "#")
+		if c.isIndex && f.Type.Kind() != reflect.Int {
 			return nil, fmt.Errorf("field %s of %s gets an index, so it must have type int", f.Name, t)
 		}
 		columns = append(columns, c)
@@ -132,11 +133,13 @@ func formOf(t reflect.Type, kind kreflect.Kind) (form, error) {
 		}
 	default:
 		size, isSigned := 0, t.Kind() >= reflect.Int && t.Kind() <= reflect.Int64
-		if isSigned || t.Kind() >= reflect.Uint && t.Kind() <= reflect.Uint64 {
+		if isSigned || (t.Kind() >= reflect.Uint && t.Kind() <= reflect.Uint64) {
 			size = int(t.Size())
 		}
 		isUnsignedField := kind == kreflect.Uint16 || kind == kreflect.Uint32
-		if size > widths[kind] && (isSigned || isUnsignedField) || size == widths[kind] && isSigned != isUnsignedField {
+		widens := size > widths[kind] && (isSigned || isUnsignedField)
+		isExact := size == widths[kind] && isSigned != isUnsignedField
+		if widens || isExact {
 			return map[int]form{1: integer1, 2: integer2, 4: integer4, 8: integer8}[size], nil
 		}
 	}

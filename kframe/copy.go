@@ -78,7 +78,7 @@ func (s *Selection[T]) copyWhole(w io.Writer, r io.Reader, m kwire.Message, vers
 	return kwire.WriteFrame(w, front, rest)
 }
 
-// A copier writes the parts of a frame that cannot change any more.
+// A copier writes the parts of a frame that can no longer change.
 type copier struct {
 	*cursor
 	w    io.Writer

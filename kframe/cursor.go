@@ -118,7 +118,8 @@ func (c *cursor) next() event {
 				i, l = at, &c.levels[c.depth]
 			default:
 				if !l.of.hasRows {
-					if i, l.left = c.shape.skipAll(l.steps, b, i, l.left); l.left == 0 {
+					i, l.left = c.shape.skipAll(l.steps, b, i, l.left)
+					if l.left == 0 {
 						continue
 					}
 				}
@@ -161,14 +162,16 @@ func (c *cursor) next() event {
 			continue
 		case compact:
 			if uint(at) < uint(len(b)) && b[at] < 0x80 { // the usual case
-				if n, from = int(b[at])-1, at+1; n > 0 {
+				n, from = int(b[at])-1, at+1
+				if n > 0 {
 					n *= s.width
 				}
 				break
 			}
 			fallthrough
 		default:
-			if n, from = s.kind.length(b, at); from < 0 {
+			n, from = s.kind.length(b, at)
+			if from < 0 {
 				return c.noLength(from, i, at)
 			}
 			if n < -1 || (n > 0x7f && n > (farthest-from)/max(s.width, 1)) {

@@ -1,6 +1,6 @@
-// Package kframe reads and changes a few fields of encoded messages, without decoding
-// the rest. Use it for proxies that replace addresses, for gateways that route
-// requests by topic or group, and for agents that only see the start of each frame.
+// Package kframe reads and rewrites selected fields of encoded messages without
+// decoding the rest. It suits proxies that rewrite addresses, gateways that route by
+// topic or group, and agents that capture only the start of each frame.
 //
 // Declare a type with the fields that you need, and select them once for all frames:
 //

@@ -474,7 +474,8 @@ func TestStreamEnds(t *testing.T) {
 		var errs []error
 		for range 2 {
 			for id, err := range stream.Next(content) {
-				if got = append(got, id); err != nil {
+				got = append(got, id)
+				if err != nil {
 					errs = append(errs, err)
 				}
 			}

@@ -1,6 +1,8 @@
 package kframe_test
 
 import (
+	"bufio"
+	"bytes"
 	"errors"
 	"fmt"
 	"log"
@@ -103,8 +105,8 @@ func ExampleSelection_Filter() {
 	if _, err := kafka.DecodeResponse(append(front, rest...), resp, 12); err != nil {
 		log.Fatal(err)
 	}
-	fmt.Println(len(resp.Brokers), "broker, with id", resp.Brokers[0].NodeId)
-	// Output: 1 broker, with id 1
+	fmt.Println(len(resp.Brokers), "broker, with ID", resp.Brokers[0].NodeId)
+	// Output: 1 broker, with ID 1
 }
 
 // metadataResponse returns the content of a frame with two brokers.
@@ -161,4 +163,25 @@ func ExampleEntity() {
 	// Output:
 	// orders
 	// and maybe more
+}
+
+// Rewrite a field while forwarding a frame that is larger than the buffer.
+func ExampleSelection_Copy() {
+	acks := kframe.Must(kframe.Fields[int16](&kafka.ProduceRequest{}, "Acks"))
+
+	var client, broker bytes.Buffer // stand-ins for two connections
+	if err := kwire.WriteFrame(&client, produceRequest()); err != nil {
+		log.Fatal(err)
+	}
+	r := bufio.NewReaderSize(&client, 64)
+	if err := acks.Copy(&broker, r, &kafka.ProduceRequest{}, 9, func(n *int16) { *n = 1 }); err != nil {
+		log.Fatal(err)
+	}
+
+	_, req, err := kafka.DecodeRequest(broker.Bytes()[4:])
+	if err != nil {
+		log.Fatal(err)
+	}
+	fmt.Println(req.(*kafka.ProduceRequest).Acks)
+	// Output: 1
 }

@@ -170,7 +170,7 @@ type twice struct {
 	ID     int32 `kafka:"brokerId"`
 }
 
-// Mistakes must be reported when the selection is created.
+// Errors must be reported when the selection is created.
 func TestErrors(t *testing.T) {
 	m := &kafka.MetadataResponse{}
 	for want, err := range map[string]error{

@@ -7,15 +7,15 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// Inside selects values in messages that are inside a bytes field of another message. For
-// example, a JoinGroupRequest has the topics of a consumer in the field Metadata.
+// Inside applies the values selection to messages that are embedded in bytes fields,
+// such as the consumer subscription in the Metadata of a JoinGroupRequest.
 //
-// The selection fields returns the structs with such a field as values of type O. The
-// function open returns a pointer to the field, and the message at its end. For a field
-// without a message it returns nil. Fields with an invalid message are skipped.
+// The fields selection yields the structs that hold those bytes. For each, open returns
+// a pointer to the bytes field and a Frame whose Content is a suffix of it, or a nil
+// pointer if the field has no message. Malformed embedded messages are skipped.
 //
-// If you [Join] this selection with others, its values come last. [Selection.Copy] holds a
-// frame in memory if it can have such fields.
+// In a [Join], embedded values come last. [Selection.Copy] buffers the whole frame of a
+// message that can contain them.
 func Inside[T, O any](values *Selection[T], fields *Selection[O], open func(*O) (field *[]byte, message Frame)) *Selection[T] {
 	s := newSelection[T](values.columns, nil, nil)
 	s.parts = []part[T]{inside[T, O]{fields, values, open}}

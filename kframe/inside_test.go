@@ -57,7 +57,8 @@ func TestInsideRead(t *testing.T) {
 	for n := range want {
 		var got []string
 		for v := range s.All(f) {
-			if got = append(got, v); len(got) == n+1 {
+			got = append(got, v)
+			if len(got) == n+1 {
 				break
 			}
 		}

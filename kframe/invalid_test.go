@@ -15,10 +15,10 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// plain is a message without schema facts.
+// plain is a message without schema metadata.
 type plain struct{ kwire.Message }
 
-// Messages without schema facts must be an error, not a panic.
+// Messages without schema metadata must be an error, not a panic.
 func TestWithoutFacts(t *testing.T) {
 	if _, err := kframe.Fields[int32](&plain{}, "A"); err == nil {
 		t.Error("Fields returned no error")
@@ -66,7 +66,7 @@ func TestInvalidCounts(t *testing.T) {
 	items := kframe.Must(kframe.Fields[int32](&emptyItems{}, "Items.Number"))
 	for count, want := range map[string]error{"\x7f\xff\xff\xff": kwire.ErrShortBuffer, "\xff\xff\xff\xfe": kwire.ErrBadLength, "\xff\xff\xff\xff": nil} {
 		_, ok, err := items.First(kframe.Frame{Message: &emptyItems{}, Content: []byte("\x00\x00\x00\x01" + count + "\x00\x00")})
-		if ok && want != nil || !errors.Is(err, want) {
+		if (ok && want != nil) || !errors.Is(err, want) {
 			t.Errorf("count %x: got %v, %v, want %v", count, ok, err, want)
 		}
 	}
@@ -78,7 +78,8 @@ type failingWriter struct{ left, failures int }
 var errWriter = errors.New("broken pipe")
 
 func (w *failingWriter) Write(b []byte) (int, error) {
-	if w.left -= len(b); w.left < 0 {
+	w.left -= len(b)
+	if w.left < 0 {
 		w.failures++
 		return 0, errWriter
 	}

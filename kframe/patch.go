@@ -164,7 +164,7 @@ func (e *edit) rebase(n int) {
 	}
 }
 
-// overlaps reports whether two slices share memory.
+// overlaps reports whether two slices alias each other.
 func overlaps(a, b []byte) bool {
 	if len(a) == 0 || len(b) == 0 {
 		return false

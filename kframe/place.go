@@ -109,7 +109,8 @@ func (r *rule) find(m *kreflect.Message, columns []column) (*place, error) {
 		if in == nil {
 			return nil, fmt.Errorf("%s has type %s, which has no field %q", last.GoName, last.Type(), name)
 		}
-		if last = fieldOf(in, name); last == nil {
+		last = fieldOf(in, name)
+		if last == nil {
 			if original != nil {
 				return nil, nil
 			}
@@ -180,7 +181,8 @@ func (s *source) find(p *place, structs []*kreflect.Struct, last *kreflect.Field
 		return nil
 	}
 	for ; s.depth >= 0; s.depth-- {
-		if s.field = fieldOf(structs[s.depth], c.name); s.field != nil {
+		s.field = fieldOf(structs[s.depth], c.name)
+		if s.field != nil {
 			break
 		}
 	}

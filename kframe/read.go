@@ -5,8 +5,9 @@ import (
 	"unsafe"
 )
 
-// All iterates over the values in the order of the frame. An error comes last: it
-// is a [kwire.ErrShortBuffer] if the frame ends where more values can follow.
+// All returns an iterator over the selected values in wire order. Iteration stops after
+// an error, which wraps [kwire.ErrShortBuffer] if the frame is truncated where more
+// values could follow.
 func (s *Selection[T]) All(f Frame) iter.Seq2[T, error] {
 	// The compiler must be able to inline All. Otherwise each loop allocates its variables.
 	return func(yield func(T, error) bool) { s.all(f, yield) }
@@ -76,9 +77,9 @@ func (s *Selection[T]) allOwn(p *program, f Frame, yield func(T, error) bool) bo
 	}
 }
 
-// First returns the first value. If there is none, ok is false. It returns an error
-// if it cannot know that: if the frame ends too early or is invalid, or if the
-// version is unknown.
+// First returns the first selected value and reports whether there is one. It returns
+// an error if the version is unsupported, or if the frame is truncated or malformed
+// before that value.
 func (s *Selection[T]) First(f Frame) (value T, ok bool, err error) {
 	p, err := s.program(f.Message, f.Version)
 	if err != nil || (len(p.steps) == 0 && !p.hasParts) {
@@ -122,8 +123,10 @@ func (p *program) directValue(b []byte) (content []byte, ok bool) {
 		return nil, false
 	}
 	size := s.width
-	if i += s.skip; s.kind != fixed {
-		if size, i = s.kind.length(b, i); i < 0 || size < 0 {
+	i += s.skip
+	if s.kind != fixed {
+		size, i = s.kind.length(b, i)
+		if i < 0 || size < 0 {
 			return nil, size == -1 && i >= 0
 		}
 	}

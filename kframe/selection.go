@@ -15,8 +15,8 @@ import (
 
 // A Frame is an encoded message. It may be truncated.
 type Frame struct {
-	// Message determines the type of the message. Its content is not used, so it
-	// can be a nil pointer, such as (*kafka.FetchRequest)(nil).
+	// Message identifies the message type. Its value is ignored, so it may be a typed nil
+	// such as (*kafka.FetchRequest)(nil).
 	Message kwire.Message
 	Version int16
 	// Content is the header and the body, as [kwire.ReadFrame] returns them. For
@@ -24,8 +24,8 @@ type Frame struct {
 	Content []byte
 }
 
-// A Selection selects fields of messages. It returns their values as values of
-// type T. Create it once and reuse it; it is safe for concurrent use.
+// A Selection extracts fields from encoded messages as values of type T. Create it once
+// and reuse it; it is safe for concurrent use.
 //
 // T is a struct with the selected fields, or the type of a single field:
 //
@@ -33,7 +33,7 @@ type Frame struct {
 //     or in the schema. The tag `kafka:"Name"` selects another name, and
 //     `kafka:"brokerId"` the field with this [kreflect.Entity]. Fields with the
 //     tag `kafka:"-"` are ignored.
-//   - Integers can be larger than those of the message. Strings can be a string,
+//   - Integers can be wider than those of the message. Strings can be a string,
 //     a [kwire.NullString] or a []byte. Named types are allowed.
 //   - An int with the tag `kafka:"#Topics"` gets the index in the array Topics.
 //   - Embedded structs are treated as if their fields were in T.
@@ -61,20 +61,19 @@ type target struct {
 // interface. Comparing it is faster than comparing values of type [reflect.Type].
 func typeOf(m kwire.Message) unsafe.Pointer { return *(*unsafe.Pointer)(unsafe.Pointer(&m)) }
 
-// Fields selects fields of one message. The path leads to a struct or an array,
-// such as "Topics.Partitions". There is one T for each struct, or for each
-// element of the array. An empty path selects the message itself, which has one T.
+// Fields selects fields of one message type. The dotted path names a struct or an
+// array, such as "Topics.Partitions", and the selection yields one T per struct or
+// array element. An empty path selects the message itself.
 //
-// If T is a struct, its fields can also come from the structs that contain the
-// selected one, such as the name of the topic for each partition. If T is a single
-// value, the path leads to the field, such as "Topics.Partitions.Leader".
+// If T is a struct, it may also include fields of enclosing structs, such as each
+// partition's topic name. Otherwise, the path names a single field, such as
+// "Topics.Partitions.Leader".
 //
-// Values are the same as in a decoded message: fields that the version does not
-// have, and tagged fields that are not set, have their defaults. There is one
-// exception: if T is a string, null is skipped.
+// As with Decode, fields that the version lacks and absent tagged fields have their
+// defaults. Null values are skipped if T is a string.
 //
-// The selection also works for the same message in another generated package. An
-// error means that m does not have a field, or that T cannot hold its values.
+// The selection also applies to the same message in other generated packages. Fields
+// returns an error if m lacks a field or T cannot hold its values.
 func Fields[T any](m kwire.Message, path string) (*Selection[T], error) {
 	columns, err := columnsOf[T]()
 	if err != nil {
@@ -139,8 +138,8 @@ func Must[T any](s *Selection[T], err error) *Selection[T] {
 	return s
 }
 
-// Where returns a selection of only those values for which match returns true. The
-// function match must not change them.
+// Where narrows s to the values for which match returns true. The match function must
+// not modify its argument.
 func (s *Selection[T]) Where(match func(*T) bool) *Selection[T] {
 	filters := make([]func(*T) bool, len(s.filters))
 	for i, before := range s.filters {

@@ -2,17 +2,17 @@ package kframe
 
 import "encoding/binary"
 
-// A shape contains the size of a struct and all lengths in it. The structs of an array
-// often have the same lengths. Comparing them with those of the previous struct is much
-// faster than adding them up.
+// A shape caches the size of a struct and the length prefixes in it. Elements of an
+// array often have the same lengths, and comparing them with the previous element's is
+// much faster than parsing them.
 type shape struct {
 	steps *step // the first step of the struct, nil if there is no shape
 	size  int
 	words [8]word
 	n     int // number of words in use
-	// Structs with varying lengths are slower with shapes. So after a shape that
-	// matched no other struct, the next ones are skipped without creating one.
-	wait, pause int
+	// Learning shapes slows down irregular arrays, so it backs off exponentially while
+	// they fail to match. wait is the number of structs to skip before the next attempt.
+	wait, backoff int
 }
 
 // A word compares up to 8 bytes.
@@ -21,16 +21,17 @@ type word struct {
 	want, mask uint64
 }
 
-const maxPause = 4096
+const maxBackoff = 4096
 
 // skipAll is like the function skipAll.
 func (sh *shape) skipAll(steps []step, b []byte, i, n int) (next, left int) {
 	if sh.steps != &steps[0] {
-		sh.steps, sh.n, sh.wait, sh.pause = &steps[0], 0, 0, 0
+		sh.steps, sh.n, sh.wait, sh.backoff = &steps[0], 0, 0, 0
 	}
 	for n > 0 {
 		if sh.n > 0 {
-			if i, n = sh.skipSame(b, i, n); n == 0 {
+			i, n = sh.skipSame(b, i, n)
+			if n == 0 {
 				break
 			}
 		}
@@ -64,7 +65,7 @@ func (sh *shape) skipSame(b []byte, i, n int) (next, left int) {
 			break
 		}
 		i += size
-		sh.pause = 0
+		sh.backoff = 0
 	}
 	return i, n
 }
@@ -77,7 +78,8 @@ func (sh *shape) learn(steps []step, b []byte, start int) (next int) {
 	for k := range steps {
 		s := &steps[k]
 		from := i + s.skip
-		if i = s.pass(b, i); i < 0 {
+		i = s.pass(b, i)
+		if i < 0 {
 			sh.n = 0
 			return -1
 		}
@@ -98,11 +100,13 @@ func (sh *shape) learn(steps []step, b []byte, start int) (next int) {
 		hasLengths := (s.kind == section || s.body != nil) && i > from+width
 		isUsable = isUsable && !hasLengths && sh.add(b[start:], from-start, width)
 	}
-	if sh.size = i - start; !isUsable {
+	sh.size = i - start
+	if !isUsable {
 		sh.n = 0
 	}
-	if sh.pause = min(2*sh.pause+1, maxPause); sh.pause > 3 {
-		sh.wait = sh.pause
+	sh.backoff = min(2*sh.backoff+1, maxBackoff)
+	if sh.backoff > 3 {
+		sh.wait = sh.backoff
 	}
 	return i
 }

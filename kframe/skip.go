@@ -31,7 +31,8 @@ func skip(steps []step, b []byte, i int) int {
 				continue
 			}
 		}
-		if i = s.pass(b, i); i < 0 {
+		i = s.pass(b, i)
+		if i < 0 {
 			return -1
 		}
 	}
@@ -76,10 +77,12 @@ func skipTags(b []byte, i int) int {
 	n, i := uvarint(b, i)
 	for ; n > 0; n-- {
 		var size int
-		if _, i = uvarint(b, i); i < 0 {
+		_, i = uvarint(b, i)
+		if i < 0 {
 			return -1
 		}
-		if size, i = uvarint(b, i); i < 0 || size > farthest-i {
+		size, i = uvarint(b, i)
+		if i < 0 || size > farthest-i {
 			return -1
 		}
 		i += size

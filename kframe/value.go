@@ -99,7 +99,8 @@ func (s *source) append(b []byte, row unsafe.Pointer, version int16) (encoded []
 		value = *(*string)(p)
 	case nullString:
 		n := *(*kwire.NullString)(p)
-		if value, isNull = n.Value, !n.Valid; isNull && value != "" {
+		value, isNull = n.Value, !n.Valid
+		if isNull && value != "" {
 			return b, 0, kwire.ErrNullNotAllowed
 		}
 	case slice:
@@ -145,7 +146,8 @@ func (s *source) appendNumber(b []byte, p unsafe.Pointer) ([]byte, error) {
 	start := len(b)
 	b = append(b, 0, 0, 0, 0, 0, 0, 0, 0)
 	binary.BigEndian.PutUint64(b[start:], n<<(64-8*width))
-	if b = b[:start+width]; int(size) > width && s.integer(b[start:]) != n {
+	b = b[:start+width]
+	if int(size) > width && s.integer(b[start:]) != n {
 		return b, errOverflow
 	}
 	return b, nil

@@ -2,10 +2,10 @@ package records
 
 import "fmt"
 
-// A Codec is the compression of the records in a batch.
+// A Codec identifies the compression algorithm of a batch.
 type Codec int8
 
-// The codecs of Kafka. Attributes contain the same numbers.
+// The compression codecs, numbered as in [Attributes].
 const (
 	None   Codec = 0
 	Gzip   Codec = 1
@@ -31,8 +31,7 @@ func (c Codec) String() string {
 	return fmt.Sprintf("codec %d", int8(c))
 }
 
-// Attributes are the flags of a batch. Unknown bits are kept when the batch is
-// written again.
+// Attributes are the flags of a batch. Re-encoding a batch preserves unknown bits.
 type Attributes int16
 
 // The flags of a batch. Message sets only use the codec and, since magic 1,
@@ -40,8 +39,8 @@ type Attributes int16
 const (
 	// CodecMask selects the bits that contain the codec.
 	CodecMask Attributes = 0x07
-	// LogAppendTime means that the broker has set the timestamps when it
-	// appended the batch. Otherwise they come from the producer.
+	// LogAppendTime means that the broker set the timestamps on append, instead of the
+	// producer.
 	LogAppendTime Attributes = 1 << 3
 	// Transactional marks the batches of a transaction, including its end
 	// marker.

@@ -13,7 +13,7 @@ import (
 // HeaderSize is the size of the header of a batch of magic 2, in bytes.
 const HeaderSize = 61
 
-// The values of header fields that a batch does not use.
+// Sentinel values for unused header fields.
 const (
 	NoLeaderEpoch   = -1
 	NoProducerID    = -1
@@ -48,10 +48,10 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 // A Batch is a record batch with a decoded header. The records in it are still
 // encoded; [Batch.Records] decodes them.
 //
-// A message of magic 0 or 1 is also a Batch. It contains one record, or a whole
-// message set if it is compressed. Header fields that these formats do not have
-// are set to values such as [NoProducerID]. BaseOffset is the offset of the
-// message. In a compressed message, this is the offset of the last record.
+// A Batch can also represent a message of magic 0 or 1, which holds one record or, if
+// compressed, a whole message set. Header fields that these formats lack are set to
+// sentinels such as NoProducerID. BaseOffset is the message's offset, which for a
+// compressed message is that of its last record.
 type Batch struct {
 	// BaseOffset is the offset of the first record. It does not change if
 	// compaction removes this record.
@@ -69,8 +69,7 @@ type Batch struct {
 	// LastOffsetDelta is the last offset of the batch minus BaseOffset. It does
 	// not change if compaction removes the last record.
 	LastOffsetDelta int32
-	// BaseTimestamp is the timestamp to which the timestamps of the records are
-	// relative.
+	// BaseTimestamp is the base for the records' timestamp deltas.
 	BaseTimestamp int64
 	// MaxTimestamp is the largest timestamp of a record, or the time of the
 	// append if [LogAppendTime] is set.
@@ -212,11 +211,10 @@ func (b *Batch) DeleteHorizon() (ms int64, ok bool) {
 	return b.BaseTimestamp, true
 }
 
-// Records decodes the records in order. It decompresses them first if
-// necessary. The sequence ends after an error, which has type [*Error].
+// Records returns an iterator over the batch's records, decompressing them if
+// necessary. Iteration stops after an error, which has type [*Error].
 //
-// The records alias b.Payload or, if the batch is compressed, with
-// a new buffer.
+// The records alias b.Payload or, if the batch is compressed, a newly allocated buffer.
 func (b *Batch) Records() iter.Seq2[Record, error] {
 	return func(yield func(Record, error) bool) { b.each(math.MinInt64, yield) }
 }

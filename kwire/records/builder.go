@@ -16,10 +16,9 @@ type BuilderOptions struct {
 	// BaseOffset is the base offset of the first batch. The next batch starts
 	// after the last offset of this one.
 	BaseOffset int64
-	// ForProduce is for batches that you send in Produce requests. Brokers only
-	// accept base offset 0 in them, so every batch starts at 0. Sequence
-	// numbers continue. NewBuilder returns an error if BaseOffset or Control is
-	// also set.
+	// ForProduce starts every batch at offset 0, as brokers require in Produce requests.
+	// Sequence numbers still continue across batches. NewBuilder returns an error if
+	// BaseOffset or Control is also set.
 	ForProduce bool
 	// Codec compresses the records. Level can be 1 to 9 for gzip and LZ4, and 1
 	// to 22 for zstd, where several levels give the same result. 0 means the
@@ -48,8 +47,8 @@ type Producer struct {
 	BaseSequence int32 // sequence number of the first record
 }
 
-// A Builder encodes record batches of magic 2, one after the other. It appends
-// each batch to a byte slice.
+// A Builder encodes a series of record batches of magic 2, appending each to a byte
+// slice.
 //
 // A Builder is not safe for concurrent use.
 type Builder struct {
@@ -111,8 +110,8 @@ func NewBuilder(dst []byte, o *BuilderOptions) (*Builder, error) {
 // Reset starts a new batch, which will be appended to dst. It discards the
 // records of an unfinished batch.
 //
-// Sequence numbers continue after the last finished batch. Offsets do, too,
-// unless [BuilderOptions.ForProduce] is set.
+// Sequence numbers continue after the last finished batch and, as in Kafka, count the
+// gaps in its offsets. Offsets continue too, unless [BuilderOptions.ForProduce] is set.
 func (b *Builder) Reset(dst []byte) {
 	b.dst, b.start = dst, len(dst)
 	b.records = b.records[:0]
@@ -150,11 +149,10 @@ func (b *Builder) AppendWithOffset(rec Record) error {
 	return b.append(&rec, rec.Offset-b.batch.BaseOffset)
 }
 
-// SetLastOffset extends the batch up to the given offset, which has no record.
-// Use it to copy a batch whose last records were removed, by compaction or by a
-// filter. Otherwise a consumer of the copy cannot get past the missing offsets.
-// A batch without any record is also written then. The next record gets a higher
-// offset.
+// SetLastOffset extends the batch's offset range to offset without adding a record. Use
+// it when copying a batch whose last records were compacted or filtered away, so that
+// consumers can advance past them. Finish then writes the batch even if it is empty,
+// and the next record gets a higher offset.
 //
 // SetLastOffset returns [ErrOffset] if the batch has a record with a higher
 // offset, or if the offset is too far from the base offset.

@@ -15,7 +15,7 @@ import (
 )
 
 // The batches in this file were encoded by other software. Each one shows a
-// mistake that a client, broker or proxy has made.
+// bug seen in a client, broker or proxy.
 
 // collect returns all records of src.
 func collect(src []byte, o *Options) ([]Record, error) {
@@ -149,7 +149,7 @@ func TestVarintForms(t *testing.T) {
 		{"truncated after four", short, "80808080", 0, varintShort},
 	} {
 		v, next := c.read(hextest.Bytes(t, c.hex), 0)
-		if next != c.next || next > 0 && v != c.want {
+		if next != c.next || (next > 0 && v != c.want) {
 			t.Errorf("%s: got %d, next position %d, want %d, next position %d", c.name, v, next, c.want, c.next)
 		}
 	}

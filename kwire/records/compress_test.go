@@ -69,7 +69,7 @@ func TestEveryCodecAndLevel(t *testing.T) {
 }
 
 // All goroutines share the pools of the codecs. The race detector finds
-// mistakes here.
+// bugs here.
 func TestConcurrentUse(t *testing.T) {
 	for i := range 8 {
 		t.Run(fmt.Sprint(i), func(t *testing.T) {
@@ -364,7 +364,7 @@ func TestSnappyTotal(t *testing.T) {
 		src = append(binary.BigEndian.AppendUint32(src, uint32(len(block))), block...)
 	}
 	for limit, want := range map[int]error{120: nil, 119: ErrSizeLimit, 81: ErrSizeLimit, 41: ErrSizeLimit} {
-		if got, err := decompressed(Snappy, src, limit); !errors.Is(err, want) || want == nil && len(got) != 120 {
+		if got, err := decompressed(Snappy, src, limit); !errors.Is(err, want) || (want == nil && len(got) != 120) {
 			t.Errorf("limit %d: got %d bytes, %v, want error %v", limit, len(got), err, want)
 		}
 	}

@@ -34,19 +34,18 @@ var (
 	ErrMessageOffset = errors.New("invalid offset")
 )
 
-// An Error describes why an encoded batch is invalid, and where. It wraps one
-// of the errors above or of package kwire.
+// An Error describes a malformed batch. It wraps a sentinel error from this package or
+// from package kwire.
 type Error struct {
 	// Err is the reason, such as [ErrChecksum]. With [ErrDecompress], it also
 	// wraps the error of the decoder.
 	Err error
 	// Detail describes the invalid value.
 	Detail string
-	// Batch is the position of the batch in the data that was passed to this
-	// package.
+	// Batch is the byte offset of the batch in the input.
 	Batch int
-	// Pos is the position of the invalid byte. It refers to the same data or,
-	// if Decompressed is set, to the decompressed records of the batch.
+	// Pos is the offset of the offending byte in the input or, if Decompressed is set, in
+	// the batch's decompressed records.
 	Pos          int
 	Decompressed bool
 }
@@ -68,7 +67,7 @@ var (
 	// ErrFull means that the batch has no space left for the record. Finish the
 	// batch and append the record to the next one.
 	ErrFull = errors.New("records: batch is full")
-	// ErrTooLarge means that the record does not even fit into an empty batch.
+	// ErrTooLarge means that the record would not fit even in an empty batch.
 	ErrTooLarge = errors.New("records: record is larger than the batch limit")
 	// ErrOffset means that the offset is not larger than that of the previous
 	// record, or too far from the base offset.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log"
 	"slices"
+	"time"
 
 	"github.com/kgen-go/kgen/kwire/records"
 )
@@ -194,4 +195,39 @@ func ExampleEndTxnMarker() {
 		fmt.Println(rec.EndTxnMarker())
 	}
 	// Output: {COMMIT 7} <nil>
+}
+
+// Build a compressed batch for the Records field of a Produce request.
+func ExampleBuild() {
+	batch, err := records.Build(
+		&records.BuilderOptions{ForProduce: true, Codec: records.LZ4},
+		records.Record{Timestamp: time.Now().UnixMilli(), Key: []byte("fruit"), Value: []byte("pear")},
+	)
+	if err != nil {
+		log.Fatal(err)
+	}
+	fmt.Println(records.CheckProduce(batch))
+	// Output: NONE <nil>
+}
+
+// Read a partition from offset 2 to its end. A Log stands in for the broker.
+func ExampleScan() {
+	var partition records.Log
+	for range 2 {
+		if _, err := partition.Append(fetched()); err != nil {
+			log.Fatal(err)
+		}
+	}
+	fetch := func(offset int64) ([]byte, error) { return partition.From(offset, 1<<20), nil }
+	for rec, err := range records.Scan(2, fetch) {
+		if err != nil {
+			log.Fatal(err)
+		}
+		fmt.Printf("%d: %s\n", rec.Offset, rec.Value)
+	}
+	// Output:
+	// 2: plum
+	// 3: apple
+	// 4: pear
+	// 5: plum
 }

@@ -11,7 +11,7 @@ import (
 
 func sprint(a ...any) string { return fmt.Sprint(a...) }
 
-// Data can be cut at any byte. Then the last batch is incomplete, which must
+// Data can be truncated at any byte. Then the last batch is incomplete, which must
 // not be an error.
 func TestCutEverywhere(t *testing.T) {
 	for _, v := range kafkaVectors(t) {
@@ -94,7 +94,7 @@ func checkHostile(t testing.TB, src []byte) {
 	if code, err := CheckProduce(src); (code == 0) != (err == nil) {
 		t.Fatalf("CheckProduce returns %v with the error %v", code, err)
 	}
-	if p := r.Partial(); p.Bytes > len(src) || p.Needs != 0 && p.Needs <= int64(p.Bytes) {
+	if p := r.Partial(); p.Bytes > len(src) || (p.Needs != 0 && p.Needs <= int64(p.Bytes)) {
 		t.Fatalf("got %+v for %d bytes", p, len(src))
 	}
 }

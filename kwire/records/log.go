@@ -46,9 +46,8 @@ func setOffsets(data []byte, base int64) ([]batchEnd, error) {
 	return batches, nil
 }
 
-// A Log keeps record batches in memory, like a partition of a broker. Use it in
-// tests and in brokers that do not store data. The zero value is an empty log
-// that starts at offset 0.
+// A Log is an in-memory partition log, for tests and for brokers without persistence.
+// The zero value is an empty log that starts at offset 0.
 //
 // Calls of [Log.From] may run concurrently with each other, but not with
 // [Log.Append]. The batches that From returns are never modified.
@@ -72,12 +71,12 @@ func nextOffset(batches []batchEnd, base int64) int64 {
 	return batches[len(batches)-1].next
 }
 
-// End returns the offset that the next record will get.
+// End returns the log end offset, which the next record will get.
 func (l *Log) End() int64 { return nextOffset(l.batches, 0) }
 
-// Append appends a copy of the batches that a producer has sent, and returns
-// the offset of the first record. It also sets the offsets in data. If it
-// returns an error, which is one of [SetOffsets], the log stays unchanged.
+// Append assigns offsets to the batches in data, modifying it in place, and stores a
+// copy. It returns the offset of the first record. If [SetOffsets] fails, Append
+// returns its error and leaves the log unchanged.
 func (l *Log) Append(data []byte) (base int64, err error) {
 	base = l.End()
 	batches, err := setOffsets(data, base)
@@ -91,10 +90,9 @@ func (l *Log) Append(data []byte) (base int64, err error) {
 	return base, nil
 }
 
-// From returns the batches for a fetch request. The first one contains the
-// given offset. The size is limited to max bytes, but there is always at least
-// one batch, so that the reader makes progress. At the end of the log, the
-// result is empty. The caller must not modify it.
+// From returns up to max bytes of batches, starting with the one that contains offset.
+// It includes that batch even if it exceeds max, so that consumers make progress. The
+// result is empty at the end of the log. The caller must not modify it.
 func (l *Log) From(offset int64, max int) []byte {
 	first := sort.Search(len(l.batches), func(i int) bool { return l.batches[i].next > offset })
 	if first == len(l.batches) {

@@ -165,7 +165,8 @@ func TestScan(t *testing.T) {
 			}
 			return log.From(offset, 1), nil
 		}) {
-			if failed = err; err == nil {
+			failed = err
+			if err == nil {
 				got = append(got, rec.Offset)
 			}
 		}
@@ -210,7 +211,8 @@ func TestScanPartial(t *testing.T) {
 		}
 		return data[second : len(data)-1], nil
 	}) {
-		if failed = err; err == nil {
+		failed = err
+		if err == nil {
 			got = append(got, rec.Offset)
 		}
 	}

@@ -12,10 +12,10 @@ import (
 // AppendMessages encodes records as a message set of magic 0 or 1 and appends
 // it to dst. Kafka used these formats before version 0.11.
 //
-// The messages have the offsets of the records. With a codec, they are
-// compressed into one message, which has the last offset. The level is that of
-// [BuilderOptions]. These formats do not have headers, so AppendMessages
-// ignores them. Magic 0 does not have timestamps either.
+// Each message keeps its record's offset. With a codec, the messages are compressed
+// into a wrapper message that carries the last offset; level is as in [BuilderOptions].
+// Headers are dropped because these formats lack them, and so are timestamps in magic
+// 0.
 //
 // The error wraps one of these:
 //

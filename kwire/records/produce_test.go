@@ -8,7 +8,7 @@ import (
 	"github.com/kgen-go/kgen/kerror"
 )
 
-// A broker's answers to producers. conformance/broker compares more of them with a
+// A broker's Produce error codes. conformance/broker compares more of them with a
 // real broker.
 func TestCheckProduce(t *testing.T) {
 	now := time.Now().UnixMilli()

@@ -13,12 +13,10 @@ const DefaultMaxDecompressedSize = 128 << 20
 // Options configure how batches are read. The zero value and a nil pointer
 // mean the defaults.
 type Options struct {
-	// StartOffset is the first offset to read. Records with lower offsets are
-	// skipped. Brokers send whole batches, so the first
-	// batch may start earlier.
+	// StartOffset skips records with lower offsets. Brokers send whole batches, so a
+	// response can start before the requested offset.
 	//
-	// With 0, no record is skipped, not even one with a negative offset. Such
-	// offsets only exist in data from producers.
+	// Zero skips nothing, not even the negative offsets that producers may send.
 	StartOffset int64
 	// ControlRecords includes control records, which consumers usually ignore.
 	ControlRecords bool
@@ -55,13 +53,12 @@ func (o *Options) maxDecompressedSize() int {
 	return o.MaxDecompressedSize
 }
 
-// Iterate returns the records in src, which is the records field of a partition
-// in a fetch response. src may contain several batches. The last one may be
-// incomplete and is then ignored. If o is nil, Iterate uses the defaults. The
-// sequence ends after an error, which has type [*Error].
+// Iterate returns an iterator over the records in src, a sequence of batches such as a
+// partition's records in a Fetch response. It ignores a truncated last batch. A nil o
+// selects the defaults. Iteration stops after an error, which has type [*Error].
 //
-// The result includes records of aborted transactions, because brokers always
-// send them. The example of [Reader.Batches] shows how to skip them.
+// Records of aborted transactions are included, because brokers leave filtering to the
+// client. The example for [Reader.Batches] shows how to skip them.
 //
 // Use a [Reader] to find out where to fetch next and whether a batch was
 // incomplete.
@@ -112,7 +109,7 @@ func NewReader(src []byte, o *Options) *Reader {
 }
 
 // Partial returns the incomplete batch at the end of the data. The result is
-// zero if there is none, or if the last iteration has stopped before the end.
+// zero if there is none, or if the last iteration stopped before the end.
 func (r *Reader) Partial() Partial { return r.partial }
 
 // NextOffset returns the offset to fetch next. This is the offset after the
@@ -121,11 +118,12 @@ func (r *Reader) Partial() Partial { return r.partial }
 // after the last record.
 func (r *Reader) NextOffset() int64 { return r.nextOffset }
 
-// Batches returns the complete batches, including control batches. It skips
-// batches that end before the start offset, but the first batch may contain
-// earlier records. The sequence ends after an error, which has type [*Error].
+// Batches returns an iterator over the complete batches, including control batches. It
+// skips those that end before the start offset, but the first may contain earlier
+// records. Iteration stops after an error, which has type [*Error].
 //
-// The Batch is reused for the next one. Copy it if you want to keep it.
+// Each iteration overwrites the same Batch; copy it to retain it. The loop body may
+// modify it.
 func (r *Reader) Batches() iter.Seq2[*Batch, error] {
 	return func(yield func(*Batch, error) bool) {
 		r.begin()
@@ -143,7 +141,7 @@ func (r *Reader) Batches() iter.Seq2[*Batch, error] {
 	}
 }
 
-// Records returns the records of all batches in order, like [Iterate].
+// Records returns an iterator over the records of all batches, like [Iterate].
 func (r *Reader) Records() iter.Seq2[Record, error] {
 	return func(yield func(Record, error) bool) {
 		r.begin()

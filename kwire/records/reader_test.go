@@ -234,7 +234,7 @@ func TestStop(t *testing.T) {
 			break
 		}
 		for rec, err := range r.Records() {
-			if err != nil || len(first.Records) > 0 && rec.Offset != first.Records[0].Offset {
+			if err != nil || (len(first.Records) > 0 && rec.Offset != first.Records[0].Offset) {
 				t.Errorf("%s: got offset %d, %v", v.Name, rec.Offset, err)
 			}
 			break

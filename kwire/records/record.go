@@ -14,22 +14,21 @@ const NoTimestamp = -1
 type Record struct {
 	// Offset is the offset in the partition. [Builder.Append] ignores it.
 	Offset int64
-	// Timestamp is the time in milliseconds since the Unix epoch, or
-	// NoTimestamp. Producers must set it, for example to
-	// time.Now().UnixMilli(). With 0, the record would be from 1970, and
-	// brokers soon delete old records.
+	// Timestamp is in milliseconds since the Unix epoch, or NoTimestamp. Producers must
+	// set it, typically to time.Now().UnixMilli(): zero means 1970, so time-based
+	// retention would soon delete the record.
 	Timestamp int64
 	// Key and Value are nil for null. Empty ones are not nil.
 	Key, Value []byte
-	// Headers are in their original order and may contain a key several times.
-	// Messages of magic 0 and 1 have no headers.
+	// Headers are in wire order and may have duplicate keys. Messages of magic 0 and 1
+	// have none.
 	Headers []Header
 	// Attributes are those of the batch that contains the record. They are
 	// ignored when a record is written.
 	Attributes Attributes
 }
 
-// A Header is an additional key and value of a record.
+// A Header is a key-value pair attached to a record.
 type Header struct {
 	Key string
 	// Value is nil for null. An empty one is not nil.

@@ -6,17 +6,16 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// Scan returns all records of a partition, starting at an offset. It calls
-// fetch repeatedly until the partition has no more records. fetch must return
-// the batches that start at or contain the given offset, and no data only at the
-// end of the partition. A broker also returns no records while it reads them from
-// remote storage or because of a quota, so compare the high watermark of the
-// response with the offset, and ask again if it is higher. Fetch of kapi.Cluster
-// does this.
+// Scan returns an iterator over the records of a partition, from offset to the end. It
+// calls fetch repeatedly for the batches that start at or contain the next offset.
 //
-// The sequence ends after an error of fetch, or if a batch is invalid. If fetch
-// returns only an incomplete batch, the error wraps [kwire.ErrShortBuffer];
-// fetch must then ask the broker for more bytes.
+// An empty result ends the scan. A broker also returns no records while it throttles
+// the client or reads from tiered storage, so fetch must retry as long as the high
+// watermark is above the offset. [github.com/kgen-go/kgen/kapi.Cluster.Fetch] does so.
+//
+// Iteration stops with an error if fetch fails or a batch is malformed. If fetch
+// returns nothing but a truncated batch, the error wraps [kwire.ErrShortBuffer]; raise
+// the fetch size.
 //
 // The records alias the data that fetch returns.
 func Scan(offset int64, fetch func(offset int64) ([]byte, error)) iter.Seq2[Record, error] {

@@ -1,9 +1,8 @@
 package records
 
-// Uncompressed returns the encoded records without compression. For magic 2,
-// these are the records one after the other. For magic 0 and 1, it is the
-// message set in a compressed message, or the Payload of a message that is not
-// compressed.
+// Uncompressed returns the decompressed payload without decoding it. For magic 2, that
+// is the concatenated records. For magic 0 and 1, it is the inner message set of a
+// compressed message, or the Payload of an uncompressed one.
 //
 // The result aliases Payload if the batch is not compressed.
 // Uncompressed does not check the records. Errors have type [*Error].
