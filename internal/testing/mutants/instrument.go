@@ -74,13 +74,13 @@ func apply(source []byte, edits []edit) string {
 //go:embed switch.go.txt
 var switchCode string
 
-// instrument writes the packages with all their mutants to the folder. It
-// returns the file for the -overlay flag of "go build".
-func instrument(folder string, packages []*pkg) (string, error) {
+// instrument writes copies of the packages, with all their mutants, to dir. It returns
+// the file to pass to "go build -overlay".
+func instrument(dir string, packages []*pkg) (string, error) {
 	replaced := map[string]string{}
 	for i, p := range packages {
 		put := func(name, text string) error {
-			path := filepath.Join(folder, fmt.Sprintf("%d-%s", i, name))
+			path := filepath.Join(dir, fmt.Sprintf("%d-%s", i, name))
 			replaced[filepath.Join(p.dir, name)] = path
 			return os.WriteFile(path, []byte(text), 0o666)
 		}
@@ -97,6 +97,6 @@ func instrument(folder string, packages []*pkg) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	overlay := filepath.Join(folder, "overlay.json")
+	overlay := filepath.Join(dir, "overlay.json")
 	return overlay, os.WriteFile(overlay, data, 0o666)
 }

@@ -30,7 +30,7 @@ type pkg struct {
 
 // file is a source file of a package, with the edits that add its mutants.
 type file struct {
-	name   string // without the folder
+	name   string // base name
 	source []byte
 	syntax *ast.File
 	edits  []edit

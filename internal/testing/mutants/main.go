@@ -1,19 +1,18 @@
-// Mutants finds code without tests. It changes a package in small ways, one at
-// a time, and prints the changes that no test detects. Examples are a
-// comparison that is off by one, a condition that is always true, a missing
-// statement, or an ignored error. Such a surviving mutant shows a missing test
-// or code without effect.
+// Mutants is a mutation tester. It makes small changes to a package, one at a time, and
+// prints those that no test detects: an off-by-one comparison, a constant condition, a
+// dropped statement or an ignored error. A surviving mutant points to a missing test or
+// to redundant code.
 //
 //	make mutants PKG=packages [FLAGS=flags]
 //
-// All mutants are compiled together, and an environment variable turns one of
-// them on. So a mutant only costs the time of the tests that reach it. These
-// can be tests of any package in the module. The tests of the mutated package
-// and fast tests run first, until one fails. Endless loops and unlimited use of
-// memory count as failures.
+// All mutants are compiled into one binary and selected by an environment variable, so
+// each costs only the tests that cover it, in any package of the module. The mutated
+// package's own tests run first, then the fastest ones, until one fails. Running out of
+// time or memory counts as a failure.
 //
-// Files in the folder noeffect list the mutants that no test can detect, with
-// the reasons. These are neither run nor counted.
+// The noeffect directory lists equivalent mutants, which no test can detect, with the
+// reasons. They are neither run nor counted. The -list flag reports stale entries
+// without running any tests.
 //
 // The exit code is 1 if a mutant survives.
 package main
@@ -43,11 +42,11 @@ func main() {
 	var o options
 	flag.IntVar(&o.sample, "sample", 0, "run only `N` random mutants of each package; 0 runs all")
 	flag.Uint64Var(&o.seed, "seed", 1, "choose the sample with this seed")
-	flag.IntVar(&o.parallel, "parallel", 2, "run this many tests at the same time")
-	flag.StringVar(&o.tests, "tests", "./...", "run the tests of these packages, separated by commas")
+	flag.IntVar(&o.parallel, "parallel", 2, "run `N` tests in parallel")
+	flag.StringVar(&o.tests, "tests", "./...", "run the tests of these comma-separated `packages`")
 	flag.StringVar(&o.only, "only", "", "run only the mutants listed in `file`, for example in the output of another run")
-	flag.StringVar(&o.cache, "cache", "", "keep results in `folder`, so that the next run repeats only tests that have changed")
-	flag.DurationVar(&o.under, "under", time.Hour, "skip tests that need more processor time than this")
+	flag.StringVar(&o.cache, "cache", "", "cache results in `dir`, and rerun only the tests that changed")
+	flag.DurationVar(&o.under, "under", time.Hour, "skip tests that need more CPU time than this")
 	flag.BoolVar(&o.list, "list", false, "list the mutants without running them")
 	flag.Usage = func() {
 		fmt.Fprintln(flag.CommandLine.Output(), "usage: mutants [flags] packages")
@@ -79,14 +78,14 @@ func run(w io.Writer, patterns []string, o options) (survivors int, err error) {
 	for _, p := range packages {
 		all = append(all, p.mutate(len(all)+1)...)
 	}
-	without, err := readNoEffect(noEffectFiles)
+	equivalent, err := readNoEffect(noEffectFiles)
 	if err != nil {
 		return 0, err
 	}
-	for _, key := range without.outdated(packages, all) {
+	for _, key := range equivalent.outdated(packages, all) {
 		fmt.Fprintln(w, "outdated in noeffect, rename or remove it:", key)
 	}
-	chosen, err := choose(all, without, o)
+	chosen, err := choose(all, equivalent, o)
 	if err != nil {
 		return 0, err
 	}
@@ -109,10 +108,10 @@ func run(w io.Writer, patterns []string, o options) (survivors int, err error) {
 	if err != nil {
 		return 0, err
 	}
-	r := &runner{out: w, suites: suites, work: work, overlay: overlay, parallel: o.parallel, under: o.under, memory: newMemory(o.cache)}
+	r := &runner{out: w, suites: suites, work: work, overlay: overlay, parallel: o.parallel, under: o.under, cache: newCache(o.cache)}
 	if err := r.baseline(); err != nil {
 		return 0, err
 	}
 	r.runAll(chosen)
-	return report(w, packages, all, chosen, without), r.memory.save()
+	return report(w, packages, all, chosen, equivalent), r.cache.save()
 }

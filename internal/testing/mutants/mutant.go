@@ -19,15 +19,15 @@ type mutant struct {
 	text string // the changed source
 	nth  int    // distinguishes mutants that are the same otherwise, from 1
 
-	fate    fate
+	status  status
 	killer  string // the package whose tests detected it
 	reached bool   // a test runs the changed code
 }
 
-type fate int
+type status int
 
 const (
-	notRun fate = iota
+	notRun status = iota
 	killed
 	survived
 )
@@ -42,7 +42,7 @@ func (m *mutant) key() string {
 	return key
 }
 
-// String returns the key with the place, as in "kwire/file.go:12: Func: ...".
+// String returns the key with the position, as in "kwire/file.go:12: Func: ...".
 func (m *mutant) String() string {
 	return fmt.Sprintf("%s/%s:%d%s", m.pkg.short, m.file, m.line, strings.TrimPrefix(m.key(), m.pkg.short))
 }
@@ -58,19 +58,19 @@ func number(mutants []*mutant) {
 }
 
 // choose returns the mutants to run.
-func choose(all []*mutant, without noEffect, o options) ([]*mutant, error) {
+func choose(all []*mutant, equivalent noEffect, o options) ([]*mutant, error) {
 	var only string
 	if o.only != "" {
 		data, err := os.ReadFile(o.only)
 		if err != nil {
 			return nil, err
 		}
-		only = withoutPlaces(string(data))
+		only = stripPositions(string(data))
 	}
 	byPackage := map[*pkg][]*mutant{}
 	var order []*pkg
 	for _, m := range all {
-		if without.has(m) || o.only != "" && !strings.Contains(only, m.key()+"\n") {
+		if equivalent.has(m) || (o.only != "" && !strings.Contains(only, m.key()+"\n")) {
 			continue
 		}
 		if byPackage[m.pkg] == nil {

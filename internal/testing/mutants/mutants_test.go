@@ -12,8 +12,8 @@ import (
 	"golang.org/x/tools/txtar"
 )
 
-// sample writes the module in an archive to a new folder and makes it the
-// working directory. It returns the expected output.
+// sample extracts a module from an archive and changes to its directory. It returns the
+// expected output.
 func sample(t *testing.T, name string) (want string) {
 	t.Helper()
 	archive, err := txtar.ParseFile(filepath.Join("testdata", name))
@@ -55,7 +55,7 @@ func TestRun(t *testing.T) {
 	}
 	want := sample(t, "run.txtar")
 	o := options{parallel: 2, tests: "./...", cache: t.TempDir(), under: 1 << 40}
-	for _, turn := range []string{"first", "from memory"} {
+	for _, turn := range []string{"first", "cached"} {
 		var got strings.Builder
 		survivors, err := run(&got, []string{"./sum"}, o)
 		if err != nil {

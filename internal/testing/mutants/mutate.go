@@ -11,7 +11,7 @@ import (
 type walker struct {
 	pkg     *pkg
 	file    *file
-	next    int // the id of the next mutant
+	next    int // the ID of the next mutant
 	fn      string
 	parents []ast.Node
 	// plain contains conditions of statements and operands of && and ||. They
@@ -22,7 +22,7 @@ type walker struct {
 }
 
 // mutate returns the mutants of the package and adds the edits for them to its
-// files. The first mutant has the id first.
+// files. IDs start at first.
 func (p *pkg) mutate(first int) []*mutant {
 	var all []*mutant
 	for _, f := range p.files {
@@ -135,7 +135,7 @@ func (w *walker) source(from, to token.Pos) string {
 }
 
 // wrap adds a mutant of n by inserting before and after around it. It replaces
-// $ID in them by the mutant's id.
+// $ID in them by the mutant's ID.
 func (w *walker) wrap(n ast.Node, op, before, after string) {
 	w.add(n, op)
 	file := w.pkg.fset.File(n.Pos())

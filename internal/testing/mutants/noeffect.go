@@ -66,9 +66,9 @@ func (n noEffect) outdated(packages []*pkg, all []*mutant) []string {
 	return keys
 }
 
-var place = regexp.MustCompile(`(?m)^(.*?)/[^/]*\.go:\d+:`)
+var position = regexp.MustCompile(`(?m)^(.*?)/[^/]*\.go:\d+:`)
 
-// withoutPlaces converts results of String to keys.
-func withoutPlaces(text string) string {
-	return place.ReplaceAllString(strings.ReplaceAll(text, "survives: ", ""), "$1:") + "\n"
+// stripPositions converts results of String to keys.
+func stripPositions(text string) string {
+	return position.ReplaceAllString(strings.ReplaceAll(text, "survives: ", ""), "$1:") + "\n"
 }

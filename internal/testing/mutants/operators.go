@@ -102,15 +102,14 @@ func (w *walker) returnedError(r *ast.ReturnStmt) (err ast.Expr, as types.Type) 
 	return last, as
 }
 
-// swapped has a name for each arithmetic operator. The function with this name
-// in switch.go.txt uses either the operator or a different one.
+// swapped maps each arithmetic operator to the suffix of the function in switch.go.txt
+// that mutates it.
 var swapped = map[token.Token]string{
 	token.ADD: "Add", token.SUB: "Sub", token.MUL: "Mul", token.QUO: "Quo", token.REM: "Rem", token.AND: "And",
 	token.OR: "Or", token.XOR: "Xor", token.AND_NOT: "AndNot", token.SHL: "Shl", token.SHR: "Shr",
 }
 
-// atBound has the replacement of each comparison. The results differ only if
-// both sides are equal.
+// atBound maps each comparison to the one that differs only for equal operands.
 var atBound = map[token.Token]token.Token{token.LSS: token.LEQ, token.LEQ: token.LSS, token.GTR: token.GEQ, token.GEQ: token.GTR}
 
 func (w *walker) binary(b *ast.BinaryExpr) {
@@ -129,7 +128,7 @@ func (w *walker) binary(b *ast.BinaryExpr) {
 	}
 }
 
-// logical replaces && and || by one of their sides.
+// logical replaces && and || with one of their operands.
 func (w *walker) logical(b *ast.BinaryExpr) {
 	w.plain[ast.Unparen(b.X)], w.plain[ast.Unparen(b.Y)] = true, true
 	if w.isBool(b) {
@@ -172,7 +171,7 @@ func hasNumber(e ast.Expr) bool {
 	found := false
 	ast.Inspect(e, func(n ast.Node) bool {
 		lit, ok := n.(*ast.BasicLit)
-		found = found || ok && lit.Kind == token.INT
+		found = found || (ok && lit.Kind == token.INT)
 		return true
 	})
 	return found
@@ -225,7 +224,7 @@ func (w *walker) isCapacity(e ast.Expr) bool {
 		return false
 	}
 	_, isSlice := w.pkg.info.Types[call.Args[0]].Type.Underlying().(*types.Slice)
-	return !isSlice || len(call.Args) == 3 && call.Args[2] == e
+	return !isSlice || (len(call.Args) == 3 && call.Args[2] == e)
 }
 
 // beyondBound reports whether adding 1 to e and subtracting 1 from it are
@@ -243,7 +242,7 @@ func (w *walker) beyondBound(e ast.Expr) (plus, minus bool) {
 	return !plusDone, !minusDone
 }
 
-// slice moves the bounds of a slice expression inwards and removes its
+// slice moves the bounds of a slice expression inward and removes its
 // capacity.
 func (w *walker) slice(s *ast.SliceExpr) {
 	if s.Slice3 {

@@ -8,7 +8,7 @@ import (
 
 // report prints a table with a row for each package. It returns the number of
 // surviving mutants.
-func report(w io.Writer, packages []*pkg, all, chosen []*mutant, without noEffect) (survivors int) {
+func report(w io.Writer, packages []*pkg, all, chosen []*mutant, equivalent noEffect) (survivors int) {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintln(table, "package\tmutants\twithout effect\trun\tkilled\tby its own tests\tsurvive\tscore\t")
 	for _, p := range packages {
@@ -16,7 +16,7 @@ func report(w io.Writer, packages []*pkg, all, chosen []*mutant, without noEffec
 		for _, m := range all {
 			if m.pkg == p {
 				total++
-				if without.has(m) {
+				if equivalent.has(m) {
 					none++
 				}
 			}
@@ -26,7 +26,7 @@ func report(w io.Writer, packages []*pkg, all, chosen []*mutant, without noEffec
 				continue
 			}
 			ran++
-			if m.fate == killed {
+			if m.status == killed {
 				dead++
 				if m.killer == p.path {
 					own++

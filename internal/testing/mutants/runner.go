@@ -17,11 +17,11 @@ import (
 type runner struct {
 	out      io.Writer
 	suites   []*suite
-	work     string // a folder
+	work     string // temporary directory
 	overlay  string
 	parallel int
 	under    time.Duration // skip tests that take longer
-	memory   *memory
+	cache    *cache
 
 	printing sync.Mutex
 }
@@ -45,7 +45,7 @@ func (r *runner) runAll(mutants []*mutant) {
 		r.printing.Lock()
 		defer r.printing.Unlock()
 		done++
-		if m.fate == survived {
+		if m.status == survived {
 			note := ""
 			if !m.reached {
 				note = "\n\tno test reaches it"
@@ -59,11 +59,11 @@ func (r *runner) runAll(mutants []*mutant) {
 }
 
 func (r *runner) run(m *mutant) {
-	m.fate = survived
+	m.status = survived
 	for _, b := range r.batches(m) {
 		m.reached = true
 		if !r.passes(m, b) {
-			m.fate, m.killer = killed, b.suite.path
+			m.status, m.killer = killed, b.suite.path
 			return
 		}
 	}
@@ -101,34 +101,33 @@ func (r *runner) batches(m *mutant) []batch {
 }
 
 func (r *runner) passes(m *mutant, b batch) bool {
-	if passed, known := r.memory.result(m, b); known {
+	if passed, known := r.cache.result(m, b); known {
 		return passed
 	}
 	cmd, cancel := r.command(b.suite, b.names, max(b.cpu, time.Millisecond))
 	defer cancel()
 	cmd.Env = r.env(m.id)
 	passed := cmd.Run() == nil
-	r.memory.setResult(m, b, passed)
+	r.cache.setResult(m, b, passed)
 	return passed
 }
 
 // Limits for a test with a mutant.
 const (
-	moreTime  = 10 // multiple of the time without a mutant
-	leastCPU  = 3 * time.Second
-	leastTime = 15 * time.Second
-	maxMemory = 4 << 20 // KiB of virtual memory
+	maxSlowdown = 10 // multiple of the time without a mutant
+	minCPU      = 3 * time.Second
+	minTimeout  = 15 * time.Second
+	maxMemory   = 4 << 20 // KiB of virtual memory
 )
 
-// command returns a command that runs some tests with limited time and memory.
-// The limit of processor time stops endless loops and does not depend on other
-// programs. The timeout stops tests that wait forever. If cpu is 0, only memory
-// is limited.
+// command returns a command that runs the named tests under resource limits. The CPU
+// limit stops infinite loops regardless of machine load, and the timeout stops
+// deadlocks. If cpu is 0, there is no CPU limit and the timeout is an hour.
 func (r *runner) command(s *suite, names []string, cpu time.Duration) (cmd *exec.Cmd, cancel context.CancelFunc) {
 	limit, timeout := "", time.Hour
 	if cpu > 0 {
-		timeout = leastTime + moreTime*cpu
-		limit = fmt.Sprintf("ulimit -t %d; ", int((leastCPU + moreTime*cpu).Seconds()))
+		timeout = minTimeout + maxSlowdown*cpu
+		limit = fmt.Sprintf("ulimit -t %d; ", int((minCPU + maxSlowdown*cpu).Seconds()))
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	cmd = exec.CommandContext(ctx, "sh", "-c", fmt.Sprintf(`%sulimit -v %d; exec "$@"`, limit, maxMemory), "sh",

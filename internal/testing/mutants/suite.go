@@ -25,17 +25,17 @@ type suite struct {
 	tests  []*test
 }
 
-// test is a test, an example, or a fuzz target with its stored inputs.
+// test is a test, an example, or a fuzz target with its seed corpus.
 type test struct {
 	suite   *suite
 	Name    string
 	CPU     time.Duration
-	Reached []int // ids of the mutants in code that the test runs
+	Reached []int // IDs of the mutants in code that the test runs
 }
 
 // buildSuites compiles the tests of the packages in tested. It skips tests that
 // do not depend on any of the mutated packages.
-func buildSuites(folder, overlay string, packages []*pkg, tested []string) ([]*suite, error) {
+func buildSuites(dir, overlay string, packages []*pkg, tested []string) ([]*suite, error) {
 	all, err := goList(append([]string{"-test"}, tested...)...)
 	if err != nil {
 		return nil, err
@@ -48,11 +48,11 @@ func buildSuites(folder, overlay string, packages []*pkg, tested []string) ([]*s
 	for _, l := range all {
 		path, isTest := strings.CutSuffix(l.ImportPath, ".test")
 		if isTest && slices.ContainsFunc(l.Deps, func(dep string) bool { return isOneOf(packages, dep) }) {
-			binary := filepath.Join(folder, strconv.Itoa(len(suites))+".test")
+			binary := filepath.Join(dir, strconv.Itoa(len(suites))+".test")
 			suites = append(suites, &suite{path: path, dir: dirs[path], binary: binary})
 		}
 	}
-	if err := os.MkdirAll(folder, 0o777); err != nil {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return nil, err
 	}
 	for _, s := range suites {
@@ -123,7 +123,7 @@ func (s *suite) list(env []string) error {
 // the source code.
 func (r *runner) baseline() error {
 	for _, s := range r.suites {
-		if r.memory.recall(s) {
+		if r.cache.loadTests(s) {
 			continue
 		}
 		if err := s.list(r.env(0)); err != nil {
@@ -140,7 +140,7 @@ func (r *runner) baseline() error {
 			}
 		}
 		s.tests = kept
-		r.memory.keep(s)
+		r.cache.storeTests(s)
 	}
 	return nil
 }
@@ -177,7 +177,7 @@ func (r *runner) record(t *test) bool {
 	return true
 }
 
-// each calls f for 0 to n-1, with at most r.parallel calls at the same time.
+// each calls f for 0 to n-1, with at most r.parallel concurrent calls.
 func (r *runner) each(n int, f func(i int)) {
 	var group sync.WaitGroup
 	slots := make(chan bool, r.parallel)
