@@ -1,6 +1,5 @@
-// Tests whose judge is Apache Kafka itself: its published Java classes and its
-// broker. A module of its own, as they need Java and Maven, and the network for
-// the first run.
+// Tests that compare kgen with Apache Kafka's Java classes and broker. This is a
+// separate module because they need Java, Maven and, on the first run, the network.
 module github.com/kgen-go/kgen/conformance
 
 go 1.26.0

@@ -248,7 +248,7 @@ func (s scenario) classicGroup(topic client.Topic) {
 }
 
 // producerID requests a producer ID twice. The second response must have the
-// same id and the next epoch.
+// same ID and the next epoch.
 func (s scenario) producerID() {
 	var first *kafka.InitProducerIdResponse
 	s.ok(cluster.Within(func() (err error) { // the broker creates __transaction_state for the first producer
@@ -261,7 +261,7 @@ func (s scenario) producerID() {
 	second, err := s.InitProducerID(s.name)
 	s.ok(err)
 	if second.ProducerId != first.ProducerId || second.ProducerEpoch != first.ProducerEpoch+1 {
-		s.t.Errorf("first producer id %d with epoch %d, then id %d with epoch %d; want the same id and the next epoch",
+		s.t.Errorf("first producer id %d with epoch %d, then id %d with epoch %d; want the same ID and the next epoch",
 			first.ProducerId, first.ProducerEpoch, second.ProducerId, second.ProducerEpoch)
 	}
 }

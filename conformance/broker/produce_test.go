@@ -29,7 +29,7 @@ func TestProduced(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	answers := make(map[kerror.Code]int)
+	codes := make(map[kerror.Code]int)
 	for i := range 1200 {
 		data, changes := producedBatch(t, random, int64(i))
 		req := kafka.NewProduceRequest()
@@ -41,16 +41,16 @@ func TestProduced(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		answer := resp.Responses[0].PartitionResponses[0]
-		answers[answer.ErrorCode]++
-		if code, err := records.CheckProduce(data); code != answer.ErrorCode {
-			t.Errorf("%v:\nthe broker answers %v %v\nkgen returns %v, %v\n%x",
-				changes, answer.ErrorCode, answer.ErrorMessage, code, err, data[:min(len(data), 300)])
+		result := resp.Responses[0].PartitionResponses[0]
+		codes[result.ErrorCode]++
+		if code, err := records.CheckProduce(data); code != result.ErrorCode {
+			t.Errorf("%v:\nthe broker returns %v %v\nkgen returns %v, %v\n%x",
+				changes, result.ErrorCode, result.ErrorMessage, code, err, data[:min(len(data), 300)])
 		}
 	}
-	t.Logf("seed %d: %v", seed, answers)
-	if answers[kerror.None] < 200 || len(answers) < 4 {
-		t.Errorf("got the responses %v, want more kinds", answers)
+	t.Logf("seed %d: %v", seed, codes)
+	if codes[kerror.None] < 200 || len(codes) < 4 {
+		t.Errorf("got the responses %v, want more kinds", codes)
 	}
 }
 

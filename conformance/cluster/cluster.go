@@ -218,12 +218,12 @@ func (b *Broker) ready(n int) error {
 			return err
 		}
 		defer c.Close()
-		answer, err := kapi.Do(c, kafka.NewMetadataRequest())
+		resp, err := kapi.Do(c, kafka.NewMetadataRequest())
 		if err != nil {
 			return err
 		}
-		if len(answer.Brokers) != n {
-			return fmt.Errorf("the broker knows %d of %d brokers", len(answer.Brokers), n)
+		if len(resp.Brokers) != n {
+			return fmt.Errorf("the broker knows %d of %d brokers", len(resp.Brokers), n)
 		}
 		return nil
 	})

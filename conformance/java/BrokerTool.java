@@ -4,14 +4,14 @@ import kafka.Kafka;
 import kafka.tools.StorageTool;
 
 /**
- * Formats the log folders of a configuration and runs a broker until standard input is closed. The broker
- * therefore also stops if the test that started it crashes.
+ * Formats the log directories and runs a broker until standard input is closed, so that the broker
+ * also stops if the test that started it crashes.
  *
- * <p>The arguments are the configuration file and the cluster id.
+ * <p>The arguments are the configuration file and the cluster ID.
  */
 public final class BrokerTool {
     /** Brokers load this class by name, so it must be compiled together with this one. */
-    static final Class<?> REMOTE_STORAGE = RemoteFolder.class;
+    static final Class<?> REMOTE_STORAGE = RemoteDirectory.class;
 
     public static void main(String[] args) {
         String config = args[0];
@@ -20,16 +20,16 @@ public final class BrokerTool {
         if (status != 0) {
             System.exit(status);
         }
-        Thread watch = new Thread(BrokerTool::exitWithInput);
+        Thread watch = new Thread(BrokerTool::exitAtEOF);
         watch.setDaemon(true);
         watch.start();
         Kafka.main(new String[] {config});
     }
 
-    private static void exitWithInput() {
+    private static void exitAtEOF() {
         try {
             while (System.in.read() >= 0) {
-                // Ignore the input and wait for its end.
+                // Discard the input.
             }
         } catch (IOException e) {
             System.err.println(e);

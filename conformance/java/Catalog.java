@@ -16,7 +16,7 @@ final class Catalog {
     private Catalog() {
     }
 
-    /** Returns the classes of all messages in the jars of the class path, by the names of their schemas. */
+    /** Returns the message classes on the class path, keyed by schema name. */
     static Map<String, Class<? extends Message>> load() {
         Map<String, Class<? extends Message>> found = new TreeMap<>();
         for (String path : System.getProperty("java.class.path").split(File.pathSeparator)) {

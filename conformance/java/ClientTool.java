@@ -40,9 +40,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /**
  * Runs commands with Kafka's own clients, so that tests can compare the results with those of kapi.
  *
- * <p>The argument is a file with the configuration of the clients. Each line of the input is a command. Words such
- * as client.id=x before the command change the configuration for this line. The output has one line for each, with
- * the result or the class of the exception.
+ * <p>The argument is a client properties file. Each input line is a command, optionally preceded by overrides such
+ * as client.id=x. For each, the tool prints one line with the result or the exception's class name.
  */
 public final class ClientTool {
     public static void main(String[] args) throws IOException {
@@ -121,7 +120,7 @@ public final class ClientTool {
         }
     }
 
-    /** Returns the response to a request that has failed with UNSUPPORTED_VERSION. Both are in hexadecimal form. */
+    /** Returns the UNSUPPORTED_VERSION error response to a request. Both are hex-encoded. */
     private static String failure(ApiKeys key, short version, String request) {
         ByteBuffer body = ByteBuffer.wrap(HexFormat.of().parseHex(request));
         try {
@@ -184,7 +183,7 @@ public final class ClientTool {
         return all.entrySet().stream().map(e -> e.getKey() + "=" + e.getValue()).collect(Collectors.joining(" "));
     }
 
-    /** Counts the records of partition 0, until there are count or no more come for some seconds. */
+    /** Consumes partition 0 until count records arrive or 30 seconds pass, and returns the number received. */
     private static String read(Properties config, String topic, int count) {
         int found = 0;
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
@@ -198,7 +197,7 @@ public final class ClientTool {
         return Integer.toString(found);
     }
 
-    /** Joins the group of the configuration and returns the partitions that this member gets within 30 seconds. */
+    /** Joins the configured group and returns this member's assignment, waiting up to 30 seconds for it. */
     private static String join(Properties config, String topic) {
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.subscribe(List.of(topic));

@@ -19,7 +19,7 @@ import javax.tools.ToolProvider;
 
 /** Compiles Java classes in memory. */
 final class Compiler {
-    /** The full name and the source code of a class. */
+    /** The fully qualified name and source code of a class. */
     record Source(String name, String text) {
     }
 
@@ -43,7 +43,7 @@ final class Compiler {
                 }
             }
             if (!done && errors.isEmpty()) {
-                errors.put("", "javac fails without an error message");
+                errors.put("", "javac failed without an error message");
             }
         }
         return errors;

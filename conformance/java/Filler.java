@@ -27,7 +27,7 @@ final class Filler {
         LOWEST(1),
         /** The highest numbers, and strings and numeric arrays so long that their compact length needs two bytes. */
         HIGHEST(1),
-        /** Null in each field that can be null. */
+        /** Every nullable field is null. */
         NULLS(1),
         RANDOM(5),
         /** Random, with unknown tagged fields. */
@@ -98,14 +98,15 @@ final class Filler {
             return;
         }
         try {
-            f.set(m, nullHere(type) ? null : value(f.getType(), f.getGenericType(), type));
+            f.set(m, chooseNull(type) ? null : value(f.getType(), f.getGenericType(), type));
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private boolean nullHere(Type type) {
-        return type.isNullable() && (style == Style.NULLS || style.ordinal() >= Style.RANDOM.ordinal() && random.nextInt(5) == 0);
+    private boolean chooseNull(Type type) {
+        boolean isRandom = style.ordinal() >= Style.RANDOM.ordinal();
+        return type.isNullable() && (style == Style.NULLS || (isRandom && random.nextInt(5) == 0));
     }
 
     private Object value(Class<?> java, java.lang.reflect.Type generic, Type type) {

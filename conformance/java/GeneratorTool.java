@@ -20,10 +20,10 @@ import org.apache.kafka.message.MessageGenerator;
 import org.apache.kafka.message.MessageSpec;
 
 /**
- * Runs Kafka's message generator on a folder of schemas, compiles the generated classes, and writes and reads
+ * Runs Kafka's message generator on a directory of schemas, compiles the generated classes, and writes and reads
  * messages with them.
  *
- * <p>The arguments are the folder and a seed. First, it prints a line of JSON for each schema, with the file
+ * <p>The arguments are the directory and a seed. First, it prints a line of JSON for each schema, with the file
  * name without .json and the error of the generator or the compiler, if there is one. Then it prints
  * {@link Readings} of random messages, and finally of the lines in standard input.
  */
@@ -42,29 +42,29 @@ public final class GeneratorTool {
 
     public static void main(String[] args) throws Exception {
         if (args.length != 2) {
-            System.err.println("usage: GeneratorTool folder seed");
+            System.err.println("usage: GeneratorTool dir seed");
             System.exit(2);
         }
         GeneratorTool tool = new GeneratorTool();
-        tool.make(Path.of(args[0]));
+        tool.build(Path.of(args[0]));
         tool.messages.keySet().forEach(file -> OUT.println("{\"file\":" + Values.quote(file) + "}"));
         tool.refusals.forEach((file, why) ->
             OUT.println("{\"file\":" + Values.quote(file) + ",\"refused\":" + Values.quote(why) + '}'));
         OUT.println("{}"); // the end of the list
         Readings readings = new Readings(tool.messages, LOWEST_UNKNOWN, OUT);
         readings.vectors(Long.parseLong(args[1]));
-        readings.judge();
+        readings.decodeInput();
     }
 
     // ---- classes ----
 
-    /** Generates and compiles the classes for all schemas in a folder. */
-    private void make(Path folder) throws Exception {
+    /** Generates and compiles the classes for all schemas in a directory. */
+    private void build(Path dir) throws Exception {
         List<Path> files;
-        try (Stream<Path> list = Files.list(folder)) {
+        try (Stream<Path> list = Files.list(dir)) {
             files = list.filter(f -> f.toString().endsWith(".json")).sorted().toList();
         }
-        // By file name. The names of the classes are unique too.
+        // Keyed by file name. Class names are unique too.
         Map<String, Compiler.Source> sources = new TreeMap<>();
         for (Path path : files) {
             String file = path.getFileName().toString().replaceFirst("\\.json$", "");
@@ -101,7 +101,7 @@ public final class GeneratorTool {
         return new Compiler.Source(PACKAGE + '.' + generator.outputName(spec), source);
     }
 
-    /** Compiles some files. If some have errors, it removes them and compiles the rest again. */
+    /** Compiles a batch of files, retrying without those that have errors. */
     private void compile(Map<String, Compiler.Source> sources, List<String> files) throws Exception {
         if (files.isEmpty()) {
             return;
@@ -136,7 +136,7 @@ public final class GeneratorTool {
         }
     }
 
-    /** Returns the first line of the innermost cause, which has the actual error. */
+    /** Returns the first line of the root cause. */
     private static String reason(Throwable e) {
         while (e.getCause() != null && (e.getCause() != e)) {
             e = e.getCause();

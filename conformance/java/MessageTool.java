@@ -21,13 +21,13 @@ import org.apache.kafka.common.protocol.ObjectSerializationCache;
  *
  * <ul>
  * <li>names: lists all messages with their lowest and highest version.
- * <li>vectors SEED [NAME...]: prints test vectors of the named messages, or of all, one JSON object a line.
+ * <li>vectors SEED [NAME...]: prints test vectors of the named messages, or of all, one JSON object per line.
  * <li>misfits SEED: fills messages for one version and encodes them in all other versions. Prints the bytes
  * or Kafka's error.
- * <li>judge: reads lines with a message name, a version and hexadecimal bytes, separated by tabs. For each
+ * <li>decode: reads lines with a message name, a version and hexadecimal bytes, separated by tabs. For each
  * line, it prints a JSON object with the value that Kafka decodes, the number of bytes left over, and the bytes
  * that Kafka encodes for the value, or with the error.
- * <li>judge-json: like judge, but also prints the value as JSON from Kafka's own converter.
+ * <li>decode-json: like decode, but also prints the value as JSON from Kafka's own converter.
  * </ul>
  *
  * <p>{@link Values} describes the notation of the values.
@@ -50,12 +50,12 @@ public final class MessageTool {
             vectors(Long.parseLong(args[1]));
         } else if (args.length == 2 && args[0].equals("misfits")) {
             misfits(Long.parseLong(args[1]));
-        } else if (args.length == 1 && args[0].equals("judge")) {
-            judge(false);
-        } else if (args.length == 1 && args[0].equals("judge-json")) {
-            judge(true);
+        } else if (args.length == 1 && args[0].equals("decode")) {
+            decodeInput(false);
+        } else if (args.length == 1 && args[0].equals("decode-json")) {
+            decodeInput(true);
         } else {
-            System.err.println("usage: MessageTool names | vectors seed [name...] | misfits seed | judge | judge-json");
+            System.err.println("usage: MessageTool names | vectors seed [name...] | misfits seed | decode | decode-json");
             System.exit(2);
         }
         OUT.flush();
@@ -80,8 +80,8 @@ public final class MessageTool {
     private static void vector(long seed, String name, Class<? extends Message> type, short version,
             Filler.Style style, int n) {
         // Each vector has its own seed, so a new message does not change the other vectors.
-        long own = seed + name.hashCode() * 1_000_003L + version * 10_007L + style.ordinal() * 101L + n;
-        Message m = new Filler(own, style, version).message(type);
+        long vectorSeed = seed + name.hashCode() * 1_000_003L + version * 10_007L + style.ordinal() * 101L + n;
+        Message m = new Filler(vectorSeed, style, version).message(type);
         byte[] bytes = write(m, version);
         Message back = Catalog.create(type);
         back.read(new ByteBufferAccessor(ByteBuffer.wrap(bytes)), version);
@@ -94,12 +94,12 @@ public final class MessageTool {
     }
 
     /**
-     * Returns the members of a vector about the header, for requests and responses. Vectors with the lowest
-     * values, which are short, also have the whole frame.
+     * Returns the header-related JSON members of a request or response vector. LOWEST vectors are short, so they
+     * also include the whole frame.
      */
     private static String header(String name, Message m, short version, Filler.Style style, byte[] body) {
         boolean request = name.endsWith("Request");
-        if (!(m instanceof ApiMessage) || !request && !name.endsWith("Response")) {
+        if (!(m instanceof ApiMessage) || (!request && !name.endsWith("Response"))) {
             return "";
         }
         short key = ((ApiMessage) m).apiKey();
@@ -125,8 +125,8 @@ public final class MessageTool {
             for (short of = fresh.lowestSupportedVersion(); of <= fresh.highestSupportedVersion(); of++) {
                 for (short in = fresh.lowestSupportedVersion(); in <= fresh.highestSupportedVersion(); in++) {
                     if (of != in) {
-                        long own = seed + name.hashCode() * 1_000_003L + of * 10_007L + in;
-                        misfit(name, new Filler(own, Filler.Style.RANDOM, of).message(type), in);
+                        long vectorSeed = seed + name.hashCode() * 1_000_003L + of * 10_007L + in;
+                        misfit(name, new Filler(vectorSeed, Filler.Style.RANDOM, of).message(type), in);
                     }
                 }
             }
@@ -142,9 +142,9 @@ public final class MessageTool {
         }
     }
 
-    // ---- judge ----
+    // ---- decode ----
 
-    private static void judge(boolean converters) throws IOException {
+    private static void decodeInput(boolean converters) throws IOException {
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             String[] parts = line.split("\t", -1);
@@ -164,12 +164,12 @@ public final class MessageTool {
         } catch (RuntimeException e) {
             return "{\"refuses\":" + Values.quote(e.toString()) + '}';
         }
-        String answer = "{\"value\":" + Values.print(m) + ",\"left\":" + input.remaining()
+        String decoded = "{\"value\":" + Values.print(m) + ",\"left\":" + input.remaining()
             + (converters ? ",\"json\":" + Converters.print(m, version) : "");
         try {
-            return answer + ",\"again\":\"" + HEX.formatHex(write(m, version)) + "\"}";
+            return decoded + ",\"again\":\"" + HEX.formatHex(write(m, version)) + "\"}";
         } catch (RuntimeException e) {
-            return answer + ",\"refusesAgain\":" + Values.quote(e.toString()) + '}';
+            return decoded + ",\"refusesAgain\":" + Values.quote(e.toString()) + '}';
         }
     }
 

@@ -34,8 +34,8 @@ final class Readings {
                 for (Filler.Style style : Filler.Style.values()) {
                     int count = style == Filler.Style.TAGS && !Filler.isFlexible(type, v) ? 0 : style.count;
                     for (int n = 0; n < count; n++) {
-                        long own = seed + name.hashCode() * 1_000_003L + v * 10_007L + style.ordinal() * 101L + n;
-                        vector(name, v, style, filled(name, type, new Filler(own, style, v, lowestUnknown)));
+                        long vectorSeed = seed + name.hashCode() * 1_000_003L + v * 10_007L + style.ordinal() * 101L + n;
+                        vector(name, v, style, filled(name, type, new Filler(vectorSeed, style, v, lowestUnknown)));
                     }
                 }
             }
@@ -72,7 +72,7 @@ final class Readings {
      * Reads lines with a message name, a version and hexadecimal bytes, separated by tabs, and prints a reading
      * for each. Messages without a class are skipped.
      */
-    void judge() throws IOException {
+    void decodeInput() throws IOException {
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             String[] parts = line.split("\t", -1);

@@ -39,7 +39,7 @@ import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
  *
  * <p>"write" prints test vectors: batches in all formats and with all codecs, and their content as Kafka reads
  * it. "read" reads lines with a name, a tab and the bytes of a partition in base64, and prints their content.
- * Both print one JSON object a line, with byte strings in base64.
+ * Both print one JSON object per line, with byte strings in base64.
  */
 public final class RecordTool {
     private static final PrintStream OUT = new PrintStream(System.out, true, StandardCharsets.UTF_8);

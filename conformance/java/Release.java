@@ -39,7 +39,7 @@ final class Release {
         }
     }
 
-    /** Returns the text of a UUID in Kafka's format, which is unpadded base64 for URLs. */
+    /** Returns the text of a UUID in Kafka's format, which is unpadded URL-safe base64. */
     static String print(Object uuid) {
         if (!(uuid instanceof UUID id)) {
             return uuid.toString();

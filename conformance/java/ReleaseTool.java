@@ -14,6 +14,6 @@ public final class ReleaseTool {
         }
         Readings readings = new Readings(Catalog.load(), 0, new PrintStream(System.out, false, StandardCharsets.UTF_8));
         readings.vectors(Long.parseLong(args[0]));
-        readings.judge();
+        readings.decodeInput();
     }
 }

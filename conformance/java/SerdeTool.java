@@ -25,12 +25,12 @@ import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.apache.kafka.server.common.serialization.BytesApiMessageSerde;
 
 /**
- * Prints Kafka's error codes, or records as brokers store them. Each line has columns separated by tabs.
+ * Prints Kafka's error codes, or records as brokers store them. The output is tab-separated.
  *
  * <ul>
- * <li>errors: prints the code, the name, and whether clients retry.
+ * <li>errors: prints the code, the name, and whether the error is retriable.
  * <li>records: prints the schema set, message, version, key and value. Key and value are hexadecimal, or "-" if
- * missing. There is a record with default values for each version of each message, and a deletion for each
+ * missing. There is a record with default values for each version of each message, and a tombstone for each
  * coordinator key. A few records have other values, which the test repeats; their message names end with "*".
  * </ul>
  */

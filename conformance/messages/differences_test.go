@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/internal/testing/messages"
 	"github.com/kgen-go/kgen/internal/testing/values"
 	"github.com/kgen-go/kgen/kwire"
@@ -52,13 +53,9 @@ type example struct {
 	Again string
 }
 
-func unhex(t *testing.T, e example) question {
+func (e example) question(t *testing.T) question {
 	t.Helper()
-	body, err := hex.DecodeString(strings.ReplaceAll(e.Hex, " ", ""))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return question{e.Message, e.Version, body}
+	return question{e.Message, e.Version, hextest.Bytes(t, e.Hex)}
 }
 
 type differences []*difference
@@ -200,7 +197,7 @@ func (list differences) checkValue(t *testing.T, q question, v verdict, m kwire.
 
 // Both Kafka and kgen must behave as the examples of each difference show.
 func TestDifferences(t *testing.T) {
-	kafka := newOracle(t, "judge")
+	kafka := newOracle(t, "decode")
 	list := readDifferences(t)
 	for _, d := range list {
 		// The inputs of limits are long; TestLimits makes them.
@@ -208,7 +205,7 @@ func TestDifferences(t *testing.T) {
 			t.Errorf("%s: the reason or the example is missing", d.ID)
 		}
 		for _, e := range d.Examples {
-			q := unhex(t, e)
+			q := e.question(t)
 			v := kafka.ask([]question{q})[0]
 			before := d.count
 			list.check(t, q, v)
@@ -252,7 +249,7 @@ func checkAgain(t *testing.T, d *difference, e example, v verdict) {
 	t.Helper()
 	want := strings.ReplaceAll(e.Again, " ", "")
 	m := messages.New(e.Message)
-	if err := m.DecodeWith(unhex(t, e).body, e.Version, kwire.Lenient); err != nil {
+	if err := m.DecodeWith(e.question(t).body, e.Version, kwire.Lenient); err != nil {
 		t.Fatal(err)
 	}
 	got, err := m.Encode(nil, e.Version)

@@ -67,7 +67,7 @@ func bodies(t *testing.T, r *rand.Rand) []question {
 // bytes again. The value that Kafka reads must be the same, and so must the
 // JSON from Kafka's converters and from kreflect.
 func TestKafkaReadsOurs(t *testing.T) {
-	kafka := newOracle(t, "judge-json")
+	kafka := newOracle(t, "decode-json")
 	r := source(t)
 	compared, converted := 0, 0
 	for end := time.Now().Add(*duration / 3); compared == 0 || time.Now().Before(end); {
@@ -172,8 +172,8 @@ func TestReadKafkasMessages(t *testing.T) {
 
 // Lenient decoding must accept the same corrupt bytes as Kafka and read the same
 // values. Strict decoding must reject those for which the list has a difference.
-func TestDamagedBytes(t *testing.T) {
-	kafka := newOracle(t, "judge")
+func TestCorruptBytes(t *testing.T) {
+	kafka := newOracle(t, "decode")
 	r := source(t)
 	known := readDifferences(t)
 	accepted, compared := 0, 0

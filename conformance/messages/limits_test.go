@@ -12,7 +12,7 @@ import (
 // must not. The test checks that Kafka reads a message at its limit and rejects
 // one more, and that kgen reads both.
 func TestLimits(t *testing.T) {
-	kafka := newOracle(t, "judge")
+	kafka := newOracle(t, "decode")
 	inputs := map[string]func(n int) question{"many-tags": manyTags, "many-elements": manyElements}
 	limits := map[string]int{"many-tags": 10_000, "many-elements": 1_000_000}
 	for _, d := range readDifferences(t) {

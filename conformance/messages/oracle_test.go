@@ -34,7 +34,7 @@ type verdict struct {
 	Value json.RawMessage
 	// JSON is the value as Kafka's own converter writes it, without unknown
 	// tagged fields and the content of records. It is null if there is no
-	// converter, and missing unless the oracle was started with "judge-json".
+	// converter, and missing unless the oracle was started with "decode-json".
 	JSON json.RawMessage
 	// Left is the number of bytes after the message.
 	Left int
@@ -46,13 +46,13 @@ type verdict struct {
 
 // An oracle is a running MessageTool, which reads messages with Kafka's classes.
 type oracle struct {
-	t       *testing.T
-	in      io.Writer
-	answers *json.Decoder
+	t   *testing.T
+	in  io.Writer
+	out *json.Decoder
 }
 
-// newOracle starts an oracle. With the verb "judge-json", verdicts have the member
-// JSON. Without it, "judge" is faster.
+// newOracle starts MessageTool with the verb "decode", or with the slower
+// "decode-json", which also fills in verdict.JSON.
 func newOracle(t *testing.T, verb string) *oracle {
 	t.Helper()
 	// Not t.Context(): it is canceled before the cleanup that stops the program.
@@ -67,8 +67,8 @@ func newOracle(t *testing.T, verb string) *oracle {
 // ask returns a verdict for each question.
 func (o *oracle) ask(questions []question) []verdict {
 	o.t.Helper()
-	// Write in the background: the program blocks if its output is not read at
-	// the same time. If writing fails, a verdict is missing below.
+	// Write concurrently, because the program blocks until its output is read. A write
+	// error shows up below as a missing verdict.
 	go func() {
 		w := bufio.NewWriter(o.in)
 		for _, q := range questions {
@@ -78,7 +78,7 @@ func (o *oracle) ask(questions []question) []verdict {
 	}()
 	verdicts := make([]verdict, len(questions))
 	for i := range verdicts {
-		if err := o.answers.Decode(&verdicts[i]); err != nil {
+		if err := o.out.Decode(&verdicts[i]); err != nil {
 			o.t.Fatalf("reading the verdict for %v: %v", questions[i], err)
 		}
 	}

@@ -27,7 +27,7 @@ const tableFile = "testdata/table.txt"
 const tableHead = `# Output of kgen for the schemas in kafka-clients, by Kafka release. The columns are:
 # go     Go files that kgen generates
 # warn   warnings when it generates them
-# lint   findings of kgen lint
+# lint   warnings from kgen lint
 # pages  pages that kgen docs writes
 # next   number of APIs that change in the next release, by class of kgen compare
 #

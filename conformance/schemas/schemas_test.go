@@ -41,7 +41,7 @@ func load(t *testing.T, source string) *model.Set {
 	return set
 }
 
-// The project's schemas must have the same facts as Kafka's. Only descriptions
+// The project's schemas must define the same messages as Kafka's. Only descriptions
 // and comments may differ.
 func TestSameFacts(t *testing.T) {
 	for _, set := range jars.Sets() {

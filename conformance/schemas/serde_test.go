@@ -1,7 +1,6 @@
 package schemas_test
 
 import (
-	"encoding/hex"
 	"fmt"
 	"strconv"
 	"strings"
@@ -16,6 +15,7 @@ import (
 	"github.com/kgen-go/kgen/gen/sharecoordinator"
 	"github.com/kgen-go/kgen/gen/storage"
 	"github.com/kgen-go/kgen/gen/transactioncoordinator"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -129,7 +129,7 @@ func TestRecordFrames(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		version, key, value := int16(n), unhex(t, line[3]), unhex(t, line[4])
+		version, key, value := int16(n), nullableBytes(t, line[3]), nullableBytes(t, line[4])
 		records[set]++
 		t.Run(fmt.Sprintf("%s/%s/%d", set, name, version), func(t *testing.T) {
 			if log, found := metadataLogs[set]; found {
@@ -195,17 +195,13 @@ func checkCoordinatorRecord(t *testing.T, c coordinator, wantKey, wantValue kwir
 	}
 }
 
-// unhex parses hexadecimal bytes. It returns nil for "-".
-func unhex(t *testing.T, text string) []byte {
+// nullableBytes decodes a hex column of SerdeTool's output, in which "-" means null.
+func nullableBytes(t *testing.T, column string) []byte {
 	t.Helper()
-	if text == "-" {
+	if column == "-" {
 		return nil
 	}
-	b, err := hex.DecodeString(text)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b
+	return hextest.Bytes(t, column)
 }
 
 // must returns a function that returns m, and fails the test if there is an

@@ -32,7 +32,7 @@ type packet struct {
 }
 
 // Captures with lost, swapped or repeated packets must not lead to false calls.
-// The test records brokers under load and damages the capture. All calls in the
+// The test records brokers under load and corrupts the capture. All calls in the
 // corrupt capture must also be in the complete one, and every true request that
 // tshark finds must be found too.
 func TestLosses(t *testing.T) {

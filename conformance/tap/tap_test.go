@@ -267,11 +267,11 @@ func createTopic(t *testing.T, name string) {
 	err = cluster.Within(func() error {
 		req := kafka.NewMetadataRequest()
 		req.Topics = []kafka.MetadataRequestTopic{{Name: kwire.StringOf(name)}}
-		answer, err := kapi.Do(c, req)
+		resp, err := kapi.Do(c, req)
 		if err != nil {
 			return err
 		}
-		for _, topic := range answer.Topics {
+		for _, topic := range resp.Topics {
 			for _, p := range topic.Partitions {
 				leaders[p.LeaderId] = p.LeaderId >= 0
 			}

@@ -91,7 +91,7 @@ var expectedFindings = []string{
 	"StreamsGroupMetadataValue.json default-json-null",
 }
 
-// lint must report exactly the expected findings for the schemas of all releases.
+// lint must report exactly the expected diagnostics for the schemas of all releases.
 func TestLint(t *testing.T) {
 	releases := jars.Releases()
 	found := map[string]bool{}
@@ -125,7 +125,7 @@ func TestLint(t *testing.T) {
 	t.Logf("checked %d messages", messages)
 }
 
-// read reads the schemas in a jar. It returns the valid ones and all findings.
+// read reads the schemas in a jar. It returns the valid ones and all diagnostics.
 func read(t *testing.T, artifact, release string) (*model.Set, []schema.Finding) {
 	t.Helper()
 	jar, err := jars.Fetch("../work", artifact, release)

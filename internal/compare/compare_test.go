@@ -13,7 +13,7 @@ import (
 	"github.com/kgen-go/kgen/internal/schema"
 )
 
-// The schemas of each archive in testdata, in the folders old and new, must
+// The schemas of each archive in testdata, in the directories old and new, must
 // have the differences in the file "want". A set must not differ from itself.
 func TestSets(t *testing.T) {
 	cases, err := filepath.Glob("testdata/*.txtar")
@@ -52,11 +52,11 @@ func lines(findings []Finding) string {
 	return b.String()
 }
 
-func buildSet(t *testing.T, archive *txtar.Archive, folder string) *model.Set {
+func buildSet(t *testing.T, archive *txtar.Archive, dir string) *model.Set {
 	t.Helper()
 	var files []*schema.File
 	for _, f := range archive.Files {
-		if name, found := strings.CutPrefix(f.Name, folder); found {
+		if name, found := strings.CutPrefix(f.Name, dir); found {
 			file, findings := schema.Parse(f.Name, name, bytes.TrimSpace(f.Data))
 			if schema.HasErrors(findings) {
 				t.Fatal(findings)

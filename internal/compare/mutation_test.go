@@ -40,7 +40,8 @@ func TestMutations(t *testing.T) {
 			continue
 		}
 		for i := range editsOf(parseOne(t, name, text).Root, old) {
-			if turn++; turn%every != 0 {
+			turn++
+			if turn%every != 0 {
 				continue
 			}
 			file := parseOne(t, name, text) // parse again, because an edit cannot be undone
@@ -222,7 +223,7 @@ func bytesDiffer(old, changed *model.Message, e edit) (version int16, differs bo
 			body := s.fill(old.Body, "")
 			a, errA := value.Append(nil, old, body, v)
 			b, errB := value.Append(nil, changed, s.repeat(changed.Body, ""), v)
-			if (errA == nil) != (errB == nil) || errA == nil && !bytes.Equal(a, b) {
+			if (errA == nil) != (errB == nil) || (errA == nil && !bytes.Equal(a, b)) {
 				return v, true
 			}
 		}

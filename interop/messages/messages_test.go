@@ -119,7 +119,7 @@ type difference struct {
 	// Limit is a key in the map limits. It is set instead of Message if the
 	// difference occurs in any message.
 	Limit string
-	// Reason describes the behavior of the codec. Evidence is the place in its
+	// Reason describes the behavior of the codec. Evidence is the location in its
 	// source code.
 	Reason, Evidence string
 

@@ -39,12 +39,12 @@ func TestSarama(t *testing.T) {
 	if len(lines) != len(sent) {
 		t.Fatalf("saramaecho prints %d lines for %d messages", len(lines), len(sent))
 	}
-	answers := make(map[string]string)
+	outputs := make(map[string]string)
 	for i, m := range sent {
-		answers[m.String()] = strings.TrimSpace(lines[i])
+		outputs[m.String()] = strings.TrimSpace(lines[i])
 	}
 	compare(t, "sarama", func(m message) ([]byte, error) {
-		kind, text, _ := strings.Cut(answers[m.String()], " ")
+		kind, text, _ := strings.Cut(outputs[m.String()], " ")
 		switch {
 		case kind == "" || text == errUnsupported.Error():
 			return nil, errUnsupported

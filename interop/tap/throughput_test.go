@@ -72,12 +72,12 @@ func send(b *testing.B, c net.Conn) {
 			}
 		}
 	}()
-	if _, err := io.CopyN(io.Discard, c, int64(b.N)*answerSize); err != nil {
+	if _, err := io.CopyN(io.Discard, c, int64(b.N)*responseSize); err != nil {
 		b.Fatal(err)
 	}
 }
 
-const answerSize = 8
+const responseSize = 8
 
 // startServer starts a server that answers each frame with an empty response.
 // It returns the address.
@@ -101,11 +101,11 @@ func startServer(b *testing.B) string {
 					if err != nil {
 						return
 					}
-					answer := append([]byte("\x00\x00\x00\x04"), head[8:]...)
+					resp := append([]byte("\x00\x00\x00\x04"), head[8:]...)
 					if _, err := r.Discard(4 + int(binary.BigEndian.Uint32(head))); err != nil {
 						return
 					}
-					if _, err := c.Write(answer); err != nil {
+					if _, err := c.Write(resp); err != nil {
 						return
 					}
 				}

@@ -36,7 +36,7 @@ func (l *log) Call(c *capture.Call) error {
 	case capture.NotExpected:
 		line += ", none expected"
 	case capture.Missing:
-		line += ", answer missing"
+		line += ", response missing"
 	}
 	l.lines = append(l.lines, line)
 	return nil
@@ -52,8 +52,8 @@ func heartbeat(id uint32) []byte {
 	return frame("\x00\x0c\x00\x00"+number(id)+"\x00\x02me", "\x00\x01g\x00\x00\x00\x07\x00\x01m")
 }
 
-// answer returns a response of 10 bytes without an error.
-func answer(id uint32) []byte { return frame(number(id), "\x00\x00") }
+// heartbeatResponse returns a response of 10 bytes without an error.
+func heartbeatResponse(id uint32) []byte { return frame(number(id), "\x00\x00") }
 
 func number(n uint32) string { return string(binary.BigEndian.AppendUint32(nil, n)) }
 
@@ -72,8 +72,8 @@ func TestCaptures(t *testing.T) {
 		{"pipelined requests, answered in another order", func(n *network) {
 			client, server := n.connect(4000)
 			client.send(append(heartbeat(1), heartbeat(2)...))
-			server.send(answer(2))
-			server.send(answer(1))
+			server.send(heartbeatResponse(2))
+			server.send(heartbeatResponse(1))
 			client.close()
 			server.close()
 		}, []string{requestWay + " #2 Heartbeat v0 26, 10 after 1ms", requestWay + " #1 Heartbeat v0 26, 10 after 2ms"}},
@@ -83,8 +83,8 @@ func TestCaptures(t *testing.T) {
 			for _, b := range heartbeat(3) {
 				client.send([]byte{b})
 			}
-			server.send(answer(3)[:5])
-			server.send(answer(3)[5:])
+			server.send(heartbeatResponse(3)[:5])
+			server.send(heartbeatResponse(3)[5:])
 		}, []string{requestWay + " #3 Heartbeat v0 26, 10 after 2ms"}},
 
 		{"reordered and repeated packets", func(n *network) {
@@ -94,10 +94,10 @@ func TestCaptures(t *testing.T) {
 			client.send(whole[:10])
 			client.send(whole[10:])
 			client.sendAt(-16, whole[10:])
-			server.send(answer(4))
+			server.send(heartbeatResponse(4))
 		}, []string{requestWay + " #4 Heartbeat v0 26, 10 after 4ms"}},
 
-		{"no answer", func(n *network) {
+		{"no response", func(n *network) {
 			client, _ := n.connect(4000)
 			client.send(heartbeat(5))
 			client.close()
@@ -107,13 +107,13 @@ func TestCaptures(t *testing.T) {
 			client := &peer{n: n, port: 4000, seq: 77}
 			server := &peer{n: n, port: 9092, seq: 99, opposite: client}
 			client.opposite = server
-			server.send(answer(1)[6:])
+			server.send(heartbeatResponse(1)[6:])
 			client.send(heartbeat(6)[20:])
 			client.send(heartbeat(7))
-			server.send(answer(6))
-			server.send(answer(7))
+			server.send(heartbeatResponse(6))
+			server.send(heartbeatResponse(7))
 			client.send(heartbeat(8))
-			server.send(answer(8))
+			server.send(heartbeatResponse(8))
 		}, []string{
 			requestWay + " #7 Heartbeat v0 26, 10 after 2ms", requestWay + " #8 Heartbeat v0 26, 10 after 1ms",
 			"note: 10.0.0.2:9092 -> 10.0.0.1:4000: 14 bytes are not complete frames",
@@ -123,11 +123,11 @@ func TestCaptures(t *testing.T) {
 		{"a missing packet", func(n *network) {
 			client, server := n.connect(4000)
 			client.send(heartbeat(1))
-			server.send(answer(1))
+			server.send(heartbeatResponse(1))
 			client.seq += 26 // a request that was not captured
-			server.send(answer(2))
+			server.send(heartbeatResponse(2))
 			client.send(heartbeat(3))
-			server.send(answer(3))
+			server.send(heartbeatResponse(3))
 		}, []string{
 			requestWay + " #1 Heartbeat v0 26, 10 after 1ms",
 			requestWay + " #3 Heartbeat v0 26, 10 after 1ms",
@@ -148,7 +148,7 @@ func TestCaptures(t *testing.T) {
 		{"incomplete frames at the end", func(n *network) {
 			client, server := n.connect(4000)
 			client.send(heartbeat(1))
-			server.send(answer(1)[:7])
+			server.send(heartbeatResponse(1)[:7])
 			client.send(heartbeat(2)[:9])
 		}, []string{
 			requestWay + " #1 Heartbeat v0 26",
@@ -159,10 +159,10 @@ func TestCaptures(t *testing.T) {
 		{"an invalid size", func(n *network) {
 			client, server := n.connect(4000)
 			client.send(heartbeat(1))
-			server.send(answer(1))
+			server.send(heartbeatResponse(1))
 			client.send([]byte("\xff\xff\xff\xff and so on"))
 			client.send(heartbeat(2))
-			server.send(answer(2))
+			server.send(heartbeatResponse(2))
 		}, []string{
 			requestWay + " #1 Heartbeat v0 26, 10 after 1ms",
 			"note: " + requestWay + ": invalid frame size -1; skipping to the next valid frame",
@@ -173,9 +173,9 @@ func TestCaptures(t *testing.T) {
 		{"an unknown API", func(n *network) {
 			client, server := n.connect(4000)
 			client.send(heartbeat(1))
-			server.send(answer(1))
+			server.send(heartbeatResponse(1))
 			client.send(frame("\x7f\xf0\x00\x09"+number(2)+"\x00\x00", "?"))
-			server.send(answer(2))
+			server.send(heartbeatResponse(2))
 		}, []string{
 			requestWay + " #1 Heartbeat v0 26, 10 after 1ms",
 			"note: " + requestWay + ": unknown request with API key 32752, version 9",
@@ -206,7 +206,7 @@ func TestCompressed(t *testing.T) {
 		n := newNetwork(t, ng)
 		client, server := n.connect(4000)
 		client.send(heartbeat(1))
-		server.send(answer(1))
+		server.send(heartbeatResponse(1))
 		var file bytes.Buffer
 		w := gzip.NewWriter(&file)
 		if _, err := w.Write(n.bytes()); err != nil {
@@ -229,7 +229,7 @@ func TestCorruptFiles(t *testing.T) {
 		n := newNetwork(t, ng)
 		client, server := n.connect(4000)
 		client.send(heartbeat(1))
-		server.send(answer(1))
+		server.send(heartbeatResponse(1))
 		whole := n.bytes()
 		for size := range whole {
 			l := &log{}
@@ -249,7 +249,7 @@ func FuzzRead(f *testing.F) {
 		n := newNetwork(f, ng)
 		client, server := n.connect(4000)
 		client.send(heartbeat(1))
-		server.send(answer(1))
+		server.send(heartbeatResponse(1))
 		f.Add(n.bytes())
 	}
 	known := catalog(f)

@@ -123,7 +123,7 @@ func (c *conversation) request(call *Call, at time.Time) {
 	}
 	c.sasl = isHandshake(call)
 	if old := c.pending[call.CorrelationID]; old != nil {
-		c.unanswered(old, NoResponse) // the client has reused the id
+		c.unanswered(old, NoResponse) // the client has reused the ID
 	}
 	c.pending[call.CorrelationID] = call
 	if len(c.order) > 2*len(c.pending)+maxDone {

@@ -40,7 +40,7 @@ func TestLinkTypes(t *testing.T) {
 	client, server := n.connect(4000)
 	for id := uint32(1); id <= 4; id++ {
 		client.send(heartbeat(id))
-		server.send(answer(id))
+		server.send(heartbeatResponse(id))
 	}
 	file := recode(n, func(frame []byte, number int) (pcap.LinkType, []byte) {
 		ip := frame[ethernetHeader:]
@@ -81,7 +81,7 @@ func TestNoTimes(t *testing.T) {
 	n := newNetwork(t, false)
 	client, server := n.connect(4000)
 	client.send(heartbeat(1))
-	server.send(answer(1))
+	server.send(heartbeatResponse(1))
 	file := (&network{t: t, ng: true, frames: n.frames[:1]}).bytes()
 	const descriptions = 28 + 32 // of the section and the interface
 	file = file[:descriptions]
@@ -130,7 +130,7 @@ func TestTunnel(t *testing.T) {
 	n := newNetwork(t, false)
 	client, server := n.connect(4000)
 	client.send(heartbeat(1))
-	server.send(answer(1))
+	server.send(heartbeatResponse(1))
 	file := recode(n, func(frame []byte, _ int) (pcap.LinkType, []byte) {
 		const vxlan = "\xc3\x50\x12\xb5\x00\x00\x00\x00" + "\x08\x00\x00\x00\x00\x00\x01\x00" // with the header of UDP
 		outer := "\x45\x00" + string(binary.BigEndian.AppendUint16(nil, uint16(20+len(vxlan)+len(frame)))) + "\x00\x00\x00\x00\x40\x11\x00\x00\xc0\xa8\x00\x01\xc0\xa8\x00\x02"
@@ -148,7 +148,7 @@ func TestFragments(t *testing.T) {
 	client, server := n.connect(4000)
 	for id := uint32(1); id <= 3; id++ {
 		client.send(heartbeat(id))
-		server.send(answer(id))
+		server.send(heartbeatResponse(id))
 	}
 	const firstRequest, thirdRequest = 3, 7
 	var sent []pcap.Packet
@@ -158,7 +158,8 @@ func TestFragments(t *testing.T) {
 			continue
 		}
 		first, second := fragments(p, number)
-		if sent = append(sent, first); number == firstRequest {
+		sent = append(sent, first)
+		if number == firstRequest {
 			sent = append(sent, second)
 		}
 	}

@@ -19,7 +19,7 @@ func FuzzLive(f *testing.F) {
 		return b
 	}
 	const client, server, clientLost, serverLost = "\x01", "\x00", "\x03", "\x02"
-	request, response := string(heartbeat(1)), string(answer(1))
+	request, response := string(heartbeat(1)), string(heartbeatResponse(1))
 	f.Add(script(client+request, server+response))
 	f.Add(script(client+request[:20], clientLost+request[20:], server+response[:7], serverLost+response[7:], client+request, server+response))
 	f.Add(script(client+string(frame("\x00\x11\x00\x00"+number(1)+"\x00\x02me", "\x00\x05PLAIN")), server+response, client+"\x00\x00\x00\x01t", server+"\x00\x00\x00\x00"))

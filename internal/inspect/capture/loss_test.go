@@ -48,12 +48,12 @@ func TestReusedPorts(t *testing.T) {
 				n := newNetwork(t, false)
 				client, server := n.connect(4000)
 				client.send(heartbeat(1))
-				server.send(answer(1))
+				server.send(heartbeatResponse(1))
 				end(client, server)
 				client, server = n.connectAt(4000, seq, seq+7)
 				for id := uint32(1); id <= 2; id++ {
 					client.send(heartbeat(id))
-					server.send(answer(id))
+					server.send(heartbeatResponse(id))
 				}
 				want := []string{
 					requestWay + " #1 Heartbeat v0 26, 10 after 1ms", requestWay + " #1 Heartbeat v0 26, 10 after 1ms",
@@ -73,7 +73,7 @@ func TestSameSYN(t *testing.T) {
 	client, server := n.connect(4000)
 	client.send(heartbeat(1))
 	client.repeatSYN()
-	server.send(answer(1))
+	server.send(heartbeatResponse(1))
 	if d := cmp.Diff([]string{requestWay + " #1 Heartbeat v0 26, 10 after 2ms"}, readAll(t, n)); d != "" {
 		t.Errorf("-want +got:\n%s", d)
 	}
@@ -88,18 +88,18 @@ func TestLosses(t *testing.T) {
 		{"a response is stored before its request", func(n *network) {
 			client, server := n.connect(4000)
 			client.send(heartbeat(1))
-			server.send(answer(1))
-			server.send(answer(2))
+			server.send(heartbeatResponse(1))
+			server.send(heartbeatResponse(2))
 			client.send(heartbeat(2))
 			client.send(heartbeat(3))
-			server.send(answer(3))
+			server.send(heartbeatResponse(3))
 		}, []string{
 			requestWay + " #1 Heartbeat v0 26, 10 after 1ms", requestWay + " #2 Heartbeat v0 26, 10 after -1ms", requestWay + " #3 Heartbeat v0 26, 10 after 1ms",
 		}},
 
 		{"the first response is stored before the first request", func(n *network) {
 			client, server := n.connect(4000)
-			server.send(answer(1))
+			server.send(heartbeatResponse(1))
 			client.send(heartbeat(1))
 		}, []string{requestWay + " #1 Heartbeat v0 26, 10 after -1ms"}},
 
@@ -111,10 +111,10 @@ func TestLosses(t *testing.T) {
 					server.seq += 10
 					continue
 				}
-				server.send(answer(id))
+				server.send(heartbeatResponse(id))
 			}
 		}, []string{
-			requestWay + " #1 Heartbeat v0 26, 10 after 1ms", requestWay + " #3 Heartbeat v0 26, 10 after 1ms", requestWay + " #2 Heartbeat v0 26, answer missing",
+			requestWay + " #1 Heartbeat v0 26, 10 after 1ms", requestWay + " #3 Heartbeat v0 26, 10 after 1ms", requestWay + " #2 Heartbeat v0 26, response missing",
 			"note: " + responseWay + ": 10 bytes missing in the capture before 03:04:05.008000",
 		}},
 
@@ -123,7 +123,7 @@ func TestLosses(t *testing.T) {
 			client.send(heartbeat(1))
 			server.seq += 10
 			client.packet(packet.Segment{ACK: true}, nil)
-		}, []string{requestWay + " #1 Heartbeat v0 26, answer missing", "note: " + responseWay + ": 10 bytes missing in the capture"}},
+		}, []string{requestWay + " #1 Heartbeat v0 26, response missing", "note: " + responseWay + ": 10 bytes missing in the capture"}},
 
 		{"the broker's SYN and its only response are missing", func(n *network) {
 			n.drop = func(number int) bool { return number == 1 }
@@ -132,15 +132,15 @@ func TestLosses(t *testing.T) {
 			server.seq += 10
 			client.close()
 			server.close()
-		}, []string{requestWay + " #1 Heartbeat v0 26, answer missing", "note: " + responseWay + ": 10 bytes missing in the capture"}},
+		}, []string{requestWay + " #1 Heartbeat v0 26, response missing", "note: " + responseWay + ": 10 bytes missing in the capture"}},
 
 		{"the broker's SYN is missing, and its first response is stored late", func(n *network) {
 			n.drop = func(number int) bool { return number == 1 || number == 2 }
 			client, server := n.connect(4000)
 			server.seq += 10 // the client acknowledges the response
 			client.send(append(heartbeat(1), heartbeat(2)...))
-			server.sendAt(-10, answer(1))
-			server.send(answer(2))
+			server.sendAt(-10, heartbeatResponse(1))
+			server.send(heartbeatResponse(2))
 		}, []string{requestWay + " #1 Heartbeat v0 26, 10 after 1ms", requestWay + " #2 Heartbeat v0 26, 10 after 2ms"}},
 
 		{"the middle of a request and of a response is missing", func(n *network) {
@@ -148,11 +148,11 @@ func TestLosses(t *testing.T) {
 			client.send(heartbeat(1)[:14])
 			client.seq += 2
 			client.send(append(heartbeat(1)[16:], heartbeat(2)...))
-			server.send(answer(1)[:8])
+			server.send(heartbeatResponse(1)[:8])
 			server.seq++
-			server.send(append(answer(1)[9:], answer(2)...))
+			server.send(append(heartbeatResponse(1)[9:], heartbeatResponse(2)...))
 		}, []string{
-			requestWay + " #1 Heartbeat v0 26 not whole, answer missing",
+			requestWay + " #1 Heartbeat v0 26 not whole, response missing",
 			"note: " + requestWay + ": 2 bytes missing in the capture before 03:04:05.005000; skipped 24 bytes of incomplete frames",
 			"note: " + responseWay + ": 1 byte missing in the capture before 03:04:05.007000; skipped 9 bytes of incomplete frames",
 			requestWay + " #2 Heartbeat v0 26, 10 after 2ms",
@@ -161,11 +161,11 @@ func TestLosses(t *testing.T) {
 		{"a gap that ends within a request", func(n *network) {
 			client, server := n.connect(4000)
 			client.send(heartbeat(1))
-			server.send(answer(1))
+			server.send(heartbeatResponse(1))
 			client.seq += 26
 			client.send(append(heartbeat(3)[20:], heartbeat(4)...)) // request 2 and the start of 3 are lost
 			client.send(heartbeat(5))
-			server.send(append(answer(4), answer(5)...))
+			server.send(append(heartbeatResponse(4), heartbeatResponse(5)...))
 		}, []string{
 			requestWay + " #1 Heartbeat v0 26, 10 after 1ms", requestWay + " #4 Heartbeat v0 26, 10 after 2ms",
 			"note: " + requestWay + ": 26 bytes missing in the capture before 03:04:05.006000; skipped 6 bytes of incomplete frames",
@@ -175,10 +175,10 @@ func TestLosses(t *testing.T) {
 		{"a missing request before many others", func(n *network) {
 			client, server := n.connect(4000)
 			client.seq += 26
-			server.send(answer(1))
+			server.send(heartbeatResponse(1))
 			for id := uint32(2); id < 1502; id++ {
 				client.send(heartbeat(id))
-				server.send(answer(id))
+				server.send(heartbeatResponse(id))
 			}
 		}, append([]string{
 			requestWay + " #2 Heartbeat v0 26, 10 after 1ms",
@@ -190,7 +190,7 @@ func TestLosses(t *testing.T) {
 			client.seq += 26
 			server.send(frame(number(3), "\x00\x00\x00\x00\xff\xff")) // begins like a Produce v3 request
 			client.send(heartbeat(4))
-			server.send(answer(4))
+			server.send(heartbeatResponse(4))
 		}, []string{
 			requestWay + " #4 Heartbeat v0 26, 10 after 1ms",
 			"note: " + requestWay + ": 26 bytes missing in the capture before 03:04:05.005000, including the request of a response",
@@ -200,30 +200,30 @@ func TestLosses(t *testing.T) {
 			client, server := n.connect(4000)
 			client.send(produce(1, 0))
 			client.send(produce(2, 1))
-			server.send(answer(2))
+			server.send(heartbeatResponse(2))
 		}, []string{requestWay + " #1 Produce v3 28, none expected", requestWay + " #2 Produce v3 28, 10 after 1ms"}},
 
 		{"gaps on both sides", func(n *network) {
 			n.drop = func(number int) bool { return number == 0 } // the client's SYN
 			client, server := n.connect(4000)
 			client.send(heartbeat(1))
-			server.send(answer(1))
+			server.send(heartbeatResponse(1))
 			client.seq += 26
 			client.send(heartbeat(3))
 			client.send(heartbeat(4))
 			server.seq += 20
-			server.send(answer(4))
+			server.send(heartbeatResponse(4))
 		}, []string{
 			requestWay + " #1 Heartbeat v0 26, 10 after 1ms", requestWay + " #4 Heartbeat v0 26, 10 after 1ms",
 			"note: " + requestWay + ": 26 bytes missing in the capture before 03:04:05.006000",
 			"note: " + responseWay + ": 20 bytes missing in the capture before 03:04:05.008000",
-			requestWay + " #3 Heartbeat v0 26, answer missing",
+			requestWay + " #3 Heartbeat v0 26, response missing",
 		}},
 
 		{"all requests are missing", func(n *network) {
 			client, server := n.connect(4000)
 			client.seq += 26
-			server.send(answer(1))
+			server.send(heartbeatResponse(1))
 		}, []string{
 			"note: " + requestWay + ": 26 bytes missing in the capture",
 			"note: " + responseWay + ": 10 bytes without a Kafka request",
@@ -239,7 +239,7 @@ func TestLosses(t *testing.T) {
 			server.send(frame("", "more"))
 			client.send(frame("", "last"))
 			client.send(heartbeat(2))
-			server.send(answer(2))
+			server.send(heartbeatResponse(2))
 		}, []string{
 			requestWay + " #1 SaslHandshake v0 23, 21 after 1ms", requestWay + " #0 token v0 17, 4 after 1ms", requestWay + " #0 token v0 4, 8 after 1ms",
 			requestWay + " #2 Heartbeat v0 26, 10 after 1ms", requestWay + " #0 token v0 8",
@@ -302,13 +302,13 @@ func TestRandomLosses(t *testing.T) {
 			rnd := rand.New(rand.NewPCG(seed, 2))
 			client, server := n.connect(4000)
 			for id := uint32(1); id < 300; id += 3 {
-				var requests, answers []byte
+				var requests, responses []byte
 				for i := range uint32(3) {
 					requests = append(requests, heartbeat(id+i)...)
-					answers = append(answers, answer(id+i)...)
+					responses = append(responses, heartbeatResponse(id+i)...)
 				}
 				client.inPieces(rnd, requests)
-				server.inPieces(rnd, answers)
+				server.inPieces(rnd, responses)
 			}
 			client.close()
 		}
@@ -379,11 +379,11 @@ func TestVersionsMissingFromSchemas(t *testing.T) {
 			client, server := n.connect(4000)
 			for id := uint32(1); id < 4; id++ {
 				client.send(oldProduce(id, 1))
-				server.send(answer(id))
+				server.send(heartbeatResponse(id))
 			}
 			client.send(oldProduce(4, 0))
 			client.send(heartbeat(5))
-			server.send(answer(5))
+			server.send(heartbeatResponse(5))
 		}, []string{
 			"note: " + requestWay + ": unknown version 2 of ProduceRequest (known: 3-13)",
 			requestWay + " #1 Produce v2 26, 10 after 1ms", requestWay + " #2 Produce v2 26, 10 after 1ms", requestWay + " #3 Produce v2 26, 10 after 1ms",
@@ -394,10 +394,10 @@ func TestVersionsMissingFromSchemas(t *testing.T) {
 			client := &peer{n: n, port: 4000, seq: 77}
 			server := &peer{n: n, port: 9092, seq: 99, opposite: client}
 			client.opposite = server
-			server.send(answer(70))
+			server.send(heartbeatResponse(70))
 			client.send(oldProduce(71, 1)[:20])
 			client.send(oldProduce(71, 1)[20:])
-			server.send(answer(71))
+			server.send(heartbeatResponse(71))
 		}, []string{
 			"note: " + requestWay + ": unknown version 2 of ProduceRequest (known: 3-13)",
 			requestWay + " #71 Produce v2 26, 10 after 1ms",

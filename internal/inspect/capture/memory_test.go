@@ -63,7 +63,7 @@ func TestMemory(t *testing.T) {
 		"responses without requests": {func(n *network) {
 			each(n, func(client, server *peer) {
 				client.send(heartbeat(1))
-				server.send(answer(1))
+				server.send(heartbeatResponse(1))
 				for id := range uint32(4) {
 					server.send(frame(number(100+id), strings.Repeat("r", size/4)))
 				}
@@ -74,10 +74,10 @@ func TestMemory(t *testing.T) {
 			client.send(heartbeat(1))
 			for id := uint32(2); id < 300; id++ {
 				client.send(large(id))
-				server.send(answer(id))
+				server.send(heartbeatResponse(id))
 			}
 		}, false},
-		"tokens without an answer": {func(n *network) {
+		"tokens without a response": {func(n *network) {
 			each(n, func(client, _ *peer) {
 				client.send(frame("\x00\x11\x00\x00"+number(1)+"\x00\x02me", "\x00\x05PLAIN"))
 				client.send(frame("", strings.Repeat("\x00", size)))

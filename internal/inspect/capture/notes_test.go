@@ -47,7 +47,7 @@ func TestNotes(t *testing.T) {
 		n := newNetwork(t, true)
 		client, server := n.connect(4000)
 		client.send(heartbeat(1))
-		server.send(answer(1))
+		server.send(heartbeatResponse(1))
 		client.send(heartbeat(2))
 		l := &log{}
 		if err := capture.Read(bytes.NewReader(corruption(n)), catalog(t), l); err != nil {
@@ -87,9 +87,9 @@ func TestHandlerError(t *testing.T) {
 	client, server := n.connect(4000)
 	for id := range uint32(2) {
 		client.send(heartbeat(id))
-		server.send(answer(id))
+		server.send(heartbeatResponse(id))
 		client.send(frame("\x7f\xf0\x00\x09"+number(id+10)+"\x00\x00", "?")) // a note and a call
-		server.send(answer(id + 10))
+		server.send(heartbeatResponse(id + 10))
 	}
 	whole := len(linesOf(t, n.bytes()))
 	for at := 1; at <= whole; at++ {
@@ -109,7 +109,7 @@ func TestTokens(t *testing.T) {
 	client.send(frame("", "\x00u\x00password"))
 	server.send(binary.BigEndian.AppendUint32(nil, 0))
 	client.send(heartbeat(2))
-	server.send(answer(2))
+	server.send(heartbeatResponse(2))
 	lines := linesOf(t, n.bytes())
 	if len(lines) != 3 || !strings.Contains(lines[1], "token v0 15") || !strings.Contains(lines[2], "Heartbeat") {
 		t.Errorf("got %q, want a handshake, a token and a heartbeat", lines)
@@ -141,14 +141,14 @@ func TestManyClosedConnections(t *testing.T) {
 	}
 	client, server := n.connect(9000)
 	client.send(heartbeat(1000))
-	server.send(answer(1000))
+	server.send(heartbeatResponse(1000))
 	lines := linesOf(t, n.bytes())
 	if len(lines) != 301 || !strings.Contains(lines[0], "#0 ") || !strings.Contains(lines[44], "#1000 ") { // 256 connections are kept
 		t.Errorf("got %d lines, the first ones %q", len(lines), lines[:min(len(lines), 50)])
 	}
 }
 
-// Only an answered call with both times has a latency.
+// Only a responseed call with both times has a latency.
 func TestLatency(t *testing.T) {
 	at := time.Unix(5, 0)
 	for _, test := range []struct {
@@ -172,9 +172,9 @@ func TestResponsesWithoutRequest(t *testing.T) {
 	n := newNetwork(t, false)
 	client, server := n.connect(4000)
 	client.send(heartbeat(0))
-	server.send(answer(0))
+	server.send(heartbeatResponse(0))
 	for id := range uint32(1026) {
-		server.send(answer(id + 1))
+		server.send(heartbeatResponse(id + 1))
 	}
 	server.send([]byte("\x00\x00\x00\x03abc"))
 	const way = "note: 10.0.0.2:9092 -> 10.0.0.1:4000: "

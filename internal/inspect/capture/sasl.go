@@ -35,14 +35,14 @@ func (c *conversation) token(frame []byte, at time.Time) {
 	}
 }
 
-// completeToken completes the oldest token. answer is nil if the token was not
+// completeToken completes the oldest token. reply is nil if the token was not
 // answered.
-func (c *conversation) completeToken(answer []byte, at time.Time) {
+func (c *conversation) completeToken(reply []byte, at time.Time) {
 	call := c.tokens[0]
 	c.tokens = slices.Delete(c.tokens, 0, 1)
 	c.addHeld(-len(call.Request) - callCost)
-	if answer != nil {
-		call.Response, call.ResponseTime, call.Outcome = answer, at, Answered
+	if reply != nil {
+		call.Response, call.ResponseTime, call.Outcome = reply, at, Answered
 	}
 	c.out.call(call)
 }

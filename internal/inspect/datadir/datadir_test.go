@@ -158,7 +158,8 @@ func TestMemory(t *testing.T) {
 		data := bytes.Repeat([]byte(unit), size/len(unit))
 		before, n, most := inUse(), 0, 0
 		each := func(string) {
-			if n++; n%50_000 == 0 {
+			n++
+			if n%50_000 == 0 {
 				most = max(most, inUse()-before)
 			}
 		}

@@ -135,7 +135,7 @@ func (l *listing) txnIndex() {
 }
 
 // text returns the data as text, in which each line ends with a line feed. Brokers
-// also accept other line ends.
+// also accept other line endings.
 func (l *listing) text() string { return lineEnds.Replace(string(l.data)) }
 
 var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")

@@ -149,7 +149,8 @@ func TestNotDecoded(t *testing.T) {
 		tree := embedded(t).Batches(batch, test.topic, layout.Options{})
 		checkNodes(t.Errorf, tree.Root, len(batch))
 		got := named(tree.Root, "key")[0].About + "; " + named(tree.Root, "value")[0].About
-		if got = strings.ReplaceAll(got, "not decoded: ", ""); got != test.want {
+		got = strings.ReplaceAll(got, "not decoded: ", "")
+		if got != test.want {
 			t.Errorf("%s, key %s, value %s: %q, want %q", test.topic, test.key, test.value, got, test.want)
 		}
 	}

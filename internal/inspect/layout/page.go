@@ -59,7 +59,7 @@ func (c *Catalog) page(name string, messages []*model.Message, version int16,
 // Fact is a line at the top of a page.
 type Fact struct{ Name, Value string }
 
-// Facts returns the facts at the top of the page.
+// Facts returns the schema metadata at the top of the page.
 func (p *Page) Facts() []Fact {
 	first := p.Examples[0].Message
 	var facts []Fact

@@ -5,7 +5,8 @@ import "github.com/kgen-go/kgen/kwire/records"
 // ReadBatch reads the first batch in src. It reports a checksum mismatch
 // separately, because the records may still be readable.
 func ReadBatch(src []byte) (b records.Batch, rest []byte, checksum, err error) {
-	if b, rest, checksum = records.ReadBatch(src, nil); checksum == nil {
+	b, rest, checksum = records.ReadBatch(src, nil)
+	if checksum == nil {
 		return b, rest, nil, nil
 	}
 	if b, rest, err = records.ReadBatch(src, &records.Options{SkipChecksum: true}); err != nil {

@@ -281,7 +281,7 @@ func (r *reader) numberNode(name, typ, about string, read func() int64) int64 {
 
 func (r *reader) readUvarint() int64 { return int64(r.uvarint()) }
 
-// quoted returns content in quotes. Long texts are shortened, unless
+// quoted returns content in quotes. Long strings are truncated, unless
 // Options.Full is set.
 func (r *reader) quoted(content []byte) string {
 	if r.opts.Full || len(content) <= maxText {

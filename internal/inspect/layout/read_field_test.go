@@ -128,7 +128,8 @@ func TestCutValues(t *testing.T) {
 					visit(child)
 				}
 			}
-			if visit(d.Root); !found {
+			visit(d.Root)
+			if !found {
 				t.Errorf("version %d, first %d bytes: no node has the fault", version, cut)
 			}
 		}

@@ -11,8 +11,8 @@ import (
 
 // Options limit the size of the tree.
 type Options struct {
-	// Full includes every element and complete texts. Otherwise long arrays and
-	// texts are shortened, which limits the memory for the tree.
+	// Full includes every element and complete strings. Otherwise long arrays and
+	// strings are truncated, which limits the memory for the tree.
 	Full bool
 	// NoTree creates only the root, for callers that need only the values. Records
 	// are not decoded then.

@@ -102,10 +102,10 @@ func (r *reader) openRequest(n *Node, f *model.Field, start int, content []byte)
 	r.join(inside)
 }
 
-// metadataTopicID is the fixed id of the metadata log's topic.
+// metadataTopicID is the fixed ID of the metadata log's topic.
 var metadataTopicID = value.UUID{15: 1}
 
-// rememberTopicID stores the topic of the next records, if f is the id of a
+// rememberTopicID stores the topic of the next records, if f is the ID of a
 // topic.
 func (r *reader) rememberTopicID(f *model.Field, id value.UUID) {
 	if f.Name != "TopicId" {

@@ -222,7 +222,7 @@ func TestHoldersWithoutTheirSets(t *testing.T) {
 }
 
 // TestInternalTopicsInMessages: the records of internal topics must be decoded
-// in requests and responses. The topic is known by its name or its fixed id.
+// in requests and responses. The topic is known by its name or its fixed ID.
 // Records of the next topic must not be decoded.
 func TestInternalTopicsInMessages(t *testing.T) {
 	offset := batchOf(t, nil, hextest.Bytes(t, "0001 0001 67 0001 74 00000003"), hextest.Bytes(t, "0003 0000000000000005 00000009 0000 00000000000000ff"))

@@ -82,7 +82,7 @@ func TestSite(t *testing.T) {
 	}
 }
 
-// TestPages: pages must contain all facts about a message.
+// TestPages: pages must contain all of a message's schema metadata.
 func TestPages(t *testing.T) {
 	files := wholeSite(t, catalogOf(t, schemas.FS(), "kafka"))
 	for file, want := range map[string]string{

@@ -28,8 +28,8 @@ func TestMemory(t *testing.T) {
 	at := time.Unix(1, 0)
 	for i := range n {
 		unknown := &capture.Call{APIKey: int16(i), Version: int16(i >> 3), RequestSize: 12, Time: at, ResponseTime: at.Add(time.Duration(i) << (i % 40)), Outcome: capture.Answered}
-		answer := framed(number(1) + string(binary.BigEndian.AppendUint16(nil, uint16(i))))
-		failed := &capture.Call{APIKey: 12, Message: heartbeat, RequestSize: 12, Response: answer, Time: at, ResponseTime: at, Outcome: capture.Answered}
+		resp := framed(number(1) + string(binary.BigEndian.AppendUint16(nil, uint16(i))))
+		failed := &capture.Call{APIKey: 12, Message: heartbeat, RequestSize: 12, Response: resp, Time: at, ResponseTime: at, Outcome: capture.Answered}
 		for _, c := range []*capture.Call{unknown, failed} {
 			if err := s.Call(c); err != nil {
 				t.Fatal(err)

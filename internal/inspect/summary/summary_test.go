@@ -165,8 +165,8 @@ func TestQuantiles(t *testing.T) {
 // only ends with ErrorCode.
 func TestOtherNames(t *testing.T) {
 	s := summary.New(catalog(t), func(string) {})
-	answer := framed(number(1) + number(0) + number(1) + "\x00\x01t" + number(1) + number(7) + "\x00\x2f")
-	if err := s.Call(&capture.Call{APIKey: 24, Response: answer, Outcome: capture.Answered}); err != nil {
+	resp := framed(number(1) + number(0) + number(1) + "\x00\x01t" + number(1) + number(7) + "\x00\x2f")
+	if err := s.Call(&capture.Call{APIKey: 24, Response: resp, Outcome: capture.Answered}); err != nil {
 		t.Fatal(err)
 	}
 	want := []summary.Error{{API: "AddPartitionsToTxn", Code: 47, Name: "INVALID_PRODUCER_EPOCH", Count: 1}}

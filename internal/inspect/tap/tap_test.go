@@ -68,8 +68,8 @@ func metadata(id int, addresses ...string) []byte {
 const heartbeatRequest, metadataRequest = "\x00\x0c\x00\x00", "\x00\x03\x00\x00"
 
 // broker starts a server that answers each request frame with the result of
-// answer. It returns the server's address.
-func broker(t *testing.T, answer func(frame []byte) []byte) string {
+// respond. It returns the server's address.
+func broker(t *testing.T, respond func(frame []byte) []byte) string {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -88,7 +88,7 @@ func broker(t *testing.T, answer func(frame []byte) []byte) string {
 					if err != nil {
 						return
 					}
-					c.Write(answer(frame))
+					c.Write(respond(frame))
 				}
 			}()
 		}
@@ -199,7 +199,8 @@ func TestTwoBrokers(t *testing.T) {
 func TestTokens(t *testing.T) {
 	step := 0
 	address := broker(t, func(frame []byte) []byte {
-		if step++; step == 1 {
+		step++
+		if step == 1 {
 			return framed(string(frame[8:12]) + "\x00\x00" + number(1) + str("PLAIN"))
 		}
 		return framed("")

@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// In the packages for users, other than the runtime and generated code:
+// In public packages, other than the runtime and generated code:
 //
 //   - Every exported name must have a doc comment, or its group must have one.
 //   - The comment of a function that returns an error must describe the error.
@@ -49,14 +49,14 @@ func TestNamesAreDocumented(t *testing.T) {
 		}
 		d := documented{t, p, examples}
 		for _, f := range p.Funcs {
-			d.found(f.Name) // functions that return a type of the package are in typ.Funcs
+			d.mentioned(f.Name) // functions that return a type of the package are in typ.Funcs
 		}
 		d.functions("", p.Funcs)
 		d.values(p.Consts)
 		d.values(p.Vars)
 		for _, typ := range p.Types {
 			d.name(typ.Name, typ.Doc)
-			d.found(typ.Name)
+			d.mentioned(typ.Name)
 			d.functions("", typ.Funcs)
 			d.functions(typ.Name+".", typ.Methods)
 			d.values(typ.Consts)
@@ -98,20 +98,19 @@ func (d documented) name(name, text string) {
 	}
 }
 
-// found checks that the package overview or an example mentions the name.
-func (d documented) found(name string) {
+// mentioned checks that the package overview or an example mentions the name.
+func (d documented) mentioned(name string) {
 	d.t.Helper()
 	word := regexp.MustCompile(`\b` + name + `\b`)
 	if !word.MatchString(d.pkg.Doc) && !d.examples[name] {
-		d.t.Errorf("%s.%s is missing in the package comment and in all examples; add it to one", d.pkg.Name, name)
+		d.t.Errorf("%s.%s is mentioned in neither the package comment nor an example; add it to one", d.pkg.Name, name)
 	}
 }
 
 // aboutErrors matches doc comments that describe an error.
 var aboutErrors = regexp.MustCompile(`(?i)error|fail|never`)
 
-// standard contains the methods of well-known interfaces, which define the
-// error.
+// standard lists methods whose errors are documented by a well-known interface.
 var standard = map[string]bool{"Close": true, "MarshalText": true, "UnmarshalText": true, "Unwrap": true}
 
 func (d documented) functions(receiver string, list []*doc.Func) {

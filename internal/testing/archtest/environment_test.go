@@ -13,29 +13,27 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// Tests must read environment variables while they run, not in package
-// variables or init functions. The command "go test" repeats a test if a
-// variable that it has read changes. It does not notice variables that are read
-// before the first test starts, so a run with another seed would print the
-// cached result.
+// Tests must not read the environment during package initialization. The go test cache
+// only tracks variables that are read after the tests start, so a run with a different
+// seed would print the cached result.
 func TestEnvironmentIsReadInTests(t *testing.T) {
-	folders := map[string][]*ast.File{}
+	byDir := map[string][]*ast.File{}
 	files := token.NewFileSet()
 	err := filepath.WalkDir("../../..", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || !strings.HasSuffix(path, "_test.go") || strings.Contains(path, "testdata") {
 			return err
 		}
 		file, err := parser.ParseFile(files, path, nil, 0)
-		folders[filepath.Dir(path)] = append(folders[filepath.Dir(path)], file)
+		byDir[filepath.Dir(path)] = append(byDir[filepath.Dir(path)], file)
 		return err
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(folders) < 30 {
-		t.Errorf("found tests in only %d folders, want 30 or more", len(folders))
+	if len(byDir) < 30 {
+		t.Errorf("found tests in only %d directories, want 30 or more", len(byDir))
 	}
-	for _, list := range folders {
+	for _, list := range byDir {
 		for _, node := range readEarly(list) {
 			t.Errorf("%s: this reads the environment before the tests start; read it in the test", files.Position(node.Pos()))
 		}
@@ -55,7 +53,7 @@ func readEarly(list []*ast.File) (found []ast.Node) {
 		})
 		return reads
 	}
-	for changed := true; changed; { // until no more functions are found
+	for changed := true; changed; { // iterate to a fixed point
 		changed = false
 		eachDecl(list, func(decl ast.Decl) {
 			if f, isFunc := decl.(*ast.FuncDecl); isFunc && f.Recv == nil && f.Name.Name != "init" && !readers[f.Name.Name] && reads(f) {
@@ -66,7 +64,7 @@ func readEarly(list []*ast.File) (found []ast.Node) {
 	}
 	eachDecl(list, func(decl ast.Decl) {
 		f, isFunc := decl.(*ast.FuncDecl)
-		early := !isFunc || f.Recv == nil && f.Name.Name == "init"
+		early := !isFunc || (f.Recv == nil && f.Name.Name == "init")
 		if early && reads(decl) {
 			found = append(found, decl)
 		}

@@ -86,12 +86,12 @@ func TestLayers(t *testing.T) {
 	for pkg, imports := range packages(t) {
 		row, allowed, found := rowOf(layers, pkg)
 		if !found {
-			t.Errorf("%s is missing in layers; add a row with the packages that it may import", pkg)
+			t.Errorf("%s is missing from layers; add a row with the packages that it may import", pkg)
 			continue
 		}
 		rows[row] = true
-		for _, breach := range breaches(imports, allowed) {
-			t.Errorf("%s imports %s; it may import %v", pkg, breach, allowed)
+		for _, path := range violations(imports, allowed) {
+			t.Errorf("%s imports %s; it may import %v", pkg, path, allowed)
 		}
 	}
 	for row := range layers {
@@ -101,9 +101,8 @@ func TestLayers(t *testing.T) {
 	}
 }
 
-// packages returns the imports of every package in the module, without those of
-// the standard library. Names in the module lack its path. It includes packages
-// that exist only for browsers.
+// packages returns the non-standard imports of every package in the module, including
+// those that build only for js/wasm. Paths in the module are relative to its root.
 func packages(t *testing.T) map[string][]string {
 	t.Helper()
 	list := map[string][]string{}
@@ -117,15 +116,14 @@ func packages(t *testing.T) map[string][]string {
 		for line := range strings.Lines(string(out)) {
 			pkg, imports, _ := strings.Cut(strings.TrimSpace(line), " ")
 			pkg = strings.TrimPrefix(pkg, module+"/")
-			list[pkg] = append(list[pkg], foreign(strings.Fields(imports))...)
+			list[pkg] = append(list[pkg], nonStandard(strings.Fields(imports))...)
 		}
 	}
 	return list
 }
 
-// foreign removes packages of the standard library. The first element of their
-// paths has no dot.
-func foreign(imports []string) (list []string) {
+// nonStandard drops standard library packages, whose first path element has no dot.
+func nonStandard(imports []string) (list []string) {
 	for _, path := range imports {
 		if first, _, _ := strings.Cut(path, "/"); strings.Contains(first, ".") {
 			list = append(list, strings.TrimPrefix(path, module+"/"))
@@ -136,7 +134,8 @@ func foreign(imports []string) (list []string) {
 
 // rowOf returns the most specific row that matches a package.
 func rowOf(table map[string][]string, pkg string) (row string, allowed []string, found bool) {
-	if allowed, found = table[pkg]; found {
+	allowed, found = table[pkg]
+	if found {
 		return pkg, allowed, true
 	}
 	for pattern := range table {
@@ -147,8 +146,8 @@ func rowOf(table map[string][]string, pkg string) (row string, allowed []string,
 	return row, table[row], row != ""
 }
 
-// breaches returns the imports that no pattern allows.
-func breaches(imports, allowed []string) []string {
+// violations returns the imports that no pattern allows.
+func violations(imports, allowed []string) []string {
 	return slices.DeleteFunc(slices.Clone(imports), func(path string) bool {
 		return slices.ContainsFunc(allowed, func(pattern string) bool { return matches(pattern, path) })
 	})
@@ -160,16 +159,16 @@ func matches(pattern, pkg string) bool {
 }
 
 // Packages without a row and forbidden imports must be detected.
-func TestLayersNotice(t *testing.T) {
+func TestLayersDetectViolations(t *testing.T) {
 	table := map[string][]string{"a": {"b", "c/..."}, "d/...": {}, "d/f/...": {}}
 	for pkg, want := range map[string]string{"a": "a", "d/e": "d/...", "d": "d/...", "d/f/g": "d/f/...", "ab": ""} {
 		if row, _, found := rowOf(table, pkg); row != want || found != (want != "") {
 			t.Errorf("%s: got row %q, want %q", pkg, row, want)
 		}
 	}
-	imports := foreign([]string{"fmt", "golang.org/x/tools/txtar", module + "/b", module + "/c/d", module + "/cc", module + "/bb"})
-	if diff := cmp.Diff([]string{"golang.org/x/tools/txtar", "cc", "bb"}, breaches(imports, table["a"])); diff != "" {
-		t.Errorf("breaches (-want +got):\n%s", diff)
+	imports := nonStandard([]string{"fmt", "golang.org/x/tools/txtar", module + "/b", module + "/c/d", module + "/cc", module + "/bb"})
+	if diff := cmp.Diff([]string{"golang.org/x/tools/txtar", "cc", "bb"}, violations(imports, table["a"])); diff != "" {
+		t.Errorf("violations (-want +got):\n%s", diff)
 	}
 }
 

@@ -12,8 +12,7 @@ import (
 	"strings"
 )
 
-// api lists what the packages of kgen export. It leaves out internal packages and
-// commands.
+// api lists kgen's exported API, excluding internal packages and commands.
 func (t *tree) api() ([]string, error) {
 	paths, err := t.sources.publicPackages()
 	if err != nil {
@@ -22,7 +21,7 @@ func (t *tree) api() ([]string, error) {
 	return t.sources.exported(paths)
 }
 
-// exported lists what packages export, one item a line.
+// exported lists the API of the given packages, one item per line.
 func (s *sources) exported(paths []string) ([]string, error) {
 	var all []string
 	for _, path := range paths {
@@ -40,8 +39,8 @@ func (s *sources) exported(paths []string) ([]string, error) {
 	return all, nil
 }
 
-// exported lists what a package exports, one item a line. The lines only depend on
-// what can break a program: names of parameters and unexported fields are left out.
+// exported lists the API of a package, one item per line. It omits parameter names and
+// unexported fields, which programs cannot depend on.
 func exported(p *types.Package) ([]string, error) {
 	l := &lister{pkg: p, prefix: strings.TrimPrefix(p.Path(), modulePath+"/") + ": "}
 	for _, name := range p.Scope().Names() {
@@ -94,7 +93,7 @@ func (l *lister) declared(object *types.TypeName) {
 	default:
 		l.add("type %s %s", declaration, l.typeText(under))
 	}
-	// Nobody compares options, and they may well get a field that prevents it.
+	// Option structs are not compared in practice, and may gain incomparable fields.
 	if types.Comparable(object.Type()) && !strings.HasSuffix(name, "Options") {
 		l.add("type %s is comparable", name)
 	}
@@ -131,9 +130,8 @@ func (l *lister) fields(name string, s *types.Struct) {
 	}
 }
 
-// interfaceLines adds an interface. A new method breaks the types of users that
-// implement it, so all methods are on one line, unless an unexported method keeps
-// users from implementing it.
+// interfaceLines adds an interface. A new method breaks users' implementations, so the
+// whole method set is one item, unless an unexported method seals the interface.
 func (l *lister) interfaceLines(declaration string, i *types.Interface) {
 	name, _, _ := strings.Cut(declaration, "[")
 	methods := make([]string, 0, i.NumMethods())
@@ -159,11 +157,11 @@ func (l *lister) interfaceLines(declaration string, i *types.Interface) {
 }
 
 func (l *lister) typeText(t types.Type) string {
-	return l.plain("var _ ", types.TypeString(t, (*types.Package).Name))
+	return l.normalize("var _ ", types.TypeString(t, (*types.Package).Name))
 }
 
 func (l *lister) signature(s *types.Signature) string {
-	return l.plain("func _", strings.TrimPrefix(types.TypeString(s, (*types.Package).Name), "func"))
+	return l.normalize("func _", strings.TrimPrefix(types.TypeString(s, (*types.Package).Name), "func"))
 }
 
 // typeParameters returns the type parameters of a generic type, in brackets.
@@ -179,9 +177,9 @@ func typeParameters(l *lister, t types.Type) string {
 	return "[" + strings.Join(parameters, ", ") + "]"
 }
 
-// plain returns a type without the names of parameters and results, which may
-// change. The keyword makes it a declaration that Go can parse.
-func (l *lister) plain(keyword, text string) string {
+// normalize strips parameter and result names from a type. The keyword turns text into
+// a declaration that can be parsed.
+func (l *lister) normalize(keyword, text string) string {
 	source := "package p\n" + keyword + text
 	file, err := parser.ParseFile(token.NewFileSet(), "", source, parser.SkipObjectResolution)
 	if err != nil {
@@ -190,8 +188,8 @@ func (l *lister) plain(keyword, text string) string {
 	}
 	ast.Inspect(file, func(n ast.Node) bool {
 		if f, ok := n.(*ast.FuncType); ok {
-			unname(f.Params)
-			unname(f.Results)
+			stripNames(f.Params)
+			stripNames(f.Results)
 		}
 		return true
 	})
@@ -202,8 +200,8 @@ func (l *lister) plain(keyword, text string) string {
 	return strings.Join(strings.Fields(strings.TrimPrefix(b.String(), keyword)), " ")
 }
 
-// unname removes the names of parameters: (a, b int) becomes (int, int).
-func unname(list *ast.FieldList) {
+// stripNames removes the names of parameters: (a, b int) becomes (int, int).
+func stripNames(list *ast.FieldList) {
 	if list == nil {
 		return
 	}

@@ -20,7 +20,7 @@ func TestAPIDiff(t *testing.T) {
 	if *apidiff == "" {
 		t.Skip("make lint runs apidiff")
 	}
-	tree, err := today()
+	tree, err := workingTree()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -26,7 +26,7 @@ func (tool Tool) run(line string) (result, error) {
 	line, input, redirected := strings.Cut(line, "<")
 	words := strings.Fields(line)
 	if len(words) == 0 || words[0] != "kgen" {
-		return result{}, fmt.Errorf("%q is not a command line of kgen", line)
+		return result{}, fmt.Errorf("%q is not a kgen command line", line)
 	}
 	var stdin io.Reader = strings.NewReader("")
 	if redirected {
@@ -42,63 +42,63 @@ func (tool Tool) run(line string) (result, error) {
 	return result{code, stdout.String(), stderr.String()}, nil
 }
 
-// An item about a command line is the line, a colon, and one of these facts.
+// An item in commands.txt is a command line, a colon, and one of these assertions.
 const (
-	exitFact = "exit code %d"
-	// sameFact names a command line that prints the same, such as one that spells out
-	// the defaults.
-	sameFact = "same output as "
-	// fileFact names a file with the output. Later versions must print all of it, and
-	// may add keys to JSON.
-	fileFact = "output in "
-	// jsonFact describes a key of JSON output.
-	jsonFact = "JSON "
+	exitCode = "exit code %d"
+	// sameOutput names an equivalent command line, such as one that spells out the
+	// defaults.
+	sameOutput = "same output as "
+	// outputFile names a golden file. Later versions must print the same, but may add JSON
+	// keys.
+	outputFile = "output in "
+	// jsonKey describes a key of JSON output.
+	jsonKey = "JSON "
 )
 
-// compared are the keys of JSON output whose values programs compare, such as the rule
-// "type-name". All other texts may change.
-var compared = []string{"category", "class", "id", "kind", "level", "rule", "ruleId", "type"}
+// stableKeys lists the JSON keys whose values programs match on, such as rule IDs. All
+// other strings may change.
+var stableKeys = []string{"category", "class", "id", "kind", "level", "rule", "ruleId", "type"}
 
-// jsonFacts lists the keys in the JSON values of an output with the types of their
-// values, and the values that programs compare.
-func jsonFacts(output string) []string {
+// jsonAssertions describes JSON output: the path and type of each key, and the values
+// of stableKeys.
+func jsonAssertions(output string) []string {
 	values, err := jsonValues(output)
 	if err != nil {
 		return nil
 	}
-	var facts []string
+	var assertions []string
 	for _, value := range values {
-		facts = appendFacts(facts, "", value)
+		assertions = appendAssertions(assertions, "", value)
 	}
-	slices.Sort(facts)
-	return slices.Compact(facts)
+	slices.Sort(assertions)
+	return slices.Compact(assertions)
 }
 
-// appendFacts adds the facts about a value to the list. A key within a value of the same
-// key, as in trees, counts once.
-func appendFacts(facts []string, path string, value any) []string {
+// appendAssertions appends the assertions about a value. Recursive keys collapse, so
+// .children.children is recorded as .children.
+func appendAssertions(assertions []string, path string, value any) []string {
 	switch value := value.(type) {
 	case map[string]any:
 		for key, inner := range value {
-			facts = appendFacts(facts, strings.TrimSuffix(path, "."+key)+"."+key, inner)
+			assertions = appendAssertions(assertions, strings.TrimSuffix(path, "."+key)+"."+key, inner)
 		}
-		return facts
+		return assertions
 	case []any:
 		for _, inner := range value {
-			facts = appendFacts(facts, path, inner)
+			assertions = appendAssertions(assertions, path, inner)
 		}
-		return facts
+		return assertions
 	case string:
-		if slices.Contains(compared, path[strings.LastIndexByte(path, '.')+1:]) {
-			facts = append(facts, fmt.Sprintf("%s%s %q", jsonFact, path, value))
+		if slices.Contains(stableKeys, path[strings.LastIndexByte(path, '.')+1:]) {
+			assertions = append(assertions, fmt.Sprintf("%s%s %q", jsonKey, path, value))
 		}
-		return append(facts, jsonFact+path+" string")
+		return append(assertions, jsonKey+path+" string")
 	case json.Number:
-		return append(facts, jsonFact+path+" number")
+		return append(assertions, jsonKey+path+" number")
 	case bool:
-		return append(facts, jsonFact+path+" bool")
+		return append(assertions, jsonKey+path+" bool")
 	}
-	return facts // null
+	return assertions // null
 }
 
 // jsonValues returns the JSON objects and arrays in an output, one after another.
@@ -119,8 +119,8 @@ func jsonValues(output string) (values []any, err error) {
 	}
 }
 
-// difference returns where an output no longer has what was recorded, or "". JSON may
-// have more keys than before.
+// difference describes how an output deviates from the recorded one, or returns "". New
+// JSON keys are allowed.
 func difference(recorded, now string) string {
 	before, err := jsonValues(recorded)
 	if err != nil {
@@ -156,7 +156,7 @@ func valueDifference(path string, before, after any) string {
 	case []any:
 		list, ok := after.([]any)
 		if !ok || len(list) != len(before) {
-			return fmt.Sprintf("%s has another number of elements", path)
+			return fmt.Sprintf("%s has a different number of elements", path)
 		}
 		for i, value := range before {
 			if d := valueDifference(fmt.Sprintf("%s[%d]", path, i), value, list[i]); d != "" {
@@ -171,12 +171,13 @@ func valueDifference(path string, before, after any) string {
 	return ""
 }
 
-// facts runs a line of a script and returns items about it. The line is
+// record runs a script line and returns the items to record. A line has one of these
+// forms:
 //
 //	kgen lint schemas                          for the exit code and the keys of JSON
 //	kgen model -schemas schemas > model.json   for the whole output
 //	kgen lint a == kgen lint -format text a    for equal output
-func (tool Tool) facts(line string) ([]string, error) {
+func (tool Tool) record(line string) ([]string, error) {
 	command, same, compared := strings.Cut(line, "==")
 	command, file, stored := strings.Cut(command, ">")
 	command, same, file = strings.TrimSpace(command), strings.TrimSpace(same), strings.TrimSpace(file)
@@ -184,7 +185,7 @@ func (tool Tool) facts(line string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	facts := []string{fmt.Sprintf(exitFact, r.code)}
+	assertions := []string{fmt.Sprintf(exitCode, r.code)}
 	switch {
 	case compared:
 		other, err := tool.run(same)
@@ -192,9 +193,9 @@ func (tool Tool) facts(line string) ([]string, error) {
 			return nil, err
 		}
 		if other.stdout != r.stdout || r.stdout == "" {
-			return nil, fmt.Errorf("%s\nand\n%s\ndo not print the same", command, same)
+			return nil, fmt.Errorf("%s\nand\n%s\nhave different output", command, same)
 		}
-		facts = append(facts, sameFact+same)
+		assertions = append(assertions, sameOutput+same)
 	case stored:
 		if r.stdout == "" {
 			return nil, fmt.Errorf("%s prints nothing: %s", command, r.stderr)
@@ -202,33 +203,33 @@ func (tool Tool) facts(line string) ([]string, error) {
 		if err := os.WriteFile(file, []byte(r.stdout), 0o644); err != nil {
 			return nil, err
 		}
-		facts = append(facts, fileFact+file)
+		assertions = append(assertions, outputFile+file)
 	default:
-		facts = append(facts, jsonFacts(r.stdout)...)
+		assertions = append(assertions, jsonAssertions(r.stdout)...)
 	}
-	for i, fact := range facts {
-		facts[i] = command + ": " + fact
+	for i, assertion := range assertions {
+		assertions[i] = command + ": " + assertion
 	}
-	return facts, nil
+	return assertions, nil
 }
 
-// broken returns the items that are no longer true, each with what is so now. Items
-// about one command line follow each other.
+// broken maps each item that no longer holds to the current behavior. Items about the
+// same command line must be adjacent.
 func (tool Tool) broken(items []string) (map[string]string, error) {
 	list := map[string]string{}
 	var last string
 	var r result
 	var keys []string
 	for _, item := range items {
-		command, fact, _ := strings.Cut(item, ": ")
+		command, assertion, _ := strings.Cut(item, ": ")
 		if command != last {
 			var err error
 			if r, err = tool.run(command); err != nil {
 				return nil, err
 			}
-			last, keys = command, jsonFacts(r.stdout)
+			last, keys = command, jsonAssertions(r.stdout)
 		}
-		if now, err := tool.now(r, fact, keys); err != nil {
+		if now, err := tool.verify(r, assertion, keys); err != nil {
 			return nil, err
 		} else if now != "" {
 			list[item] = now
@@ -237,29 +238,29 @@ func (tool Tool) broken(items []string) (map[string]string, error) {
 	return list, nil
 }
 
-// now returns "" if the fact is still true of a result, else what is so now.
-func (tool Tool) now(r result, fact string, keys []string) (string, error) {
-	if command, found := strings.CutPrefix(fact, sameFact); found {
+// verify returns "" if the assertion holds for r, and the current behavior otherwise.
+func (tool Tool) verify(r result, assertion string, keys []string) (string, error) {
+	if command, found := strings.CutPrefix(assertion, sameOutput); found {
 		other, err := tool.run(command)
 		if err != nil || other.stdout == r.stdout {
 			return "", err
 		}
 		return "the outputs differ", nil
 	}
-	if file, found := strings.CutPrefix(fact, fileFact); found {
+	if file, found := strings.CutPrefix(assertion, outputFile); found {
 		recorded, err := os.ReadFile(file)
 		if err != nil {
 			return "", err
 		}
 		return difference(string(recorded), r.stdout), nil
 	}
-	if strings.HasPrefix(fact, jsonFact) {
-		if _, found := slices.BinarySearch(keys, fact); !found {
-			return "the output does not have it", nil
+	if strings.HasPrefix(assertion, jsonKey) {
+		if _, found := slices.BinarySearch(keys, assertion); !found {
+			return "missing from the output", nil
 		}
 		return "", nil
 	}
-	if now := fmt.Sprintf(exitFact, r.code); now != fact {
+	if now := fmt.Sprintf(exitCode, r.code); now != assertion {
 		return strings.TrimSpace(now + "\n" + firstLines(r.stderr)), nil
 	}
 	return "", nil
@@ -276,8 +277,8 @@ var (
 	flagLine    = regexp.MustCompile(`(?m)^(?:\t|  )(-[a-z-]+)`)
 )
 
-// untried returns the flags that the help lists and no line of the script uses.
-func (tool Tool) untried(script []string) ([]string, error) {
+// unusedFlags returns the flags that the help lists and no line of the script uses.
+func (tool Tool) unusedFlags(script []string) ([]string, error) {
 	used := map[string]bool{}
 	for _, line := range script {
 		words := strings.Fields(line)

@@ -31,17 +31,17 @@ func fake(output string, known ...string) Tool {
 	}
 }
 
-// TestCommands records facts about a tool and holds other tools against them.
+// TestCommands records the behavior of one tool and checks variants against it.
 func TestCommands(t *testing.T) {
 	t.Chdir(t.TempDir())
 	recorded := fake(`{"rule":"type-name","text":"wrong type","col":3,"children":[{"class":"wire","children":[{"class":"drops"}]}]}`, "-old", "-format")
 	var items []string
 	for _, line := range []string{"kgen show -old", "kgen show", "kgen show == kgen show -format", "kgen show > out.json"} {
-		facts, err := recorded.facts(line)
+		assertions, err := recorded.record(line)
 		if err != nil {
 			t.Fatal(err)
 		}
-		items = append(items, facts...)
+		items = append(items, assertions...)
 	}
 	for _, c := range []struct {
 		name string
@@ -74,10 +74,10 @@ func TestCommands(t *testing.T) {
 			t.Errorf("%s: broken are\n%s\nwant\n%s", c.name, strings.Join(got, "\n"), strings.Join(c.want, "\n"))
 		}
 	}
-	if _, err := recorded.facts("kgen show == kgen show -none"); err == nil {
+	if _, err := recorded.record("kgen show == kgen show -none"); err == nil {
 		t.Error("recorded different outputs as equal")
 	}
-	if list, err := recorded.untried([]string{"kgen show -old"}); err != nil || !slices.Equal(list, []string{"kgen show -format"}) {
+	if list, err := recorded.unusedFlags([]string{"kgen show -old"}); err != nil || !slices.Equal(list, []string{"kgen show -format"}) {
 		t.Errorf("flags that the script does not use: %v, %v", list, err)
 	}
 }
@@ -87,7 +87,7 @@ func TestDifference(t *testing.T) {
 	for _, c := range []struct{ before, after, want string }{
 		{`{"a":[1,{"b":null}]}`, `{"a":[1,{"b":null,"c":2}],"d":3}`, ""},
 		{`{"a":1}`, `{"a":1.0}`, "[0].a was 1, now 1.0"},
-		{`{"a":[1]}`, `{"a":[1,2]}`, "[0].a has another number of elements"},
+		{`{"a":[1]}`, `{"a":[1,2]}`, "[0].a has a different number of elements"},
 		{`{"a":{}}`, `{"a":[]}`, "[0].a is no longer an object"},
 		{`{"a":1}`, `{}`, "[0].a is missing"},
 		{"{}\n{\"a\":1}\n", "{}\n{}\n", "[1].a is missing"},
@@ -101,7 +101,7 @@ func TestDifference(t *testing.T) {
 	}
 }
 
-// TestDescribe: a text must tell what is missing and what to do.
+// TestDescribe: a failure message must name what is missing and how to fix it.
 func TestDescribe(t *testing.T) {
 	problems := []Problem{
 		{"kwire: func A()", "gone", restoreName},

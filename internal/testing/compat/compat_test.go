@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// expectNone reports what check finds wrong with today's tree for any release.
+// expectNone runs check for every release and fails the test if it finds problems.
 func expectNone(t *testing.T, check func(Release) ([]Problem, error)) {
 	t.Helper()
 	failures, err := Failures(check)
@@ -32,8 +32,8 @@ func TestModule(t *testing.T) {
 // TestStored: data that a release stored must still be read, and mean the same.
 func TestStored(t *testing.T) { expectNone(t, Release.CheckStored) }
 
-// TestStoredFirst: JSON that the first release, 5775718, wrote of messages must still
-// be read. That release has no other record, and today's JSON looks different.
+// TestStoredFirst: messages that the first release, 5775718, marshaled as JSON must
+// still unmarshal. That release has no other record, and the format has since changed.
 func TestStoredFirst(t *testing.T) {
 	text, err := os.ReadFile("testdata/5775718.jsonl")
 	if err != nil {
@@ -50,9 +50,8 @@ func TestStoredFirst(t *testing.T) {
 	}
 }
 
-// TestPrograms runs the tests of the packages that a release generated, and those of
-// programs written for it: first with the generated code of the release, then after
-// today's kgen has generated it again.
+// TestPrograms runs the tests in each release's module, before and after regenerating
+// its packages with the current kgen.
 func TestPrograms(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
@@ -74,7 +73,7 @@ func TestPrograms(t *testing.T) {
 
 // TestRecorded: every version in the changelog must have a record.
 func TestRecorded(t *testing.T) {
-	tree, err := today()
+	tree, err := workingTree()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -87,7 +86,7 @@ func TestRecorded(t *testing.T) {
 		if len(words) < 2 || words[0] != "##" || words[1] == "Unreleased" {
 			continue
 		}
-		if _, err := os.Stat(tree.path(recordsFolder, "v"+words[1])); err != nil {
+		if _, err := os.Stat(tree.path(recordsDir, "v"+words[1])); err != nil {
 			t.Errorf("version %s has no record; run\n\tgo run ./internal/testing/compat/record v%[1]s", words[1])
 		}
 	}

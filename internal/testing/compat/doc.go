@@ -1,9 +1,9 @@
-// Package compat checks that what a released version offered still works.
+// Package compat tests backward compatibility with every release.
 //
-// Each folder in testdata holds the record of one release: the exported names,
-// generated packages, programs, command lines and stored data. The tests compare
-// today's tree with every record. Additions are fine; a missing name, a program
-// that no longer compiles or data that reads differently fails a test.
+// Each directory in testdata is the record of one release: its exported API, generated
+// packages, programs, command lines and stored data. The tests compare the working tree
+// with every record. Additions are allowed, but a removed name, a program that no
+// longer compiles or data that decodes differently is a failure.
 //
 // A release is recorded once, from its own tree, and the record never changes:
 //

@@ -7,18 +7,18 @@ import (
 	"strings"
 )
 
-// A Problem is something that a release offered and today's tree does not.
+// A Problem is something that a release offered and the working tree does not.
 type Problem struct {
 	Item   string // as recorded
-	Now    string // what has become of it
+	Now    string // the current state
 	Remedy remedy
 }
 
-// A remedy tells what to do about problems.
+// A remedy explains how to fix a class of problems.
 type remedy string
 
 const (
-	restoreName remedy = "Programs use these names. Restore them, and give new forms new names."
+	restoreName remedy = "Programs use these names. Restore them, and add new names for new signatures."
 	restoreCode remedy = "Users have generated such code or written such programs. Restore what they use: kwire/codec only grows.\n" +
 		"If \"Breaks\" in CHANGELOG.md tells users to change such a program, change it in " + moduleFile + " of the record too."
 	restoreTool remedy = "Scripts use these flags, exit codes and outputs. Restore them."
@@ -29,10 +29,10 @@ const (
 		"CHANGELOG.md: each line above in backquotes, the reason, and what to write instead."
 )
 
-// Failures calls check with the record of each release. It returns a text for each kind
-// of problem, without those that the changelog lists under "Breaks".
+// Failures calls check with the record of each release and returns one message per
+// class of problem. It omits the problems that the changelog lists under "Breaks".
 func Failures(check func(Release) ([]Problem, error)) ([]string, error) {
-	t, err := today()
+	t, err := workingTree()
 	if err != nil {
 		return nil, err
 	}
@@ -45,7 +45,7 @@ func Failures(check func(Release) ([]Problem, error)) ([]string, error) {
 		return nil, err
 	}
 	if len(releases) == 0 {
-		return nil, fmt.Errorf("no records of releases in %s", recordsFolder)
+		return nil, fmt.Errorf("no records of releases in %s", recordsDir)
 	}
 	var texts []string
 	for _, r := range releases {
@@ -58,7 +58,7 @@ func Failures(check func(Release) ([]Problem, error)) ([]string, error) {
 	return texts, nil
 }
 
-// describe returns a text for each remedy, with the problems that it is for.
+// describe groups problems by remedy and returns a message for each group.
 func describe(release string, problems []Problem, breaks map[string]bool) []string {
 	lists := map[remedy]string{}
 	for _, p := range problems {

@@ -2,7 +2,7 @@ package compat
 
 import "strings"
 
-// joinLines and splitLines write and read a file with one item a line.
+// joinLines and splitLines write and read a file with one item per line.
 func joinLines(items []string) []byte {
 	var b strings.Builder
 	for _, item := range items {
@@ -16,10 +16,10 @@ func splitLines(text []byte) []string {
 	return lines[:len(lines)-1]
 }
 
-// missing returns the recorded items that today's list does not have.
-func missing(recorded, today []string) []string {
-	has := make(map[string]bool, len(today))
-	for _, item := range today {
+// missing returns the recorded items that are not in current.
+func missing(recorded, current []string) []string {
+	has := make(map[string]bool, len(current))
+	for _, item := range current {
 		has[item] = true
 		// A method of T can be called on a *T too.
 		has[strings.Replace(item, ": method (", ": method (*", 1)] = true
@@ -33,10 +33,10 @@ func missing(recorded, today []string) []string {
 	return list
 }
 
-// sameName returns the item of today's list that has the name of the missing one.
-func sameName(item string, today []string) string {
+// sameName returns the item in current that declares the same name, or "".
+func sameName(item string, current []string) string {
 	name := nameOf(item)
-	for _, other := range today {
+	for _, other := range current {
 		if nameOf(other) == name {
 			return other
 		}

@@ -12,14 +12,14 @@ import (
 	"golang.org/x/tools/txtar"
 )
 
-// appPath is the path of the modules in records.
+// appPath is the module path of the recorded modules.
 const appPath = "example.com/app"
 
 // base64Ext marks binary files in an archive.
 const base64Ext = ".base64"
 
-// unpack writes the files of an archive to dir, and a go.mod that takes kgen from the
-// folder root.
+// unpack extracts an archive to dir and adds a go.mod that replaces kgen with the
+// checkout at root.
 func unpack(archive *txtar.Archive, dir, root string) error {
 	for _, f := range archive.Files {
 		name, data := f.Name, f.Data
@@ -46,8 +46,7 @@ func unpack(archive *txtar.Archive, dir, root string) error {
 	if err != nil {
 		return err
 	}
-	// The module needs what kgen needs, in the same versions: nothing is downloaded. It
-	// also has the same tool, kgen.
+	// Reuse kgen's requirements, so that nothing is downloaded, and its tool directive.
 	rest := strings.TrimPrefix(string(mod), "module "+modulePath+"\n")
 	text := fmt.Sprintf("module %s\n\nrequire %s v0.0.0\n\nreplace %[2]s => %q\n%s", appPath, modulePath, root, rest)
 	if err := os.WriteFile(filepath.Join(dir, "go.mod"), []byte(text), 0o644); err != nil {

@@ -11,7 +11,7 @@ import (
 )
 
 // Users write an override by copying a built-in template file. Each file of a release
-// must work alone among today's templates, and so must all of them together.
+// must work alone among the current templates, and so must all of them together.
 func TestTemplatesAsOverrides(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")

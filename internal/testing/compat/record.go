@@ -23,21 +23,21 @@ import (
 // hand-written files of a module.
 const nextFile = "next.txtar"
 
-// Record writes the record of a release from the tree that the working directory
-// belongs to. Exported names that an earlier record has are left out.
+// Record records the working tree as the named release. It omits exported names that
+// are in an earlier record.
 func Record(name string) error {
 	if name == "" || name != filepath.Base(name) {
 		return fmt.Errorf("invalid release name %q", name)
 	}
-	t, err := today()
+	t, err := workingTree()
 	if err != nil {
 		return err
 	}
-	dir := t.path(recordsFolder, name)
+	dir := t.path(recordsDir, name)
 	if _, err := os.Stat(dir); err == nil {
 		return fmt.Errorf("%s exists, and a record never changes", dir)
 	}
-	next, err := txtar.ParseFile(t.path(recordsFolder, nextFile))
+	next, err := txtar.ParseFile(t.path(recordsDir, nextFile))
 	if err != nil {
 		return err
 	}
@@ -94,8 +94,8 @@ func (t *tree) newAPI() ([]byte, error) {
 	return joinLines(api), nil
 }
 
-// recordModule generates the packages of the module, runs its programs and the
-// script, and returns the module and the facts about the command lines.
+// recordModule generates the module's packages and runs its tests and the script. It
+// returns the contents of moduleFile and commandsFile.
 func recordModule(root string, next *txtar.Archive) (module, commands []byte, err error) {
 	dir, err := os.MkdirTemp("", "kgen-record")
 	if err != nil {
@@ -114,7 +114,13 @@ func recordModule(root string, next *txtar.Archive) (module, commands []byte, er
 		return nil, nil, err
 	}
 	defer os.Chdir(root)
-	if err := errors.Join(goCommand(work, "generate", "./..."), withoutDirective(work), recordCapture(kgen, "tap.pcapng"), goCommand(work, "test", "./...")); err != nil {
+	err = errors.Join(
+		goCommand(work, "generate", "./..."),
+		removeDirective(work),
+		recordCapture(kgen, "tap.pcapng"),
+		goCommand(work, "test", "./..."),
+	)
+	if err != nil {
 		return nil, nil, err
 	}
 	packed, err := pack(work)
@@ -126,10 +132,10 @@ func recordModule(root string, next *txtar.Archive) (module, commands []byte, er
 	tool := Tool(func(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 		cmd := exec.Command(kgen, args...)
 		cmd.Stdin, cmd.Stdout, cmd.Stderr = stdin, stdout, stderr
-		cmd.Run() // the exit code has all there is to know
+		cmd.Run() // failures show in the exit code
 		return cmd.ProcessState.ExitCode()
 	})
-	flags, err := tool.untried(script)
+	flags, err := tool.unusedFlags(script)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -138,11 +144,11 @@ func recordModule(root string, next *txtar.Archive) (module, commands []byte, er
 	}
 	var items []string
 	for _, line := range script {
-		facts, err := tool.facts(line)
+		assertions, err := tool.record(line)
 		if err != nil {
 			return nil, nil, err
 		}
-		items = append(items, facts...)
+		items = append(items, assertions...)
 		if _, output, stored := strings.Cut(line, ">"); stored {
 			name := strings.TrimSpace(output)
 			data, err := os.ReadFile(name)
@@ -155,22 +161,23 @@ func recordModule(root string, next *txtar.Archive) (module, commands []byte, er
 	return txtar.Format(packed), joinLines(items), nil
 }
 
-// withoutDirective removes the directive of one package. Later versions must generate
-// that package by the flags in its registry.go.
-func withoutDirective(dir string) error { return os.Remove(filepath.Join(dir, "remote", "doc.go")) }
+// removeDirective removes one package's directive, so that later versions must
+// regenerate it from the flags in its registry.go.
+func removeDirective(dir string) error { return os.Remove(filepath.Join(dir, "remote", "doc.go")) }
 
 // scriptLines returns the command lines in a script.
 func scriptLines(script []byte) []string {
 	var lines []string
 	for line := range strings.Lines(string(script)) {
-		if line = strings.TrimSpace(line); line != "" && line[0] != '#' {
+		line = strings.TrimSpace(line)
+		if line != "" && line[0] != '#' {
 			lines = append(lines, line)
 		}
 	}
 	return lines
 }
 
-// goCommand runs the go command in a folder.
+// goCommand runs the go command in dir.
 func goCommand(dir string, args ...string) error {
 	cmd := exec.Command("go", args...)
 	cmd.Dir = dir
@@ -181,7 +188,7 @@ func goCommand(dir string, args ...string) error {
 	return nil
 }
 
-// recordCapture lets kgen tap write a capture of a client and a broker on this machine.
+// recordCapture uses kgen tap to capture a call to a loopback server.
 func recordCapture(kgen, file string) error {
 	var broker kapi.Server
 	kapi.Handle(&broker, func(_ *kafka.RequestHeader, _ *kafka.ListGroupsRequest, resp *kafka.ListGroupsResponse) error {

@@ -21,15 +21,15 @@ type Release struct {
 const (
 	apiFile       = "api.txt"         // exported names that no earlier release has
 	moduleFile    = "module.txtar"    // a user's module: schemas, generated packages, programs, stored files
-	commandsFile  = "commands.txt"    // facts about command lines
+	commandsFile  = "commands.txt"    // assertions about command lines
 	messagesFile  = "messages.jsonl"  // messages as encoding/json wrote them
-	linksFile     = "links.jsonl"     // links to the page that decodes bytes
+	linksFile     = "links.jsonl"     // links to the browser decoder
 	templatesFile = "templates.txtar" // the built-in templates, which users copy as overrides
 )
 
-func (r Release) path(file string) string { return r.tree.path(recordsFolder, r.Name, file) }
+func (r Release) path(file string) string { return r.tree.path(recordsDir, r.Name, file) }
 
-// lines reads a file of the record that has one item a line.
+// lines reads a file of the record that has one item per line.
 func (r Release) lines(file string) ([]string, error) {
 	text, err := os.ReadFile(r.path(file))
 	if err != nil {
@@ -38,7 +38,7 @@ func (r Release) lines(file string) ([]string, error) {
 	return splitLines(text), nil
 }
 
-// unpack writes the module of the release to dir. It takes kgen from today's tree.
+// unpack extracts the release's module to dir, using kgen from the working tree.
 func (r Release) unpack(dir string) error {
 	archive, err := txtar.ParseFile(r.path(moduleFile))
 	if err != nil {
@@ -47,9 +47,9 @@ func (r Release) unpack(dir string) error {
 	return unpack(archive, dir, r.tree.root)
 }
 
-// CheckAPI compares the exported names of the release with today's.
+// CheckAPI compares the exported names of the release with the current ones.
 func (r Release) CheckAPI() ([]Problem, error) {
-	today, err := r.tree.api()
+	current, err := r.tree.api()
 	if err != nil {
 		return nil, err
 	}
@@ -57,14 +57,14 @@ func (r Release) CheckAPI() ([]Problem, error) {
 	if err != nil {
 		return nil, err
 	}
-	return missingNames(recorded, today), nil
+	return missingNames(recorded, current), nil
 }
 
-func missingNames(recorded, today []string) []Problem {
+func missingNames(recorded, current []string) []Problem {
 	var list []Problem
-	for _, item := range missing(recorded, today) {
+	for _, item := range missing(recorded, current) {
 		now := "gone"
-		if same := sameName(item, today); same != "" {
+		if same := sameName(item, current); same != "" {
 			now = same
 		}
 		list = append(list, Problem{item, now, restoreName})
@@ -105,53 +105,53 @@ func (r Release) CheckStored() ([]Problem, error) {
 }
 
 // CheckModule type-checks the packages that the release generated, and the programs
-// written for it. It unpacks them to the empty folder dir.
+// written for it. It unpacks them to dir, which must be empty.
 func (r Release) CheckModule(dir string) ([]Problem, error) {
 	if err := r.unpack(dir); err != nil {
 		return nil, err
 	}
-	folders, err := packagesIn(dir)
+	dirs, err := packagesIn(dir)
 	if err != nil {
 		return nil, err
 	}
-	s := r.tree.sources.with(folders)
+	s := r.tree.sources.with(dirs)
 	var list []Problem
-	for _, path := range slices.Sorted(maps.Keys(folders)) {
-		files, err := s.parse(folders[path], true)
+	for _, path := range slices.Sorted(maps.Keys(dirs)) {
+		files, err := s.parse(dirs[path], true)
 		if err != nil {
 			return nil, err
 		}
 		_, failures := s.check(path, files, false)
 		for _, failure := range failures {
-			place := s.files.Position(failure.Pos)
-			file, err := filepath.Rel(dir, place.Filename)
+			pos := s.files.Position(failure.Pos)
+			file, err := filepath.Rel(dir, pos.Filename)
 			if err != nil {
 				return nil, err
 			}
-			list = append(list, Problem{filepath.ToSlash(file) + " compiles", fmt.Sprintf("line %d: %s", place.Line, failure.Msg), restoreCode})
+			list = append(list, Problem{filepath.ToSlash(file) + " compiles", fmt.Sprintf("line %d: %s", pos.Line, failure.Msg), restoreCode})
 		}
 	}
 	return list, nil
 }
 
-// packagesIn returns the folders of the packages in a module, by import path.
+// packagesIn maps the import paths of a module's packages to their directories.
 func packagesIn(dir string) (map[string]string, error) {
-	folders := map[string]string{}
+	dirs := map[string]string{}
 	err := filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || filepath.Ext(path) != ".go" {
 			return err
 		}
-		folder := filepath.Dir(path)
-		relative, err := filepath.Rel(dir, folder)
-		folders[appPath+"/"+filepath.ToSlash(relative)] = folder
+		pkgDir := filepath.Dir(path)
+		relative, err := filepath.Rel(dir, pkgDir)
+		dirs[appPath+"/"+filepath.ToSlash(relative)] = pkgDir
 		return err
 	})
-	return folders, err
+	return dirs, err
 }
 
-// CheckTool runs the recorded command lines in the working directory, which must be
-// empty, on a copy of the module. The first of them generate its packages again, and
-// these must still export all that they did.
+// CheckTool extracts the module to the working directory, which must be empty, and
+// replays the recorded command lines. These regenerate the module's packages, which
+// must keep their exported API.
 func (r Release) CheckTool(tool Tool) ([]Problem, error) {
 	dir, err := os.Getwd()
 	if err != nil {
@@ -185,11 +185,11 @@ func (r Release) CheckTool(tool Tool) ([]Problem, error) {
 	return append(list, missingNames(before, after)...), nil
 }
 
-// generatedAPI lists what the packages that the release generated export in dir.
+// generatedAPI lists the exported API of the module in dir.
 func (r Release) generatedAPI(dir string) ([]string, error) {
-	folders, err := packagesIn(dir)
+	dirs, err := packagesIn(dir)
 	if err != nil {
 		return nil, err
 	}
-	return r.tree.sources.with(folders).exported(slices.Collect(maps.Keys(folders)))
+	return r.tree.sources.with(dirs).exported(slices.Collect(maps.Keys(dirs)))
 }

@@ -20,21 +20,21 @@ const modulePath = "github.com/kgen-go/kgen"
 // A sources type-checks packages from their source code, without the go command.
 // It implements [types.Importer].
 type sources struct {
-	parent   *sources          // has all packages that are not in folders, if not nil
-	root     string            // folder of kgen's module
-	folders  map[string]string // of packages outside that module, by import path
+	parent   *sources          // if not nil, imports the packages that are not in dirs
+	root     string            // root directory of kgen's module
+	dirs     map[string]string // directories of packages outside that module, by import path
 	context  build.Context
 	files    *token.FileSet
 	packages map[string]*types.Package
 }
 
-// newSources returns the sources of the module in the folder root. The platform is
+// newSources returns the sources of the module at root. The platform is
 // always linux/amd64, so that the result is the same everywhere.
 func newSources(root string) (*sources, error) {
-	// go test puts the folder of its own go command first in PATH.
+	// go test puts the directory of its own go command first in PATH.
 	command, err := exec.LookPath("go")
 	if err != nil {
-		return nil, fmt.Errorf("the source code of Go's packages: %w", err)
+		return nil, fmt.Errorf("locating GOROOT: %w", err)
 	}
 	if command, err = filepath.EvalSymlinks(command); err != nil {
 		return nil, err
@@ -48,9 +48,9 @@ func newSources(root string) (*sources, error) {
 	return s, nil
 }
 
-// with returns sources that have the packages in folders too. They share all others.
-func (s *sources) with(folders map[string]string) *sources {
-	return &sources{parent: s, folders: folders, context: s.context, files: s.files, packages: map[string]*types.Package{}}
+// with returns an importer that adds the packages in dirs to those of s.
+func (s *sources) with(dirs map[string]string) *sources {
+	return &sources{parent: s, dirs: dirs, context: s.context, files: s.files, packages: map[string]*types.Package{}}
 }
 
 // Import implements [types.Importer]. It ignores the bodies of functions.
@@ -58,15 +58,15 @@ func (s *sources) Import(path string) (*types.Package, error) {
 	if p := s.packages[path]; p != nil {
 		return p, nil
 	}
-	dir, found := s.folders[path]
+	dir, found := s.dirs[path]
 	if !found && s.parent != nil {
 		return s.parent.Import(path)
 	}
 	if !found {
-		dir, found = s.folder(path)
+		dir, found = s.locate(path)
 	}
 	if !found {
-		// A library outside the standard library. Exported names do not depend on it.
+		// Stub out third-party packages, which the exported API does not mention.
 		p := types.NewPackage(path, path[strings.LastIndexByte(path, '/')+1:])
 		p.MarkComplete()
 		s.packages[path] = p
@@ -81,8 +81,8 @@ func (s *sources) Import(path string) (*types.Package, error) {
 	return p, nil
 }
 
-// folder returns the folder of a package of kgen or of Go.
-func (s *sources) folder(path string) (dir string, found bool) {
+// locate returns the directory of a package in kgen or the standard library.
+func (s *sources) locate(path string) (dir string, found bool) {
 	if rest, own := strings.CutPrefix(path, modulePath); own {
 		return filepath.Join(s.root, filepath.FromSlash(rest)), true
 	}
@@ -142,7 +142,7 @@ func (s *sources) publicPackages() ([]string, error) {
 		}
 		found, err := build.ImportDir(dir, 0)
 		if err != nil || len(found.GoFiles) == 0 || found.Name == "main" {
-			return nil // there are no Go files for users here
+			return nil // not an importable package
 		}
 		relative, err := filepath.Rel(root, dir)
 		paths = append(paths, modulePath+"/"+filepath.ToSlash(relative))

@@ -16,8 +16,7 @@ import (
 	"github.com/kgen-go/kgen/schemas"
 )
 
-// A storedMessage is a message as encoding/json wrote it, and the bytes that it has on
-// the wire.
+// A storedMessage pairs a message's encoding/json output with its wire encoding.
 type storedMessage struct {
 	Message string          `json:"message"`
 	Version int16           `json:"version"`
@@ -38,7 +37,9 @@ func storedMessages() ([]storedMessage, error) {
 	chosen := map[string]storedMessage{}
 	for _, v := range all {
 		best, found := chosen[v.Message]
-		if len(v.Hex) > maxStored || found && (v.Version < best.Version || v.Version == best.Version && 2*len(v.Hex) <= len(best.Bytes)) {
+		isLarger := v.Version == best.Version && 2*len(v.Hex) > len(best.Bytes)
+		isBetter := !found || v.Version > best.Version || isLarger
+		if len(v.Hex) > maxStored || !isBetter {
 			continue
 		}
 		m := messages.New(v.Message)
@@ -50,7 +51,7 @@ func storedMessages() ([]storedMessage, error) {
 			return nil, err
 		}
 		s := storedMessage{v.Message, v.Version, hex.EncodeToString(v.Hex), text}
-		if s.problem() == "" { // else this release does not keep the promise itself
+		if s.problem() == "" { // record only what round-trips in this release
 			chosen[v.Message] = s
 		}
 	}
@@ -61,7 +62,7 @@ func storedMessages() ([]storedMessage, error) {
 	return list, nil
 }
 
-// problem returns how today's code misreads the JSON or writes it in another way, or "".
+// problem describes how the JSON fails to round-trip, or returns "".
 func (s storedMessage) problem() string {
 	m, problem := s.read()
 	if problem != "" {
@@ -77,26 +78,26 @@ func (s storedMessage) problem() string {
 	return ""
 }
 
-// read reads the JSON. It returns the message, and how today's code misreads it, or "".
+// read unmarshals the JSON and checks that the message encodes to s.Bytes.
 func (s storedMessage) read() (m kwire.Message, problem string) {
 	m = messages.New(s.Message)
 	if m == nil {
 		return nil, "there is no such message"
 	}
 	if err := json.Unmarshal(s.JSON, m); err != nil {
-		return nil, "reading the JSON fails: " + err.Error()
+		return nil, "Unmarshal: " + err.Error()
 	}
 	got, err := m.Encode(nil, s.Version)
 	if err != nil {
-		return nil, "encoding what the JSON says fails: " + err.Error()
+		return nil, "Encode: " + err.Error()
 	}
 	if hex.EncodeToString(got) != s.Bytes {
-		return nil, fmt.Sprintf("the JSON becomes the bytes %x, want %s", got, s.Bytes)
+		return nil, fmt.Sprintf("Encode() = %x, want %s", got, s.Bytes)
 	}
 	return m, ""
 }
 
-// A storedLink is a link to the page that decodes bytes, and what it asks.
+// A storedLink is a link to the browser decoder, and the input that it encodes.
 type storedLink struct {
 	Link    string `json:"link"`
 	Data    string `json:"data"` // hexadecimal
@@ -107,7 +108,7 @@ type storedLink struct {
 
 var parts = map[string]layout.Parts{"body": layout.BodyOnly, "header and body": layout.WithHeader, "frame": layout.WholeFrame}
 
-// storedLinks returns links that use all that a link can say.
+// storedLinks returns links that cover every parameter.
 func storedLinks() ([]storedLink, error) {
 	catalog, err := layout.LoadWithHistory(schemas.FS())
 	if err != nil {
@@ -126,19 +127,19 @@ func storedLinks() ([]storedLink, error) {
 	return list, nil
 }
 
-// problem returns how today's page misreads the link, or "".
+// problem describes how the link is misparsed, or returns "".
 func (s storedLink) problem() string {
 	q, err := markup.ParseLink(s.Link)
 	if err != nil {
 		return err.Error()
 	}
 	if !bytes.Equal(q.Data, []byte(s.Data)) || q.Message != s.Message || q.Version != s.Version || q.Parts != parts[s.Parts] {
-		return fmt.Sprintf("it now asks for %+v", q)
+		return fmt.Sprintf("ParseLink() = %+v", q)
 	}
 	return ""
 }
 
-// jsonLines returns a JSON value on each line. It passes the error of the list on.
+// jsonLines encodes list as JSON Lines. If err is not nil, it returns err instead.
 func jsonLines[T any](list []T, err error) ([]byte, error) {
 	if err != nil {
 		return nil, err

@@ -16,8 +16,9 @@ type tree struct {
 	sources *sources
 }
 
-// today returns the tree. It is type-checked once for all tests of a package.
-var today = sync.OnceValues(func() (*tree, error) {
+// workingTree returns the enclosing checkout. The result is cached, so that tests
+// type-check each package only once.
+var workingTree = sync.OnceValues(func() (*tree, error) {
 	root, err := os.Getwd()
 	if err != nil {
 		return nil, err
@@ -38,8 +39,8 @@ func isRoot(dir string) bool {
 	return err == nil && strings.HasPrefix(string(text), "module "+modulePath+"\n")
 }
 
-// recordsFolder holds a folder for each release.
-const recordsFolder = "internal/testing/compat/testdata"
+// recordsDir has a subdirectory for each release.
+const recordsDir = "internal/testing/compat/testdata"
 
 func (t *tree) path(elements ...string) string {
 	return filepath.Join(t.root, filepath.FromSlash(strings.Join(elements, "/")))
@@ -47,7 +48,7 @@ func (t *tree) path(elements ...string) string {
 
 // releases returns the records of all releases.
 func (t *tree) releases() ([]Release, error) {
-	entries, err := os.ReadDir(t.path(recordsFolder))
+	entries, err := os.ReadDir(t.path(recordsDir))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
@@ -71,8 +72,8 @@ func (t *tree) breaks() (map[string]bool, error) {
 
 var codeSpan = regexp.MustCompile("`[^`]+`")
 
-// parseBreaks returns the code spans in the sections "Breaks" of a changelog. One that
-// is an item, such as `kwire: func Old(int) error`, excuses that item.
+// parseBreaks returns the code spans in a changelog's "Breaks" sections. A span that
+// matches a recorded item, such as `kwire: func Old(int) error`, exempts it.
 func parseBreaks(changelog string) map[string]bool {
 	items := map[string]bool{}
 	for _, section := range strings.Split("\n"+changelog, "\n#")[1:] {

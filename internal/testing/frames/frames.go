@@ -75,16 +75,16 @@ func (c *Checker) Check(b Body, withCuts bool) (problems []string) {
 					problem("pieces of %d bytes: got %v, %v, want %v", size, got, err, want)
 				}
 			}
-			c.cut(f, frame, want, changed, problem)
+			c.checkPrefixes(f, frame, want, changed, problem)
 		}
 	}
 	return problems
 }
 
-// cut reads and changes all prefixes of a frame. They must have the first of the
+// checkPrefixes reads and changes all prefixes of a frame. They must have the first of the
 // values, and an error until they have all of them. If a prefix can be changed, the
 // result must be the start of the changed frame.
-func (c *Checker) cut(f field, frame kframe.Frame, want []any, changed []byte, problem func(string, ...any)) {
+func (c *Checker) checkPrefixes(f field, frame kframe.Frame, want []any, changed []byte, problem func(string, ...any)) {
 	all := frame.Content
 	last, isComplete := 0, false
 	for n := range len(all) + 1 {
@@ -102,7 +102,9 @@ func (c *Checker) cut(f field, frame kframe.Frame, want []any, changed []byte, p
 			continue
 		}
 		start, err := f.replace(frame, other)
-		if err == nil && !bytes.Equal(append(start, all[n:]...), changed) || err != nil && !errors.Is(err, kwire.ErrShortBuffer) {
+		wrongBytes := err == nil && !bytes.Equal(append(start, all[n:]...), changed)
+		wrongError := err != nil && !errors.Is(err, kwire.ErrShortBuffer)
+		if wrongBytes || wrongError {
 			problem("the first %d bytes: changed to %x, %v, want %x", n, start, err, changed)
 		}
 	}

@@ -80,7 +80,7 @@ func (s selectionOf[T]) stream(f kframe.Frame, size int) (list []any, err error)
 			}
 			list = append(list, v)
 		}
-		clear(piece) // the stream must not use it any more
+		clear(piece) // the stream must not retain it
 	}
 	if !stream.Done() {
 		return list, io.ErrUnexpectedEOF

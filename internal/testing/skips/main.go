@@ -131,7 +131,7 @@ func (s *summary) print(w io.Writer) {
 }
 
 // reason returns the reason that a test gave for skipping: the last line that it
-// logged, without the place in the code. The log of a script, which testscript
+// logged, without the file and line. The log of a script, which testscript
 // adds after the reason, does not count.
 func reason(output string) string {
 	reason := "no reason given"

@@ -40,7 +40,7 @@ func FormatFloat(f float64) string {
 	case math.IsInf(f, -1):
 		return `"-Infinity"`
 	}
-	if size := math.Abs(f); size == 0 || size >= 1e-3 && size < 1e7 {
+	if size := math.Abs(f); size == 0 || (size >= 1e-3 && size < 1e7) {
 		text := strconv.FormatFloat(f, 'f', -1, 64)
 		if !strings.Contains(text, ".") {
 			text += ".0"

@@ -31,10 +31,10 @@ func main() {
 	}
 }
 
-func echo(request bool, key, version int16, text string) (answer string) {
+func echo(request bool, key, version int16, text string) (output string) {
 	defer func() {
 		if r := recover(); r != nil {
-			answer = fmt.Sprintf("error panic: %v", r)
+			output = fmt.Sprintf("error panic: %v", r)
 		}
 	}()
 	body, err := hex.DecodeString(text)

@@ -20,30 +20,30 @@ import org.apache.kafka.server.log.remote.storage.RemoteStorageException;
 import org.apache.kafka.server.log.remote.storage.RemoteStorageManager;
 
 /**
- * Remote storage for brokers with tiered storage: a folder that all brokers share. The first read of each
- * segment takes as many milliseconds as the setting "delay".
+ * A tiered storage backend that keeps segments in a directory shared by all brokers. The "delay" setting slows down
+ * the first read of each segment by that many milliseconds.
  */
-public final class RemoteFolder implements RemoteStorageManager {
+public final class RemoteDirectory implements RemoteStorageManager {
     private static final String LOG = "LOG";
     private final Set<String> read = ConcurrentHashMap.newKeySet();
-    private Path folder;
+    private Path dir;
     private long delay;
 
     @Override
     public void configure(Map<String, ?> configs) {
-        folder = Path.of((String) configs.get("folder"));
+        dir = Path.of((String) configs.get("dir"));
         Object delay = configs.get("delay");
         this.delay = delay == null ? 0 : Long.parseLong((String) delay);
     }
 
     private Path file(RemoteLogSegmentMetadata segment, String kind) {
-        return folder.resolve(segment.remoteLogSegmentId().id() + "." + kind);
+        return dir.resolve(segment.remoteLogSegmentId().id() + "." + kind);
     }
 
     @Override
     public Optional<CustomMetadata> copyLogSegmentData(RemoteLogSegmentMetadata segment, LogSegmentData data) {
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(dir);
             Files.copy(data.logSegment(), file(segment, LOG));
             Files.copy(data.offsetIndex(), file(segment, IndexType.OFFSET.name()));
             Files.copy(data.timeIndex(), file(segment, IndexType.TIMESTAMP.name()));
@@ -72,7 +72,7 @@ public final class RemoteFolder implements RemoteStorageManager {
             try {
                 Thread.sleep(delay);
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt(); // the broker no longer waits
+                Thread.currentThread().interrupt(); // the broker canceled the read
             }
         }
         byte[] all = read(file(segment, LOG));
@@ -99,7 +99,7 @@ public final class RemoteFolder implements RemoteStorageManager {
     @Override
     public void deleteLogSegmentData(RemoteLogSegmentMetadata segment) {
         String id = segment.remoteLogSegmentId().id() + ".";
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(dir)) {
             for (Path file : files.filter(f -> f.getFileName().toString().startsWith(id)).toList()) {
                 Files.delete(file);
             }
