@@ -1,15 +1,15 @@
 package compat
 
 import (
-	"bytes"
+	"bufio"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -199,41 +199,38 @@ func recordCapture(kgen, file string) error {
 		return err
 	}
 	defer broker.Close()
-	free, err := net.Listen("tcp", "127.0.0.1:0")
+
+	tap := exec.Command(kgen, "tap", "-listen", "127.0.0.1:0", "-to", broker.Addr().String(), "-write", file)
+	pipe, err := tap.StderrPipe()
 	if err != nil {
 		return err
 	}
-	address := free.Addr().String()
-	free.Close()
-
-	tap := exec.Command(kgen, "tap", "-listen", address, "-to", broker.Addr().String(), "-write", file)
-	var output bytes.Buffer
-	tap.Stdout, tap.Stderr = &output, &output
 	if err := tap.Start(); err != nil {
 		return err
 	}
-	err = listGroups(address)
+	stderr := bufio.NewReader(pipe)
+	banner, err := stderr.ReadString('\n') // the first address in it is tap's own
+	if err == nil {
+		err = listGroups(loopbackAddress.FindString(banner))
+	}
 	tap.Process.Signal(os.Interrupt)
-	if err := errors.Join(err, tap.Wait()); err != nil {
-		return fmt.Errorf("kgen tap: %w\n%s", err, &output)
+	rest, readErr := io.ReadAll(stderr)
+	if err := errors.Join(err, readErr, tap.Wait()); err != nil {
+		return fmt.Errorf("kgen tap: %w\n%s%s", err, banner, rest)
 	}
 	return nil
 }
 
-// listGroups sends a request to the broker at an address, once it listens.
+var loopbackAddress = regexp.MustCompile(`127\.0\.0\.1:\d+`)
+
+// listGroups sends a ListGroups request to address.
 func listGroups(address string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
-	for {
-		conn, err := kapi.Dial(ctx, address, "app")
-		if err == nil {
-			_, err = kapi.Call(conn, kafka.NewListGroupsRequest())
-			return errors.Join(err, conn.Close())
-		}
-		select {
-		case <-ctx.Done():
-			return err
-		case <-time.After(50 * time.Millisecond):
-		}
+	conn, err := kapi.Dial(ctx, address, "app")
+	if err != nil {
+		return err
 	}
+	_, err = kapi.Call(conn, kafka.NewListGroupsRequest())
+	return errors.Join(err, conn.Close())
 }

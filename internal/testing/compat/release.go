@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"golang.org/x/tools/txtar"
 )
@@ -191,5 +192,8 @@ func (r Release) generatedAPI(dir string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	return r.tree.sources.with(dirs).exported(slices.Collect(maps.Keys(dirs)))
+	// -standalone copies the runtime's internal packages too, but users cannot import them.
+	isPrivate := func(path string) bool { return strings.Contains(path, "/kwire/internal/") }
+	paths := slices.DeleteFunc(slices.Collect(maps.Keys(dirs)), isPrivate)
+	return r.tree.sources.with(dirs).exported(paths)
 }
