@@ -34,7 +34,7 @@ func Of(m kwire.Message) (*Message, error) {
 	if !ok || t.Kind() != reflect.Pointer || t.Elem().Kind() != reflect.Struct {
 		return nil, fmt.Errorf("%T has no schema metadata: generate it with a newer kgen", m)
 	}
-	facts, err := load(d, t.Elem())
+	facts, err := load(d)
 	if err != nil {
 		return nil, fmt.Errorf("invalid schema metadata of %T: %w; regenerate its package", m, err)
 	}
@@ -42,13 +42,17 @@ func Of(m kwire.Message) (*Message, error) {
 	return known.(*Message), nil
 }
 
-// load parses the schema metadata of m and binds it to m's struct type t.
-func load(m messageWithFacts, t reflect.Type) (*Message, error) {
+// load parses the schema metadata of m, looks up the Go fields of all structs
+// and checks their types. The rest of the package relies on these checks, Visit
+// even for memory safety.
+func load(m messageWithFacts) (*Message, error) {
+	m, index := findEmbedded(m)
 	facts, err := parse(m.Info(), m.SchemaFacts())
 	if err != nil {
 		return nil, err
 	}
-	return facts, facts.bind(t)
+	facts.embeddedAt = index
+	return facts, facts.Body.bind(reflect.TypeOf(m).Elem())
 }
 
 // mustOf is like Of but panics if m has no schema metadata.
@@ -58,13 +62,6 @@ func mustOf(m kwire.Message) *Message {
 		panic("kreflect: " + err.Error())
 	}
 	return facts
-}
-
-// bind looks up the Go fields of all structs and checks their types. The rest
-// of the package relies on these checks, Visit even for memory safety.
-func (m *Message) bind(t reflect.Type) error {
-	m.goType = t
-	return m.Body.bind(t)
 }
 
 func (s *Struct) bind(t reflect.Type) error {
@@ -78,14 +75,16 @@ func (s *Struct) bind(t reflect.Type) error {
 		return fmt.Errorf("struct %s has Go type %s, which is not a struct", s.Name, t)
 	}
 	s.goType = t
-	if f, found := t.FieldByName("UnknownTags"); found && f.Type == tagsType {
+	if f, found := ownField(t, "UnknownTags"); found && f.Type == tagsType {
 		s.tagsIndex, s.hasTags = f.Index[0], true
 	}
-	defaults := s.newValue()
 	for _, f := range s.Fields {
 		if err := f.bind(t); err != nil {
 			return fmt.Errorf("%s.%s: %w", s.Name, f.Name, err)
 		}
+	}
+	defaults := s.newValue()
+	for _, f := range s.Fields {
 		v := defaults.Field(f.index)
 		isNegativeZero := v.CanFloat() && math.Signbit(v.Float())
 		if !v.IsZero() || isNegativeZero {
@@ -99,19 +98,15 @@ func (f *Field) bind(t reflect.Type) error {
 	// kgen appends an underscore to the names of fields that would clash with
 	// a method or with UnknownTags.
 	name := strings.ToUpper(f.Name[:1]) + f.Name[1:]
-	field, found := t.FieldByName(name + "_")
+	field, found := ownField(t, name+"_")
 	if !found {
-		field, found = t.FieldByName(name)
+		field, found = ownField(t, name)
 	}
 	if !found {
 		return fmt.Errorf("no such field in Go type %s", t)
 	}
-	offset, err := offsetOf(t, field.Index)
-	if err != nil {
-		return err
-	}
 	f.owner = t
-	f.GoName, f.index, f.offset, f.goType = field.Name, field.Index[0], offset, field.Type
+	f.GoName, f.index, f.offset, f.goType = field.Name, field.Index[0], field.Offset, field.Type
 	elem := field.Type
 	if f.Array {
 		if elem.Kind() != reflect.Slice {
@@ -134,18 +129,10 @@ func (f *Field) bind(t reflect.Type) error {
 	return f.Struct.bind(elem)
 }
 
-// offsetOf returns the offset in t of the field with the given index sequence.
-// The Offset of a promoted field is only relative to the embedded struct.
-func offsetOf(t reflect.Type, index []int) (uintptr, error) {
-	var offset uintptr
-	for _, i := range index {
-		if t.Kind() != reflect.Struct {
-			return 0, fmt.Errorf("field is promoted through the pointer %s", t)
-		}
-		offset += t.Field(i).Offset
-		t = t.Field(i).Type
-	}
-	return offset, nil
+// ownField is like t.FieldByName but ignores promoted fields.
+func ownField(t reflect.Type, name string) (reflect.StructField, bool) {
+	f, found := t.FieldByName(name)
+	return f, found && len(f.Index) == 1
 }
 
 // goTypes maps each kind to the Go type of its values. Strings that can be null

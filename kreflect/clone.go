@@ -11,6 +11,9 @@ import (
 // Clone returns a deep copy of m that aliases neither m nor the input that m
 // was decoded from. It allocates separately for each string, slice and unknown
 // tagged field. If m is nil, Clone returns nil.
+//
+// In a struct that embeds a message, unexported fields are copied by assignment,
+// as are pointers to structs that have any, such as a logger.
 func Clone[M kwire.Message](m M) M {
 	v := reflect.ValueOf(m)
 	if !v.IsValid() || v.IsNil() {
@@ -26,22 +29,52 @@ func cloneInto(dst, src reflect.Value) {
 	case reflect.String:
 		dst.SetString(strings.Clone(src.String()))
 	case reflect.Pointer:
-		if !src.IsNil() {
-			dst.Set(reflect.New(src.Type().Elem()))
-			cloneInto(dst.Elem(), src.Elem())
-		}
+		clonePointer(dst, src)
 	case reflect.Slice:
 		cloneSlice(dst, src)
 	case reflect.Struct:
-		if src.Type() == tagsType {
-			dst.Set(reflect.ValueOf(cloneTags(src.Interface().(kwire.Tags))))
-			return
-		}
-		for i := range src.NumField() {
-			cloneInto(dst.Field(i), src.Field(i))
-		}
+		cloneStruct(dst, src)
 	default:
 		dst.Set(src)
+	}
+}
+
+func clonePointer(dst, src reflect.Value) {
+	_, isMessage := src.Interface().(kwire.Message)
+	if src.IsNil() || (!isMessage && hasUnexportedFields(src.Elem())) {
+		dst.Set(src)
+		return
+	}
+	dst.Set(reflect.New(src.Type().Elem()))
+	cloneInto(dst.Elem(), src.Elem())
+}
+
+func hasUnexportedFields(v reflect.Value) bool {
+	if v.Kind() != reflect.Struct {
+		return false
+	}
+	for i := range v.NumField() {
+		if !v.Field(i).CanInterface() {
+			return true
+		}
+	}
+	return false
+}
+
+func cloneStruct(dst, src reflect.Value) {
+	if src.Type() == tagsType {
+		dst.Set(reflect.ValueOf(cloneTags(src.Interface().(kwire.Tags))))
+		return
+	}
+	for i := range src.NumField() {
+		switch to, from := dst.Field(i), src.Field(i); {
+		case to.CanSet():
+			cloneInto(to, from)
+		case src.Type().Field(i).Anonymous:
+			cloneInto(settable(to), settable(from))
+		default:
+			settable(to).Set(settable(from))
+		}
 	}
 }
 

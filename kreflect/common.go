@@ -50,12 +50,12 @@ func SetErrorCode(m kwire.Message, code kerror.Code) bool {
 // bodyField returns the field of m with the given Go name, if it has the given
 // kind. It does not look into nested structs.
 func bodyField(m kwire.Message, name string, kind Kind) (reflect.Value, bool) {
-	f := mustOf(m).Body.goField(name)
-	v := reflect.ValueOf(m)
-	if f == nil || f.Kind != kind || f.Array || v.IsNil() {
+	facts := mustOf(m)
+	f, v := facts.Body.goField(name), facts.structOf(m)
+	if f == nil || f.Kind != kind || f.Array || !v.IsValid() {
 		return reflect.Value{}, false
 	}
-	return v.Elem().Field(f.index), true
+	return v.Field(f.index), true
 }
 
 // CodeField is an error code found by [Errors].
@@ -79,9 +79,9 @@ type CodeField struct {
 func Errors(m kwire.Message) iter.Seq[CodeField] {
 	facts := mustOf(m)
 	return func(yield func(CodeField) bool) {
-		if v := reflect.ValueOf(m); !v.IsNil() && facts.Body.hasErrorCodes() {
+		if v := facts.structOf(m); v.IsValid() && facts.Body.hasErrorCodes() {
 			w := errorWalk{yield: yield}
-			w.structure(facts.Body, v.Elem())
+			w.structure(facts.Body, v)
 		}
 	}
 }

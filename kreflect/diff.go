@@ -54,12 +54,12 @@ func Equal(a, b kwire.Message, version int16) bool {
 		return false
 	}
 	facts := mustOf(a)
-	x, y := reflect.ValueOf(a), reflect.ValueOf(b)
-	if x.IsNil() || y.IsNil() {
-		return x.IsNil() && y.IsNil()
+	x, y := facts.structOf(a), facts.structOf(b)
+	if !x.IsValid() || !y.IsValid() {
+		return x.IsValid() == y.IsValid()
 	}
 	c := comparer{version: version, flexible: facts.Info.Flexible(version)}
-	return c.equalStructs(facts.Body, x.Elem(), y.Elem())
+	return c.equalStructs(facts.Body, x, y)
 }
 
 // Diff returns the differences between a and b in the given version, in the
@@ -77,7 +77,7 @@ func Diff[M kwire.Message](a, b M, version int16) []Difference {
 	facts := mustOf(a)
 	var list []Difference
 	c := comparer{version: version, flexible: facts.Info.Flexible(version), found: &list}
-	c.equalStructs(facts.Body, x.Elem(), y.Elem())
+	c.equalStructs(facts.Body, facts.structOf(a), facts.structOf(b))
 	return list
 }
 

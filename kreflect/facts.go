@@ -20,7 +20,7 @@ type Message struct {
 	// Structs lists all nested structs, in the order of the schema.
 	Structs []*Struct
 
-	goType reflect.Type // of the struct, not the pointer to it
+	embeddedAt []int // the index sequence of the message, in a struct that embeds it
 }
 
 // Struct describes the body of a message or a nested struct.

@@ -13,8 +13,8 @@ import (
 // given error code. It sets the code of the response as a whole, if there is
 // one. For each item of the request, it adds an element with the code and the
 // name or ID of the item. The response to a ProduceRequest, for example, gets
-// an element for each partition of each topic. All other fields have their
-// defaults.
+// an element for each partition of each topic. Records are empty instead of
+// null, which some clients reject. All other fields have their defaults.
 //
 // Fail finds the items by comparing the names and entities of the fields in
 // both messages. A few responses have no place for the items of the request: a
@@ -26,7 +26,8 @@ import (
 func Fail(resp, req kwire.Message, version int16, code kerror.Code) {
 	resp.SetDefaults()
 	f := filler{version, int64(code)}
-	f.fill(mustOf(resp).Body, reflect.ValueOf(resp).Elem(), source{mustOf(req).Body, reflect.ValueOf(req).Elem(), nil}, true)
+	to, from := mustOf(resp), mustOf(req)
+	f.fill(to.Body, to.structOf(resp), source{from.Body, from.structOf(req), nil}, true)
 }
 
 // Outline fills in resp like [Fail], but without an error code. A server can
@@ -61,6 +62,9 @@ func (w filler) fill(s *Struct, v reflect.Value, from source, isBody bool) {
 			continue
 		}
 		value := v.Field(f.index)
+		if f.Kind == Records && !f.Nullable.Empty() && f.Tagged.Empty() {
+			f.setEmpty(value)
+		}
 		switch {
 		case f.IsErrorCode() && (f.GoName == "ErrorCode" || f.GoName == "PartitionErrorCode"):
 			value.SetInt(w.code)

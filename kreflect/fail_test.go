@@ -227,3 +227,13 @@ func TestCommonFields(t *testing.T) {
 		t.Errorf("found code %d in a nil message", code)
 	}
 }
+
+// Kafka never sends null records, and sarama rejects them before version 12.
+func TestFailedFetchHasEmptyRecords(t *testing.T) {
+	req := &kafka.FetchRequest{Topics: []kafka.FetchRequestTopic{{Topic: "t", Partitions: []kafka.FetchRequestPartition{{}}}}}
+	var resp kafka.FetchResponse
+	kreflect.Fail(&resp, req, 11, kerror.NotLeaderOrFollower)
+	if resp.Responses[0].Partitions[0].Records == nil {
+		t.Error("Records is null, want empty")
+	}
+}

@@ -35,7 +35,7 @@ func ParseJSON(m kwire.Message, text []byte, version int16) error {
 	}
 	text = bytes.TrimPrefix(text, []byte("\ufeff"))
 	r := &jsonReader{d: kafkajson.NewDecoder(text), version: version}
-	if err := r.message(facts.Body, reflect.ValueOf(m).Elem()); err != nil {
+	if err := r.message(facts.Body, facts.structOf(m)); err != nil {
 		return fmt.Errorf("line %d: %w", r.d.Line(), withMessage(err, facts.Info, version))
 	}
 	return nil

@@ -50,12 +50,12 @@ func AppendJSON(dst []byte, m kwire.Message, version int16) ([]byte, error) {
 	if !facts.Info.Supports(version) {
 		return dst, kwire.UnsupportedVersion(facts.Info, version)
 	}
-	v := reflect.ValueOf(m)
-	if v.IsNil() {
+	v := facts.structOf(m)
+	if !v.IsValid() {
 		return dst, withMessage(fieldError("", kwire.ErrNullNotAllowed, "the message is a nil pointer"), facts.Info, version)
 	}
 	w := &jsonWriter{dst: dst, version: version, flexible: facts.Info.Flexible(version)}
-	if err := w.structure(facts.Body, v.Elem()); err != nil {
+	if err := w.structure(facts.Body, v); err != nil {
 		return dst, withMessage(err, facts.Info, version)
 	}
 	return w.dst, nil

@@ -80,9 +80,13 @@ func (t LogText) String() string {
 	if err != nil {
 		return t.m.Info().Name + "{...}"
 	}
+	v := facts.structOf(t.m)
+	if !v.IsValid() {
+		return "null"
+	}
 	w := logWriter{decode: t.decode}
 	w.b.WriteString(facts.Info.Name)
-	w.structure(facts.Body, reflect.ValueOf(t.m).Elem())
+	w.structure(facts.Body, v)
 	return w.b.String()
 }
 
@@ -202,7 +206,7 @@ func (w *logWriter) nested(m kwire.Message) bool {
 		return false
 	}
 	w.b.WriteString(facts.Info.Name)
-	w.structure(facts.Body, reflect.ValueOf(m).Elem())
+	w.structure(facts.Body, facts.structOf(m))
 	return true
 }
 

@@ -63,12 +63,12 @@ func Trim(m kwire.Message, version int16) []Lost { return loss(m, version, true)
 
 func loss(m kwire.Message, version int16, trim bool) []Lost {
 	facts := mustOf(m)
-	v := reflect.ValueOf(m)
-	if v.IsNil() {
+	v := facts.structOf(m)
+	if !v.IsValid() {
 		return nil
 	}
 	w := lossWalk{info: facts.Info, version: version, trim: trim}
-	w.structure(facts.Body, v.Elem())
+	w.structure(facts.Body, v)
 	return w.lost
 }
 

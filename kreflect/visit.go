@@ -28,12 +28,12 @@ import (
 func Visit(m kwire.Message, version int16, entity Entity) iter.Seq[*Place] {
 	facts := mustOf(m)
 	return func(yield func(*Place) bool) {
-		plan := planFor(facts, entity)
-		if len(plan.steps) == 0 || reflect.ValueOf(m).IsNil() {
+		plan, v := planFor(facts, entity), facts.structOf(m)
+		if len(plan.steps) == 0 || !v.IsValid() {
 			return
 		}
 		p := &Place{Version: version}
-		p.visit(plan, reflect.ValueOf(m).UnsafePointer(), 0, yield)
+		p.visit(plan, unsafe.Pointer(v.UnsafeAddr()), 0, yield)
 	}
 }
 

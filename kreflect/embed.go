@@ -1,0 +1,63 @@
+package kreflect
+
+import (
+	"reflect"
+	"slices"
+
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// findEmbedded returns the message that m's schema metadata is promoted from,
+// and its index sequence in m. If m has its own metadata, that is m itself.
+func findEmbedded(m messageWithFacts) (inner messageWithFacts, index []int) {
+	// Promoted methods panic on nil pointers, so call them on a complete value.
+	probe := reflect.New(reflect.TypeOf(m).Elem())
+	var candidates [][]int
+	for _, f := range reflect.VisibleFields(probe.Type().Elem()) {
+		v, err := probe.Elem().FieldByIndexErr(f.Index)
+		if err != nil || !f.Anonymous {
+			continue
+		}
+		if v.Kind() == reflect.Pointer {
+			settable(v).Set(reflect.New(f.Type.Elem()))
+		}
+		candidates = append(candidates, f.Index)
+	}
+	outer := probe.Interface().(messageWithFacts)
+	for _, at := range candidates {
+		v := structAt(probe, at)
+		embedded, isMessage := v.Addr().Interface().(messageWithFacts)
+		if isMessage && isPlainStruct(v.Type()) && embedded.SchemaFacts() == outer.SchemaFacts() {
+			return embedded, at
+		}
+	}
+	return m, nil
+}
+
+// isPlainStruct reports whether t is a struct that embeds nothing, like a generated one.
+func isPlainStruct(t reflect.Type) bool {
+	isEmbedded := func(f reflect.StructField) bool { return f.Anonymous }
+	return t.Kind() == reflect.Struct && !slices.ContainsFunc(reflect.VisibleFields(t), isEmbedded)
+}
+
+// structOf returns the struct in msg that m.Body describes. The result is
+// invalid if msg, or a pointer through which it embeds that struct, is nil.
+func (m *Message) structOf(msg kwire.Message) reflect.Value {
+	return structAt(reflect.ValueOf(msg), m.embeddedAt)
+}
+
+func structAt(pointer reflect.Value, index []int) reflect.Value {
+	v := pointer.Elem()
+	for _, i := range index {
+		if !v.IsValid() {
+			break
+		}
+		v = reflect.Indirect(settable(v.Field(i)))
+	}
+	return v
+}
+
+// settable gives access to a field even if it is unexported.
+func settable(field reflect.Value) reflect.Value {
+	return reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem()
+}

@@ -1,0 +1,80 @@
+package kreflect_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kreflect"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+type embedsValue struct {
+	Received  time.Time
+	Zone      *time.Location
+	ErrorCode string // shadows the message's field
+	kafka.HeartbeatResponse
+}
+
+type embedsPointer struct {
+	trace string
+	*kafka.HeartbeatResponse
+}
+
+type embedsTwice struct{ *embedsPointer }
+
+// The methods of the shallower message are promoted.
+type embedsTwoMessages struct {
+	embedsPointer
+	kafka.HeartbeatResponse
+}
+
+func TestStructsThatEmbedMessages(t *testing.T) {
+	for _, m := range []kwire.Message{
+		&embedsValue{Received: time.Now()},
+		&embedsPointer{"x", new(kafka.HeartbeatResponse)},
+		&embedsTwice{&embedsPointer{"x", new(kafka.HeartbeatResponse)}},
+		&embedsTwoMessages{},
+	} {
+		check := func(what string, got, want any) {
+			t.Helper()
+			if got != want {
+				t.Errorf("%T: %s = %v, want %v", m, what, got, want)
+			}
+		}
+		const text = `{"throttleTimeMs":5,"errorCode":0}`
+		check("ParseJSON", kreflect.ParseJSON(m, []byte(text), 4), nil)
+		written, _ := kreflect.AppendJSON(nil, m, 4)
+		check("AppendJSON", string(written), text)
+
+		clone := kreflect.Clone(m)
+		check("Equal", kreflect.Equal(m, clone, 4), true)
+		check("len(Trim)", len(kreflect.Trim(m, 0)), 1)
+		check("ThrottleTime of the clone", kreflect.ThrottleTime(clone), 5*time.Millisecond)
+
+		kreflect.Fail(m, new(kafka.HeartbeatRequest), 4, kerror.NotCoordinator)
+		check("len(Diff)", len(kreflect.Diff(m, clone, 4)), 2)
+		check("Log", kreflect.Log(m).String(), "HeartbeatResponse{ErrorCode: NOT_COORDINATOR}")
+		encoded, _ := m.Encode(nil, 0)
+		check("Encode", string(encoded), "\x00\x10")
+	}
+}
+
+func TestCloneKeepsFieldsBesideMessage(t *testing.T) {
+	m := &embedsValue{Received: time.Now(), Zone: time.UTC, ErrorCode: "x"}
+	if clone := kreflect.Clone(m); !clone.Received.Equal(m.Received) || clone.Zone != time.UTC || clone.ErrorCode != "x" {
+		t.Errorf("Clone = %v, want %v", clone, m)
+	}
+}
+
+func TestNilEmbeddedMessageIsNull(t *testing.T) {
+	for _, m := range []kwire.Message{(*embedsValue)(nil), &embedsPointer{}, &embedsTwice{}} {
+		if _, err := kreflect.Of(m); err != nil {
+			t.Errorf("Of(%T): %v", m, err)
+		}
+		if got := kreflect.Log(m).String(); got != "null" {
+			t.Errorf("Log(%T) = %s, want null", m, got)
+		}
+	}
+}
