@@ -20,8 +20,8 @@ type Server struct {
 	// if handlers share data, because each connection has its own goroutine.
 	Lock sync.Locker
 	// Log is called, possibly concurrently, when a request cannot be served, a handler
-	// panics or a connection cannot be accepted. If it is nil, panics go to the standard
-	// logger and other errors are discarded.
+	// panics, a TLS handshake fails or a connection cannot be accepted. If it is nil, panics
+	// go to the standard logger and other errors are discarded.
 	Log func(error)
 	// MaxFrame limits the size of a request in bytes. Zero means 64 MiB.
 	MaxFrame int
@@ -133,6 +133,7 @@ func (s *Server) startConn(l *net.Listener, conn net.Conn) {
 	go func() {
 		defer s.removeConn(c)
 		c.serve()
+		c.linger()
 	}()
 }
 
@@ -179,6 +180,7 @@ func (s *Server) Close() error {
 // Shutdown stops the server gracefully. It closes all listeners and idle connections, and
 // waits for each other connection to finish its current request. If ctx is canceled first,
 // Shutdown returns its error; call [Server.Close] to end the remaining requests.
+// Pipelined requests that have not started are dropped.
 func (s *Server) Shutdown(ctx context.Context) error {
 	conns, err := s.stopListening()
 	for _, c := range conns {

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"log"
 	"net"
 	"runtime/debug"
@@ -46,7 +47,7 @@ func (c *serverConn) serve() {
 	for c.setActive(false) {
 		c.setIdleDeadline()
 		frame, err := kwire.ReadFrame(c.reader, nil, cmp.Or(s.MaxFrame, defaultMaxFrame))
-		if errors.Is(err, kwire.ErrBadLength) {
+		if err != nil && !isRoutineEnd(err) {
 			s.logError(err)
 		}
 		if err != nil || !c.setActive(true) {
@@ -59,6 +60,30 @@ func (c *serverConn) serve() {
 			}
 			return
 		}
+	}
+}
+
+// isRoutineEnd reports whether a read failed because the connection was closed or idle.
+func isRoutineEnd(err error) bool {
+	return isDisconnect(err) || isTimeout(err) || errors.Is(err, net.ErrClosed)
+}
+
+// lingerTime is how long a shutdown waits for a client to close its side.
+const lingerTime = 500 * time.Millisecond
+
+// linger protects the last response before a shutdown. Closing a socket that has unread
+// requests would reset the connection and discard the data in transit.
+func (c *serverConn) linger() {
+	c.mu.Lock()
+	draining := c.draining
+	c.mu.Unlock()
+	conn, canHalfClose := c.conn.(interface{ CloseWrite() error })
+	if !draining || !canHalfClose {
+		return
+	}
+	conn.CloseWrite()
+	if err := c.conn.SetReadDeadline(time.Now().Add(lingerTime)); err == nil {
+		io.Copy(io.Discard, c.conn)
 	}
 }
 
@@ -129,10 +154,10 @@ func (c *serverConn) setActive(active bool) bool {
 func (c *serverConn) drain() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.draining = true
-	if !c.active {
+	if !c.active && !c.draining {
 		c.conn.Close()
 	}
+	c.draining = true
 }
 
 // logPanic recovers from a panic and logs it. It must be deferred.
