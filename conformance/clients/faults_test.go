@@ -155,6 +155,7 @@ func testStoppedBroker(t *testing.T, c *kapi.Cluster, brokers *cluster.Cluster, 
 	if err := describe(); err != nil {
 		t.Fatal(err)
 	}
+	relays[leader-1].stopped.Store(true)
 	brokers.Brokers[leader-1].Exit()
 	fill(t, c, "kept", 1, 1)
 	if err := describe(); err != nil {

@@ -4,6 +4,7 @@ import (
 	"io"
 	"net"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -14,6 +15,7 @@ import (
 // with the fault that the test has chosen.
 type relay struct {
 	addr, broker string
+	stopped      atomic.Bool // hang up on new clients: the broker is giving up its port
 
 	mu    sync.Mutex
 	fault fault
@@ -82,6 +84,9 @@ func (r *relay) target() string {
 // serve connects a client to a broker, until one of them closes the connection.
 func (r *relay) serve(client *net.TCPConn) {
 	defer client.Close()
+	if r.stopped.Load() {
+		return
+	}
 	broker, err := net.Dial("tcp", r.target())
 	if err != nil {
 		return
