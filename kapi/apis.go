@@ -34,7 +34,7 @@ type api struct {
 	legacy    *legacyForm
 
 	// unknown lists the fields that Kafka resets in an error response: numbers to
-	// -1, records to empty and anything else to null.
+	// -1 and anything else to null.
 	unknown []string
 }
 
@@ -83,7 +83,7 @@ var apis = [...]*api{
 	},
 	kafka.KeyFetch: {
 		target: PartitionLeader, readOnly: true, throttleFrom: 8, lane: fetchLane, wait: fetchWait,
-		unknown: []string{"HighWatermark", "Records"},
+		unknown: []string{"HighWatermark"},
 	},
 	kafka.KeyListOffsets: {
 		target: PartitionLeader, readOnly: true, throttleFrom: 3, needs: listOffsetsNeeds,

@@ -29,7 +29,8 @@ import (
 // merges the responses. Items fail independently, and a non-nil response has a result
 // for each. If no broker returned one, its code is that of the failed lookup,
 // BROKER_NOT_AVAILABLE if the broker was unreachable, or NETWORK_EXCEPTION,
-// REQUEST_TIMED_OUT or UNKNOWN_SERVER_ERROR if the outcome is unknown.
+// REQUEST_TIMED_OUT or UNKNOWN_SERVER_ERROR if the outcome is unknown. Match results by
+// name, not by position: brokers reorder them and may combine duplicates.
 //
 // Ask fetches all pages of DescribeTopicPartitions if Cursor is nil and
 // ResponsePartitionLimit is 0 or the default.
@@ -39,7 +40,9 @@ import (
 // Ask retries temporary failures with backoff for up to [Cluster.Patience], resending
 // only the items that failed. It resends a change only if it was never sent or the
 // broker turned it away, as with NOT_CONTROLLER. After a lost connection or
-// REQUEST_TIMED_OUT the change may have been executed, so Ask returns the error.
+// REQUEST_TIMED_OUT the change may have been executed, so Ask returns the error. Like
+// Kafka's admin client, Ask takes the broker at its word, although one that loses its role
+// during a write reports the same codes and its successor may complete that write.
 //
 // Codes that answer the request are not retried, even if Kafka calls them retriable: an
 // unknown topic, an offline partition in Metadata, a failed disk in DescribeLogDirs or

@@ -139,3 +139,17 @@ func TestTimeoutOfSilentBroker(t *testing.T) {
 		t.Errorf("got error %v, want a timeout", err)
 	}
 }
+
+func TestOffsetFetchLiteralSurvivesBrokerUpgrade(t *testing.T) {
+	n := newNetwork()
+	on(n, func(int32, *kafka.OffsetFetchRequest, *kafka.OffsetFetchResponse) error { return nil })
+	c := n.connect(t, 0)
+	req := &kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{{GroupId: "g0", MemberEpoch: -1}}}
+	for _, version := range []int16{7, 8} {
+		c.Limits = kapi.Versions{kafka.KeyOffsetFetch: {Highest: version}}
+		wantLog(t, must(kapi.Ask(t.Context(), c, req)), `{Groups: [{GroupId: "g0"}]}`)
+	}
+	if req.Topics != nil {
+		t.Error("Ask modified the request")
+	}
+}

@@ -22,8 +22,9 @@ type Cluster struct {
 	Limits   Versions
 	Timeout  time.Duration
 	MaxFrame int
-	// Patience limits how long [Ask], Fetch and Produce retry. Zero means 30 seconds; a
-	// negative value disables retries.
+	// Patience limits how long [Ask], Fetch and Produce start new attempts, counting from
+	// the first failure. Zero means 30 seconds; a negative value disables retries. To limit
+	// a whole call, including waits for a connection or a throttle, use its context.
 	Patience time.Duration
 
 	connector connector

@@ -11,13 +11,13 @@ import (
 // A codeLayout locates the error codes in a struct of a response. It is the fast path for
 // checking responses: unlike [kreflect.Errors], it visits no other fields.
 type codeLayout struct {
-	codes  []int // field indexes
+	codes  []fieldPath
 	nested []nestedCodes
 }
 
 // A nestedCodes is a field whose structs contain error codes.
 type nestedCodes struct {
-	index  int
+	index  fieldPath
 	layout *codeLayout
 }
 
@@ -51,7 +51,7 @@ func newCodeLayout(s *kreflect.Struct, t reflect.Type) *codeLayout {
 		if f.Struct == nil {
 			continue
 		}
-		if inner := newCodeLayout(f.Struct, t.Field(index).Type); len(inner.codes)+len(inner.nested) > 0 {
+		if inner := newCodeLayout(f.Struct, t.FieldByIndex(index).Type); len(inner.codes)+len(inner.nested) > 0 {
 			l.nested = append(l.nested, nestedCodes{index, inner})
 		}
 	}
@@ -82,14 +82,14 @@ func (t *tally) add(l *codeLayout, v reflect.Value) {
 
 func (t *tally) addStruct(l *codeLayout, v reflect.Value) {
 	for _, index := range l.codes {
-		if v.Field(index).Int() != 0 {
+		if v.FieldByIndex(index).Int() != 0 {
 			t.failed++
 			return
 		}
 	}
 	before := *t
 	for _, n := range l.nested {
-		t.add(n.layout, v.Field(n.index))
+		t.add(n.layout, v.FieldByIndex(n.index))
 	}
 	if len(l.codes) > 0 && *t == before {
 		t.succeeded++

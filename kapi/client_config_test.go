@@ -120,35 +120,6 @@ func addressPort(t *testing.T, addr string) int32 {
 	return int32(a.Port)
 }
 
-// Connect must use the first broker that answers.
-func TestSeveralAddresses(t *testing.T) {
-	silent, err := net.Listen("tcp", "127.0.0.1:0") // accepts nothing
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer silent.Close()
-	addr := listen(t, new(kapi.Server), nil)
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
-	defer cancel()
-	dial := func(ctx context.Context, to string) (net.Conn, error) {
-		if to == "down:1" {
-			return nil, errors.New("connection refused")
-		}
-		return new(net.Dialer).DialContext(ctx, "tcp", to)
-	}
-	c, err := kapi.Config{Addrs: []string{"down:1", silent.Addr().String(), addr}, Dial: dial}.Connect(ctx)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer c.Close()
-	if conn, err := c.Any(t.Context()); err != nil || conn.RemoteAddr().String() != addr {
-		t.Errorf("got a connection to %v, %v, want %s", conn.RemoteAddr(), err, addr)
-	}
-	if _, err := (kapi.Config{}).Connect(t.Context()); err == nil || !strings.Contains(err.Error(), "Addrs") {
-		t.Errorf("without addresses: got error %v", err)
-	}
-}
-
 // Dial replaces TCP. Its connection must be closed if the broker cannot be used.
 func TestConfigDial(t *testing.T) {
 	var closed []net.Conn

@@ -34,10 +34,11 @@ type Conn struct {
 	addr         string
 	peer         *peer
 	versions     Versions
-	txnV1        bool          // the cluster has not finalized transaction.version 2
-	authenticate authFunc      // nil without SASL
-	onFailure    func()        // called when the connection breaks; may be nil
-	buffered     *bufio.Reader // nil if the program can read from the connection itself
+	txnV1        bool            // the cluster has not finalized transaction.version 2
+	authenticate authFunc        // nil without SASL
+	life         context.Context // canceled by Cluster.Close; nil without a cluster
+	onFailure    func()          // called when the connection breaks; may be nil
+	buffered     *bufio.Reader   // nil if the program can read from the connection itself
 
 	longPolls atomic.Int32 // running calls that the broker may hold
 

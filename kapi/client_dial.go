@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kerror"
@@ -37,6 +38,8 @@ type connector struct {
 	limits       Versions
 	peer         *peer
 	want         identity
+	timeout      time.Duration
+	life         context.Context // may be nil
 }
 
 type (
@@ -110,7 +113,8 @@ func (k connector) openVersion(ctx context.Context, addr string, version int16) 
 
 func (k connector) newConn(nc net.Conn, addr string) *Conn {
 	return &Conn{
-		Conn: nc, Limits: k.limits, addr: addr, peer: k.peer, authenticate: k.authenticate,
+		Conn: nc, Limits: k.limits, Timeout: k.timeout,
+		addr: addr, peer: k.peer, authenticate: k.authenticate, life: k.life,
 		turn:   make(chan struct{}, 1),
 		header: kafka.RequestHeader{ClientId: kwire.StringOf(k.clientID)},
 	}

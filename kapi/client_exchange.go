@@ -51,7 +51,7 @@ func (c *Conn) encodeVersion(buf []byte, req kwire.Message, version int16) (outg
 	if err != nil {
 		return outgoing{}, err
 	}
-	req, err = toLegacy(req, version)
+	req, err = toLegacy(withLegacyDefaults(req, version), version)
 	if err != nil {
 		return outgoing{}, err
 	}
@@ -71,6 +71,9 @@ func (c *Conn) encodeVersion(buf []byte, req kwire.Message, version int16) (outg
 func (c *Conn) send(ctx, authCtx context.Context, out outgoing, resp kwire.Message) error {
 	if cap(out.frame) <= maxKeptBuffer {
 		c.buf = out.frame
+	}
+	if out.name == "SaslAuthenticateRequest" {
+		c.buf = nil // printing c would reveal the credentials
 	}
 	if err := ctx.Err(); err != nil {
 		return err
@@ -94,7 +97,22 @@ func (c *Conn) awaitReady(ctx context.Context) error {
 	if c.renewAt.IsZero() || time.Now().Before(c.renewAt) {
 		return nil
 	}
-	return c.authenticate(ctx, c)
+	return c.reauthenticate(ctx)
+}
+
+// reauthenticate renews the SASL session. Closing the connection would not interrupt the
+// program's callbacks, so their context ends with the cluster or after Timeout.
+func (c *Conn) reauthenticate(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, cmp.Or(c.Timeout, defaultTimeout))
+	defer cancel()
+	if c.life != nil {
+		defer context.AfterFunc(c.life, cancel)()
+	}
+	err := c.authenticate(ctx, c)
+	if err != nil {
+		c.Close() // the broker accepts nothing else during an exchange
+	}
+	return err
 }
 
 func (c *Conn) sendNow(out outgoing, resp kwire.Message) error {

@@ -14,7 +14,11 @@ import (
 // A resultIndex finds the result of each item in one response.
 type resultIndex struct {
 	results []entry
-	byKey   map[entryKey]*entry // built only if the results are out of order
+	taken   int // the number of results that were in order
+
+	// These are built only if the results are out of order. The values index results.
+	byKey     map[entryKey]int
+	duplicate []int // for each result, the next one with the same key, or 0
 }
 
 // claim assigns the only result to the only item. Legacy responses do not name it.
@@ -29,24 +33,40 @@ func (x *resultIndex) claim(key entryKey, shape *listShape) {
 	result.key = key
 }
 
-// find returns the result for the item at the given position in its request.
-func (x *resultIndex) find(key entryKey, position int) (result *entry, found bool) {
+// take returns the result for the next item of the request. Items with the same key get
+// successive results, or share the last one if the broker has combined them.
+func (x *resultIndex) take(key entryKey) (result *entry, found bool) {
 	key = key.primary()
-	if position < len(x.results) && x.results[position].key.primary() == key {
-		return &x.results[position], true
+	inOrder := x.byKey == nil && x.taken < len(x.results) && x.results[x.taken].key.primary() == key
+	if inOrder {
+		x.taken++
+		return &x.results[x.taken-1], true
 	}
 	if x.byKey == nil {
-		x.byKey = make(map[entryKey]*entry, len(x.results))
-		for i := range x.results {
-			r := &x.results[i]
-			x.byKey[r.key.primary()] = r
-			if r.key.topicID != (kwire.UUID{}) {
-				x.byKey[entryKey{topicID: r.key.topicID, number: r.key.number}] = r
-			}
+		x.build()
+	}
+	i, found := x.byKey[key]
+	if !found {
+		return nil, false
+	}
+	if next := x.duplicate[i]; next > 0 {
+		x.byKey[key] = next
+	}
+	return &x.results[i], true
+}
+
+func (x *resultIndex) build() {
+	x.byKey, x.duplicate = make(map[entryKey]int, len(x.results)), make([]int, len(x.results))
+	for i, r := range slices.Backward(x.results) {
+		next, repeated := x.byKey[r.key.primary()]
+		if repeated && i < x.taken {
+			continue
+		}
+		x.byKey[r.key.primary()], x.duplicate[i] = i, next
+		if r.key.topicID != (kwire.UUID{}) {
+			x.byKey[entryKey{topicID: r.key.topicID, number: r.key.number}] = i
 		}
 	}
-	result, found = x.byKey[key]
-	return result, found
 }
 
 // merge returns a response with a result for every item, or nil if the cluster said

@@ -146,3 +146,27 @@ func TestStuckCursorIsAnError(t *testing.T) {
 	_, err := kapi.Ask(t.Context(), n.connect(t, 0), kafka.NewDescribeTopicPartitionsRequest())
 	wantErrorText(t, err, "does not advance past a-2")
 }
+
+func TestRepeatedItemKeepsBothResults(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, req *kafka.DescribeConfigsRequest, resp *kafka.DescribeConfigsResponse) error {
+		for i, r := range req.Resources {
+			resp.Results[i].ErrorMessage = kwire.StringOf(r.ConfigurationKeys[0])
+		}
+		resp.Results = append(resp.Results[1:], resp.Results[0]) // Kafka lists forbidden resources last
+		return nil
+	})
+	req := &kafka.DescribeConfigsRequest{Resources: []kafka.DescribeConfigsRequestResource{
+		{ResourceType: 2, ResourceName: "forbidden", ConfigurationKeys: []string{"a"}},
+		{ResourceType: 2, ResourceName: "orders", ConfigurationKeys: []string{"b"}},
+		{ResourceType: 2, ResourceName: "orders", ConfigurationKeys: []string{"c"}},
+		{ResourceType: 4, ResourceName: "1", ConfigurationKeys: []string{"d"}},
+	}}
+	got := ""
+	for _, r := range must(kapi.Ask(t.Context(), n.connect(t, 0), req)).Results {
+		got += r.ErrorMessage.Value
+	}
+	if got != "abcd" {
+		t.Errorf("got results for keys %q, want abcd", got)
+	}
+}

@@ -12,11 +12,15 @@ const pageLimitField = "ResponsePartitionLimit"
 
 // wantsAllPages reports whether a DescribeTopicPartitions request leaves paging to Ask.
 func wantsAllPages(req kwire.Message) bool {
-	limit := intValue(field(req, pageLimitField))
-	return !isSet(field(req, "Cursor")) && (limit == 0 || limit == defaultPageLimit(req))
+	cursor, limit := field(req, "Cursor"), intValue(field(req, pageLimitField))
+	return cursor.IsValid() && !isSet(cursor) && (limit == 0 || limit == defaultPageLimit(req))
 }
 
-func defaultPageLimit(req kwire.Message) int64 { return intValue(field(newLike(req), pageLimitField)) }
+func defaultPageLimit(req kwire.Message) int64 {
+	req = shallowCopy(req)
+	req.SetDefaults()
+	return intValue(field(req, pageLimitField))
+}
 
 // askPages fetches all pages of DescribeTopicPartitions and merges them.
 func (s *session) askPages(ctx context.Context, req, resp kwire.Message) (kwire.Message, error) {

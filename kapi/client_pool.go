@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"context"
 	"fmt"
-	"os"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -22,10 +21,10 @@ const (
 // A pool holds the connections to one broker. A call takes a slot in its lane, and dials
 // only if no connection is idle, so the slots bound the number of connections.
 type pool struct {
-	peer         peer
-	slots        [rebalanceLane + 1]semaphore
-	dialTimeouts atomic.Int32 // counts the dials that used up Cluster.Timeout
-	sharing      semaphore    // serializes sharedConn
+	peer    peer
+	slots   [rebalanceLane + 1]semaphore
+	outage  atomic.Pointer[error] // from the last slow dial, unless the broker has responded since
+	sharing semaphore             // serializes sharedConn
 
 	// session.mu guards these.
 	idle   []*Conn // most recently used last
@@ -72,7 +71,7 @@ func (s *session) pool(addr string) *pool {
 // acquire returns a connection for exclusive use. The caller must release it.
 func (s *session) acquire(ctx context.Context, to endpoint, l lane) (conn *Conn, err error) {
 	p := s.pool(to.addr)
-	dialTimeouts := p.dialTimeouts.Load()
+	knownOutage := p.outage.Load()
 	if err := s.enter(ctx, p.slots[l]); err != nil {
 		return nil, err
 	}
@@ -93,7 +92,7 @@ func (s *session) acquire(ctx context.Context, to endpoint, l lane) (conn *Conn,
 		}
 		s.discard(conn)
 	}
-	conn, err = s.openAfterWait(ctx, p, to, dialTimeouts)
+	conn, err = s.openAfterWait(ctx, p, to, knownOutage)
 	if err != nil {
 		return nil, err
 	}
@@ -101,14 +100,14 @@ func (s *session) acquire(ctx context.Context, to endpoint, l lane) (conn *Conn,
 	return conn, nil
 }
 
-// openAfterWait is like open, but fails at once if a dial has timed out since the caller
-// read dialTimeouts. Otherwise the calls queued for a dead host would time out in turn.
-func (s *session) openAfterWait(ctx context.Context, p *pool, to endpoint, dialTimeouts int32) (*Conn, error) {
+// openAfterWait is like open, but fails at once if a slow dial has failed since the caller
+// read knownOutage. Otherwise the calls queued for a dead host would time out in turn.
+func (s *session) openAfterWait(ctx context.Context, p *pool, to endpoint, knownOutage *error) (*Conn, error) {
 	if err := s.interrupted(ctx); err != nil {
 		return nil, err
 	}
-	if p.dialTimeouts.Load() != dialTimeouts {
-		return nil, fmt.Errorf("connecting to %s: %w", to.addr, os.ErrDeadlineExceeded)
+	if outage := p.outage.Load(); outage != nil && outage != knownOutage {
+		return nil, fmt.Errorf("connecting to %s: %w", to.addr, *outage)
 	}
 	return s.open(ctx, p, to)
 }
@@ -117,6 +116,9 @@ func (s *session) openAfterWait(ctx context.Context, p *pool, to endpoint, dialT
 func (s *session) release(conn *Conn, l lane) {
 	p := s.pool(conn.addr)
 	defer p.slots[l].leave()
+	if !conn.broken && p.outage.Load() != nil {
+		p.outage.Store(nil)
+	}
 	if !conn.broken && s.pushIdle(p, conn) {
 		return
 	}

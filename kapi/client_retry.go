@@ -17,18 +17,39 @@ const defaultPatience = 30 * time.Second
 // The backoff doubles from minBackoff to maxBackoff. Tests shorten it.
 var minBackoff, maxBackoff = 50 * time.Millisecond, time.Second
 
+// A backoff paces the retries of a request. Patience counts from the first failure, because
+// the first attempt alone can outlast it: in a queue, in a rebalance or dialing a dead host.
+type backoff struct {
+	firstFailure time.Time
+	delay        time.Duration
+}
+
+// backOff waits before a retry. It reports false if Patience has run out or the call is
+// interrupted.
+func (s *session) backOff(ctx context.Context, b *backoff) bool {
+	now := time.Now()
+	if b.firstFailure.IsZero() {
+		b.firstFailure = now
+	}
+	b.delay = min(max(2*b.delay, minBackoff), maxBackoff)
+	if now.Sub(b.firstFailure)+b.delay > cmp.Or(s.cluster.Patience, defaultPatience) {
+		return false
+	}
+	jitter := rand.N(b.delay / 5)
+	return s.sleep(ctx, b.delay-jitter) == nil
+}
+
 // retry calls attempt until it returns false, Patience runs out or the call is
 // interrupted. It returns the last error, along with the cause of an interruption.
 func (s *session) retry(ctx context.Context, attempt func() (again bool, err error)) error {
-	start := time.Now()
-	for backoff := minBackoff; ; backoff = min(2*backoff, maxBackoff) {
+	var b backoff
+	for {
 		again, err := attempt()
-		if !again || time.Since(start)+backoff > cmp.Or(s.cluster.Patience, defaultPatience) {
+		if !again {
 			return err
 		}
-		jitter := rand.N(backoff / 5)
-		if cause := s.sleep(ctx, backoff-jitter); cause != nil {
-			return withCause(cause, err)
+		if !s.backOff(ctx, &b) {
+			return withCause(s.interrupted(ctx), err)
 		}
 	}
 }
@@ -74,6 +95,8 @@ func (a *api) mayRetry(resp kwire.Message) bool {
 		case a.stateDepth > 0 && strings.Count(e.Path, "[") >= a.stateDepth:
 		case a.target == PartitionLeader && e.Code == kerror.UnknownTopicOrPartition:
 			seen[rejected] = true // the next lookup decides whether the partition exists
+		case !a.readOnly && e.Code == kerror.UnknownServerError:
+			return false // the outcome is unknown
 		default:
 			seen[classify(e.Code)] = true
 		}

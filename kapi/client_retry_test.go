@@ -9,7 +9,6 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
@@ -62,6 +61,7 @@ func TestWhichResponsesAreRetried(t *testing.T) {
 		{"CreateAcls", `{"Results": [{"ErrorCode": NOT_CONTROLLER}, {"ErrorCode": NOT_CONTROLLER}]}`, true},
 		{"CreateAcls", `{"Results": [{"ErrorCode": NOT_CONTROLLER}, {"ErrorCode": REQUEST_TIMED_OUT}]}`, false},
 		{"CreateAcls", `{"Results": [{"ErrorCode": NOT_CONTROLLER}, {}]}`, false},
+		{"CreateAcls", `{"Results": [{"ErrorCode": NOT_CONTROLLER}, {"ErrorCode": -1}]}`, false},
 		{"OffsetCommit", `{"Topics": [{"Partitions": [{"ErrorCode": NOT_COORDINATOR}]}]}`, true},
 		{"OffsetForLeaderEpoch", `{"Topics": [{"Partitions": [{"ErrorCode": FENCED_LEADER_EPOCH}]}]}`, false},
 		{"ListOffsets", `{"Topics": [{"Partitions": [{"ErrorCode": UNKNOWN_TOPIC_OR_PARTITION}]}]}`, true},
@@ -82,22 +82,6 @@ func TestWhichResponsesAreRetried(t *testing.T) {
 		_, err := n.connect(t, 0).AskAny(t.Context(), req, resp)
 		if (requests.Load() > 1) != test.retried || (err == nil) != test.retried {
 			t.Errorf("%+v: got error %v after %d requests", test, err, requests.Load())
-		}
-	}
-}
-
-func TestLookupFailsOver(t *testing.T) {
-	for name, fault := range map[string]func() error{"hang up": func() error { return errHangUp }, "silence": newGate(t).hold} {
-		n := newNetwork()
-		on(n, func(int32, *kafka.JoinGroupRequest, *kafka.JoinGroupResponse) error { return nil })
-		kapi.Handle(&n.brokers[0], func(*header, *kafka.FindCoordinatorRequest, *kafka.FindCoordinatorResponse) error {
-			return fault()
-		})
-		c := n.connect(t, 0)
-		c.Timeout = time.Second
-		// JoinGroup has a long timeout of its own, so only lookups can time out.
-		if _, err := kapi.Ask(t.Context(), c, &kafka.JoinGroupRequest{GroupId: "g1", RebalanceTimeoutMs: 60_000}); err != nil {
-			t.Errorf("%s: %v", name, err)
 		}
 	}
 }
@@ -124,4 +108,28 @@ func TestOversizedFirstRequestIsExplained(t *testing.T) {
 	on(n, func(int32, *kafka.PushTelemetryRequest, *kafka.PushTelemetryResponse) error { return nil })
 	_, err := kapi.Ask(t.Context(), n.connect(t, 0), &kafka.PushTelemetryRequest{Metrics: make([]byte, 2<<20)})
 	wantErrorText(t, err, "size limit")
+}
+
+// Programs that come from other clients list each topic in both fields.
+func TestTopicInBothFieldsIsDeletedOnce(t *testing.T) {
+	n := newNetwork()
+	var received []string
+	on(n, func(_ int32, req *kafka.DeleteTopicsRequest, resp *kafka.DeleteTopicsResponse) error {
+		if received == nil {
+			resp.Responses[1].ErrorCode = kerror.ThrottlingQuotaExceeded
+		}
+		for _, topic := range req.Topics {
+			received = append(received, topic.Name.Value)
+		}
+		return nil
+	})
+	c := n.connect(t, 0)
+	c.Limits = kapi.Versions{kafka.KeyDeleteTopics: {Highest: 5}}
+	must(kapi.Ask(t.Context(), c, &kafka.DeleteTopicsRequest{
+		TopicNames: []string{"a", "b"},
+		Topics:     []kafka.DeleteTopicsRequestDeleteTopicState{{Name: kwire.StringOf("a")}, {Name: kwire.StringOf("b")}},
+	}))
+	if want := []string{"a", "b", "b"}; !slices.Equal(received, want) {
+		t.Errorf("the broker got %q, want %q", received, want)
+	}
 }

@@ -22,6 +22,9 @@ func (a *api) requestRoute(req kwire.Message) routeKey {
 	case TransactionCoordinator:
 		id = transactionalID(req)
 	}
+	if id == "" && a.target == GroupCoordinator && a.items != nil {
+		return routeKey{target: AnyBroker} // an empty list of groups
+	}
 	return a.routeByID(id)
 }
 
@@ -33,12 +36,13 @@ func transactionalID(req kwire.Message) string {
 	return cmp.Or(stringValue(id).Value, stringValue(legacyID).Value)
 }
 
-// routeByID returns the routing key for a group or transactional ID, which may be empty.
+// routeByID returns the routing key for a group or transactional ID. The empty string
+// is a valid group ID.
 func (a *api) routeByID(id string) routeKey {
 	switch {
 	case a.target == Controller:
 		return routeKey{target: Controller}
-	case id != "" && (a.target == GroupCoordinator || a.target == TransactionCoordinator):
+	case a.target == GroupCoordinator || (a.target == TransactionCoordinator && id != ""):
 		return routeKey{target: a.target, name: id}
 	}
 	return routeKey{target: AnyBroker}
@@ -220,6 +224,9 @@ func (s *session) findCoordinators(ctx context.Context, target Target, ids []str
 		if it.err == nil {
 			c := it.result.value.Addr().Interface().(*kafka.FindCoordinatorResponseCoordinator)
 			r = route{addr: hostPort(c.Host, c.Port), err: codeError(c.ErrorCode, c.ErrorMessage.Value)}
+		}
+		if it.key.name == "" && errors.Is(r.err, kwire.ErrUnsupportedVersion) {
+			r = route{addr: anyAddr} // a test server without FindCoordinator
 		}
 		if r.err != nil {
 			r.err = fmt.Errorf("no coordinator for %s: %w", it.key.name, r.err)

@@ -86,7 +86,7 @@ func TestPartsKeepFields(t *testing.T) {
 	}
 }
 
-// A coordinator must be looked up once. Requests without a group go to any broker.
+// A coordinator must be looked up once.
 func TestCoordinatorIsKnown(t *testing.T) {
 	var s kapi.Server
 	describeSelf(&s)
@@ -106,7 +106,7 @@ func TestCoordinatorIsKnown(t *testing.T) {
 	for _, test := range []struct {
 		group string
 		want  int
-	}{{"", 0}, {"g", 1}, {"g", 1}, {"h", 2}, {"g", 2}} {
+	}{{"g", 1}, {"g", 1}, {"h", 2}, {"g", 2}} {
 		if _, err := kapi.Ask(t.Context(), c, &kafka.HeartbeatRequest{GroupId: test.group}); err != nil || lookUps != test.want {
 			t.Errorf("group %q: error %v after %d lookups, want %d", test.group, err, lookUps, test.want)
 		}
@@ -175,4 +175,22 @@ func TestFailedLookUp(t *testing.T) {
 	if _, err := kapi.Ask(t.Context(), c, &kafka.HeartbeatRequest{GroupId: "g"}); !errors.Is(err, kwire.ErrUnsupportedVersion) {
 		t.Errorf("without FindCoordinator: got error %v, want ErrUnsupportedVersion", err)
 	}
+}
+
+// Old consumers commit offsets for the group "", and ListGroups returns it.
+func TestEmptyGroupIDHasCoordinator(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
+		resp.Coordinators[0].Host, resp.Coordinators[0].Port = "memory", 2
+		return nil
+	})
+	kapi.Handle(&n.brokers[2], func(*header, *kafka.DeleteGroupsRequest, *kafka.DeleteGroupsResponse) error { return nil })
+	kapi.Handle(&n.brokers[2], func(*header, *kafka.OffsetCommitRequest, *kafka.OffsetCommitResponse) error { return nil })
+	c := n.connect(t, 0)
+	wantError(t, errOf(kapi.Ask(t.Context(), c, &kafka.DeleteGroupsRequest{GroupsNames: []string{""}})), nil)
+	wantError(t, errOf(kapi.Ask(t.Context(), c, kafka.NewOffsetCommitRequest())), nil)
+
+	var s kapi.Server // without FindCoordinator
+	kapi.Handle(&s, func(*header, *kafka.OffsetCommitRequest, *kafka.OffsetCommitResponse) error { return nil })
+	wantError(t, errOf(kapi.Ask(t.Context(), start(t, &s), kafka.NewOffsetCommitRequest())), nil)
 }

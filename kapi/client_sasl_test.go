@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"math"
 	"net"
 	"regexp"
@@ -442,4 +443,59 @@ func TestPasswordIsNeverPrinted(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestConnectionsHoldNoPrintablePassword(t *testing.T) {
+	const password = "plum-7-pear"
+	config, _ := acceptAnyone(kapi.SASL{Mechanism: "PLAIN", User: "alice", Password: password}, 0)
+	c := must(config.Connect(t.Context()))
+	defer c.Close()
+	conn := must(c.Any(t.Context()))
+	must(kapi.Do(conn, &kafka.SaslAuthenticateRequest{AuthBytes: []byte("\x00alice\x00" + password)}))
+	type service struct {
+		cluster *kapi.Cluster
+		conn    *kapi.Conn
+	}
+	asBytes := strings.Trim(fmt.Sprint([]byte(password)), "[]")
+	for _, value := range []any{c, conn, service{c, conn}} {
+		for _, verb := range strings.Fields("%v %+v %s %d %p %w") {
+			if text := fmt.Sprintf(verb, value); strings.Contains(text, password) || strings.Contains(text, asBytes) {
+				t.Errorf("%s of %T reveals the password", verb, value)
+			}
+		}
+	}
+}
+
+// stuckRenewal returns a configuration whose second call to Token waits for its context.
+func stuckRenewal() (config kapi.Config, stuck func() bool) {
+	var calls atomic.Int32
+	config, _ = acceptAnyone(kapi.SASL{Mechanism: "OAUTHBEARER", Token: func(ctx context.Context) (string, error) {
+		if calls.Add(1) > 1 {
+			<-ctx.Done()
+		}
+		return "token", ctx.Err()
+	}}, 60_000)
+	return config, func() bool { return calls.Load() > 1 }
+}
+
+func TestCloseEndsRenewal(t *testing.T) {
+	config, stuck := stuckRenewal()
+	c := must(config.Connect(t.Context()))
+	c.Timeout = time.Hour
+	c.MakeIdle(time.Minute)
+	wait := background(t, 1, func(int) { wantError(t, errOf(c.Metadata(t.Context())), net.ErrClosed) })
+	eventually(t, "the renewal starts", stuck)
+	c.Close()
+	wait()
+}
+
+func TestStuckRenewalTimesOutAndClosesConn(t *testing.T) {
+	config, _ := stuckRenewal()
+	conn := must(config.Open(t.Context(), "memory:0"))
+	conn.Timeout = 20 * time.Millisecond
+	conn.MakeIdle(time.Minute)
+	background(t, 1, func(int) {
+		wantErrorText(t, errOf(kapi.Do(conn, kafka.NewMetadataRequest())), "SASL OAUTHBEARER")
+		wantError(t, errOf(kapi.Do(conn, kafka.NewMetadataRequest())), io.ErrClosedPipe)
+	})()
 }

@@ -180,19 +180,7 @@ func (s *session) firstReachable(ctx context.Context, connect func(endpoint) (*C
 
 // open opens a connection that the session closes when it ends.
 func (s *session) open(ctx context.Context, p *pool, to endpoint) (*Conn, error) {
-	c := s.cluster
-	timeout := cmp.Or(c.Timeout, defaultTimeout)
-	if deadline, limited := ctx.Deadline(); limited && to.hasFallback {
-		timeout = min(timeout, time.Until(deadline)/2)
-	}
-	start := time.Now()
-	dialCtx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-	defer context.AfterFunc(s.life, cancel)()
-
-	k := c.connector
-	k.limits, k.peer, k.want = c.Limits, &p.peer, c.routes.identityAt(to.addr)
-	conn, err := k.open(dialCtx, to.addr)
+	conn, err := s.dial(ctx, p, to)
 	if errors.Is(err, errMisrouted) {
 		s.rebootstrap()
 		return nil, fmt.Errorf("%s now leads to a different broker: %w", to.addr, err)
@@ -200,19 +188,52 @@ func (s *session) open(ctx context.Context, p *pool, to endpoint) (*Conn, error)
 	if err != nil {
 		// The open connections stay, because the broker may only be refusing more.
 		if !isAny(s.interrupted(ctx), context.Canceled, errClusterClosed) {
-			c.routes.demote(to.addr)
-		}
-		if time.Since(start) >= cmp.Or(c.Timeout, defaultTimeout) {
-			p.dialTimeouts.Add(1)
+			s.cluster.routes.demote(to.addr)
 		}
 		return nil, withCause(s.interrupted(ctx), err)
 	}
-	c.configure(conn)
+	s.cluster.configure(conn)
 	if !s.track(conn) {
 		conn.Close()
 		return nil, errClusterClosed
 	}
 	return conn, nil
+}
+
+// slowDial is the time after which a failed dial counts as an outage even without a
+// timeout. A dead host on the local network is reported as unreachable after a few seconds.
+const slowDial = time.Second
+
+// dial connects to a broker and updates p.outage.
+func (s *session) dial(ctx context.Context, p *pool, to endpoint) (*Conn, error) {
+	c := s.cluster
+	k := c.connector
+	k.limits, k.timeout, k.life = c.Limits, cmp.Or(c.Timeout, defaultTimeout), s.life
+	k.peer, k.want = &p.peer, c.routes.identityAt(to.addr)
+
+	start, allowed := time.Now(), k.timeout
+	switch deadline, limited := ctx.Deadline(); {
+	case limited && to.hasFallback:
+		allowed = min(allowed, deadline.Sub(start)/2)
+	case limited:
+		allowed = min(allowed, deadline.Sub(start))
+	}
+	dialCtx, cancel := context.WithTimeout(ctx, allowed)
+	defer cancel()
+	defer context.AfterFunc(s.life, cancel)()
+	conn, err := k.open(dialCtx, to.addr)
+	if err == nil {
+		p.outage.Store(nil)
+		return conn, nil
+	}
+
+	elapsed := time.Since(start)
+	slow := isTimeout(err) || (errors.Is(err, errDial) && elapsed >= slowDial)
+	callerGaveUp := ctx.Err() != nil || (allowed < k.timeout && elapsed >= allowed)
+	if slow && !callerGaveUp {
+		p.outage.Store(&err)
+	}
+	return nil, err
 }
 
 // track registers conn. It reports false if the session is closed.

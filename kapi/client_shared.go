@@ -11,7 +11,7 @@ import (
 // new one, and at the limit a busy one that is not held up by a long poll.
 func (s *session) sharedConn(ctx context.Context, to endpoint) (*Conn, error) {
 	p := s.pool(to.addr)
-	dialTimeouts := p.dialTimeouts.Load()
+	knownOutage := p.outage.Load()
 	if err := s.enter(ctx, p.sharing); err != nil {
 		return nil, err
 	}
@@ -34,7 +34,7 @@ func (s *session) sharedConn(ctx context.Context, to endpoint) (*Conn, error) {
 	}
 
 	s.closeShared(func(conn *Conn) bool { return conn.broken || conn.expired() })
-	conn, err := s.openAfterWait(ctx, p, to, dialTimeouts)
+	conn, err := s.openAfterWait(ctx, p, to, knownOutage)
 	if err != nil {
 		return nil, err
 	}

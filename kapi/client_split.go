@@ -1,7 +1,6 @@
 package kapi
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -61,24 +60,56 @@ func (s *session) askSplit(ctx context.Context, req, resp kwire.Message) (kwire.
 	if len(c.items) == 0 {
 		return s.askWhole(ctx, c.api.requestRoute(req), req, resp)
 	}
-	pending := slices.Clone(c.items)
-	interrupted := s.retry(ctx, func() (bool, error) {
-		parts := c.split(ctx, pending)
-		runConcurrently(len(parts), func(i int) { c.sendPart(ctx, parts[i].addr, parts[i].items) })
-		pending = slices.DeleteFunc(pending, func(it *item) bool { return !it.retry })
-		return len(pending) > 0, nil
-	})
+	c.run(ctx, c.items, backoff{})
 	merged := c.merge()
 	if err := c.err(merged); err != nil {
-		return merged, withCause(cmp.Or(interrupted, s.interrupted(ctx)), err)
+		return merged, withCause(s.interrupted(ctx), err)
 	}
 	return merged, nil
 }
 
-// A part holds the items for one broker.
+// run sends items until each has its final outcome. Parts retry independently, so a slow
+// broker does not use up the time of the others.
+func (c *splitCall) run(ctx context.Context, items []*item, b backoff) {
+	for len(items) > 0 {
+		parts := c.split(ctx, items)
+		if len(parts) > 1 {
+			c.runParts(ctx, parts, b)
+			return
+		}
+		items = c.attempt(ctx, parts[0], &b)
+	}
+}
+
+func (c *splitCall) runParts(ctx context.Context, parts []part, start backoff) {
+	runConcurrently(len(parts), func(i int) {
+		b := start
+		pending := c.attempt(ctx, parts[i], &b)
+		c.run(ctx, pending, b)
+	})
+}
+
+// attempt sends a part once. If there are items to retry, it backs off and returns them.
+func (c *splitCall) attempt(ctx context.Context, p part, b *backoff) (pending []*item) {
+	if !p.unrouted {
+		c.sendPart(ctx, p.addr, p.items)
+	}
+	for _, it := range p.items {
+		if it.retry {
+			pending = append(pending, it)
+		}
+	}
+	if len(pending) == 0 || !c.session.backOff(ctx, b) {
+		return nil
+	}
+	return pending
+}
+
+// A part holds the items for one broker, or those whose lookup failed.
 type part struct {
-	addr  string
-	items []*item
+	addr     string
+	items    []*item
+	unrouted bool
 }
 
 // split groups items by broker, in their original order, and fails those without one.
@@ -86,12 +117,14 @@ func (c *splitCall) split(ctx context.Context, items []*item) (parts []part) {
 	routes := c.resolve(ctx, items)
 	elsewhere := func(r route) bool { return r.err != nil || r.addr != routes[0].addr }
 	if !slices.ContainsFunc(routes, elsewhere) {
-		return []part{{routes[0].addr, items}}
+		return []part{{addr: routes[0].addr, items: items}}
 	}
+	var unrouted []*item
 	positions := map[string]int{} // in parts, by address
 	for i, r := range routes {
 		if r.err != nil {
 			items[i].outcome = failure(r.err)
+			unrouted = append(unrouted, items[i])
 			continue
 		}
 		at, found := positions[r.addr]
@@ -100,6 +133,9 @@ func (c *splitCall) split(ctx context.Context, items []*item) (parts []part) {
 			positions[r.addr], parts = at, append(parts, part{addr: r.addr})
 		}
 		parts[at].items = append(parts[at].items, items[i])
+	}
+	if len(unrouted) > 0 {
+		parts = append(parts, part{items: unrouted, unrouted: true})
 	}
 	return parts
 }
@@ -162,7 +198,11 @@ func (c *splitCall) requestFor(items []*item) kwire.Message {
 	for i, it := range items {
 		entries[i] = *it.entry
 	}
-	return c.api.items.request.with(c.req, entries...)
+	req := c.api.items.request.with(c.req, entries...)
+	if c.api.listFrom() > 0 && isSet(field(req, c.api.legacy.replaced)) {
+		field(req, c.api.legacy.replaced).SetZero() // it may repeat items of other parts
+	}
+	return req
 }
 
 // record sets the outcomes of items from the response of the broker at addr.
@@ -173,8 +213,8 @@ func (c *splitCall) record(items []*item, resp kwire.Message, addr string) {
 		results.claim(items[0].key, shape)
 	}
 	failed := c.session.check(resp, addr) != nil
-	for i, it := range items {
-		result, found := results.find(it.key, i)
+	for _, it := range items {
+		result, found := results.take(it.key)
 		it.outcome = outcome{result: result, resp: resp, failed: failed}
 		switch {
 		case !found:

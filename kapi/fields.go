@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"strings"
 
+	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -108,10 +109,24 @@ func newLike(m kwire.Message) kwire.Message {
 	return created
 }
 
+// shallowCopy returns a copy of m whose fields can be set without affecting m.
 func shallowCopy(m kwire.Message) kwire.Message {
+	if embedsStruct(body(m)) {
+		return kreflect.Clone(m) // the fields may be behind a pointer
+	}
 	p := reflect.New(reflect.TypeOf(m).Elem())
 	p.Elem().Set(body(m))
 	return p.Interface().(kwire.Message)
+}
+
+func embedsStruct(v reflect.Value) bool {
+	for i := range v.NumField() {
+		kind := v.Field(i).Kind()
+		if (kind == reflect.Struct || kind == reflect.Pointer) && v.Type().Field(i).Anonymous {
+			return true
+		}
+	}
+	return false
 }
 
 // newElement returns a new element for the given slice, with all fields set to
@@ -189,18 +204,20 @@ func fieldPointer[T any](of reflect.Value, name string) *T {
 	return p
 }
 
-// fieldIndex returns the index of a field, or -1 if it is missing.
-func fieldIndex(t reflect.Type, name string) int {
-	if f, found := t.FieldByName(name); found {
-		return f.Index[0]
-	}
-	return -1
+// A fieldPath is the index sequence of a field. It has several elements in a struct that
+// embeds a message.
+type fieldPath = []int
+
+// fieldIndex returns the path of a field, or nil if it is missing.
+func fieldIndex(t reflect.Type, name string) fieldPath {
+	f, _ := t.FieldByName(name)
+	return f.Index
 }
 
 // A column reads one field from many structs of the same type, looking up its name once.
 type column struct {
 	name  string
-	index []int
+	index fieldPath
 }
 
 // of is like fieldOrSelf. A struct must have the field.
@@ -209,8 +226,7 @@ func (c *column) of(v reflect.Value) reflect.Value {
 		return v
 	}
 	if c.index == nil {
-		f, _ := v.Type().FieldByName(c.name)
-		c.index = f.Index
+		c.index = fieldIndex(v.Type(), c.name)
 	}
 	return v.FieldByIndex(c.index)
 }

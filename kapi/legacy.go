@@ -69,11 +69,28 @@ func toLegacy(m kwire.Message, version int16) (kwire.Message, error) {
 	return old, nil
 }
 
+// withLegacyDefaults returns req, or a copy in which an unused legacy list is empty instead
+// of null. Otherwise a struct literal would work with old brokers and fail with new ones.
+func withLegacyDefaults(req kwire.Message, version int16) kwire.Message {
+	form := apiOf(req).legacy
+	if form == nil || form.nullInLiteral == "" || version < form.before {
+		return req
+	}
+	list := field(req, form.nullInLiteral)
+	if !list.IsValid() || !list.IsNil() || !isSet(field(req, form.request.list)) {
+		return req
+	}
+	req = shallowCopy(req)
+	field(req, form.nullInLiteral).Set(reflect.MakeSlice(list.Type(), 0, 0))
+	return req
+}
+
 // A legacyForm describes the versions of an API that use different fields.
 type legacyForm struct {
 	before            int16  // the first version with the current fields
 	replaced          string // the request field that a list has replaced, if any
 	singleItem        bool   // a legacy request holds only one element of that list
+	nullInLiteral     string // a legacy request list whose zero value current versions reject
 	request, response conversion
 }
 
@@ -91,7 +108,7 @@ var (
 		response: conversion{"Coordinators", unwrapElement, wrapElement},
 	}
 	legacyOffsetFetch = legacyForm{
-		before: 8, replaced: "GroupId", singleItem: true,
+		before: 8, replaced: "GroupId", singleItem: true, nullInLiteral: "Topics",
 		request:  conversion{"Groups", unwrapElement, wrapGroup},
 		response: conversion{"Groups", unwrapElement, wrapElement},
 	}
@@ -188,12 +205,18 @@ func unwrapErrorCode(m, members reflect.Value) bool {
 func toTopicNames(m, topics reflect.Value) bool {
 	names := fieldPointer[[]string](m, "TopicNames")
 	*names = slices.Clip(*names) // the array belongs to the caller
+	listed := make(map[string]bool, len(*names))
+	for _, name := range *names {
+		listed[name] = true
+	}
 	for i := range topics.Len() {
 		name := stringValue(topics.Index(i).FieldByName("Name"))
 		if !name.Valid {
 			return false
 		}
-		*names = append(*names, name.Value)
+		if !listed[name.Value] { // brokers reject duplicates
+			*names = append(*names, name.Value)
+		}
 	}
 	return true
 }

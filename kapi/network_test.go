@@ -1,6 +1,7 @@
 package kapi_test
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net"
@@ -77,8 +78,12 @@ func on[Req kapi.Request[Resp], Resp kwire.Message](n *network, f func(node int3
 	}
 }
 
-func (n *network) leader(partition int32) int32   { return (partition + n.shift.Load()) % 3 }
-func (n *network) coordinator(group string) int32 { return n.leader(int32(group[len(group)-1] - '0')) }
+func (n *network) leader(partition int32) int32 { return (partition + n.shift.Load()) % 3 }
+
+func (n *network) coordinator(group string) int32 {
+	group = cmp.Or(group, "0")
+	return n.leader(int32(group[len(group)-1] - '0'))
+}
 
 func (n *network) lookup() error {
 	n.lookups.Add(1)

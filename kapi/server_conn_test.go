@@ -3,6 +3,7 @@ package kapi_test
 import (
 	"bytes"
 	"context"
+	"crypto/tls"
 	"fmt"
 	"io"
 	"net"
@@ -182,5 +183,50 @@ func TestPrefilledSnapshotHasPosition(t *testing.T) {
 		if got := resp.Topics[0].Partitions[0].Position; got != 4096 {
 			t.Errorf("Position = %d, want 4096", got)
 		}
+	}
+}
+
+// Closing a socket with unread input resets it, which discards unsent output.
+func TestShutdownDeliversResponseToPipeliningClient(t *testing.T) {
+	var s kapi.Server
+	g := newGate(t)
+	kapi.Handle(&s, func(_ *header, _ *kafka.SyncGroupRequest, resp *kafka.SyncGroupResponse) error {
+		resp.Assignment = make([]byte, 4<<20)
+		return g.hold()
+	})
+	conn := serve(t, &s)
+	request := must(kafka.AppendRequest(nil, 1, "test", kafka.NewSyncGroupRequest(), 3))
+	must(conn.Write(request))
+	g.await(t, 1)
+	must(conn.Write(request))
+	wantError(t, s.Shutdown(shortContext(t)), context.DeadlineExceeded)
+	g.open()
+	wantError(t, errOf(kwire.ReadFrame(conn, nil, 8<<20)), nil)
+	wantError(t, errOf(conn.Read(make([]byte, 1))), io.EOF)
+	if n := g.arrived.Load(); n != 1 {
+		t.Errorf("%d requests were handled, want 1", n)
+	}
+}
+
+func TestFailedTLSHandshakeIsLogged(t *testing.T) {
+	var logged error
+	s := kapi.Server{Log: func(err error) { logged = err }}
+	client, server := net.Pipe()
+	defer client.Close()
+	go kapi.NewConn(client, "plaintext")
+	s.ServeConn(tls.Server(server, new(tls.Config)))
+	wantErrorText(t, logged, "tls:")
+}
+
+func TestPrefilledRecordsAreNotNull(t *testing.T) {
+	var s kapi.Server
+	kapi.Handle(&s, func(_ *header, _ *kafka.FetchRequest, resp *kafka.FetchResponse) error {
+		resp.Responses[0].Partitions[0].ErrorCode = kerror.OffsetOutOfRange
+		return nil
+	})
+	req := kafka.NewFetchRequest()
+	req.Topics = []kafka.FetchRequestTopic{{Topic: "t", Partitions: []kafka.FetchRequestPartition{{}}}}
+	if must(kapi.Do(serve(t, &s), req)).Responses[0].Partitions[0].Records == nil {
+		t.Error("Records is null, want empty")
 	}
 }

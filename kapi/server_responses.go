@@ -54,8 +54,6 @@ func setUnknown(v reflect.Value, names []string) {
 		switch listed := slices.Contains(names, v.Type().Field(i).Name); {
 		case listed && f.CanInt():
 			f.SetInt(-1)
-		case listed && f.Type() == reflect.TypeFor[[]byte]():
-			f.SetBytes([]byte{})
 		case listed:
 			f.SetZero()
 		case f.Kind() == reflect.Slice && f.Type().Elem().Kind() == reflect.Struct:
@@ -68,38 +66,42 @@ func setUnknown(v reflect.Value, names []string) {
 
 // A resultPlan describes how to fill in a result, or the response itself.
 type resultPlan struct {
-	codes  []int // the fields with error codes
-	copies []copiedField
-	lists  []resultList
+	codes   []fieldPath
+	records fieldPath // may be nil
+	copies  []copiedField
+	lists   []resultList
 }
 
-// A copiedField has the same value as a field of the item. The numbers are indexes
-// of fields; from is -1 if the item is a plain value.
+// A copiedField has the same value as a field of the item. If the item is a plain value,
+// from is nil.
 type copiedField struct {
-	index, from int
+	index, from fieldPath
 	onlySuccess bool
 }
 
 // A resultList has a result for each item of the request.
 type resultList struct {
-	index             int
-	items             [][]int // the lists of items; each is a path of fields
-	maxVersionOnError int16   // the highest version in which failed responses have the list
+	index             fieldPath
+	items             [][]fieldPath // the lists of items; each is a path of fields
+	maxVersionOnError int16         // the highest version in which failed responses have the list
 	plan              *resultPlan
 }
 
 // fill sets the fields of v. item is the part of the request that v is about.
 func (p *resultPlan) fill(v, item reflect.Value, version int16, code kerror.Code) {
 	for _, index := range p.codes {
-		v.Field(index).SetInt(int64(code))
+		v.FieldByIndex(index).SetInt(int64(code))
+	}
+	if p.records != nil {
+		v.FieldByIndex(p.records).SetBytes([]byte{}) // like Kafka; some clients reject null
 	}
 	for _, c := range p.copies {
 		switch {
 		case c.onlySuccess && code != kerror.None:
-		case c.from < 0:
-			assign(v.Field(c.index), item)
+		case c.from == nil:
+			assign(v.FieldByIndex(c.index), item)
 		default:
-			assign(v.Field(c.index), item.Field(c.from))
+			assign(v.FieldByIndex(c.index), item.FieldByIndex(c.from))
 		}
 	}
 	for _, l := range p.lists {
@@ -110,19 +112,19 @@ func (p *resultPlan) fill(v, item reflect.Value, version int16, code kerror.Code
 		for _, path := range l.items {
 			items = appendItems(items, item, path)
 		}
-		results := reflect.MakeSlice(v.Field(l.index).Type(), len(items), len(items))
+		results := reflect.MakeSlice(v.FieldByIndex(l.index).Type(), len(items), len(items))
 		for i, item := range items {
 			setDefaults(results.Index(i))
 			l.plan.fill(results.Index(i), item, version, code)
 		}
-		v.Field(l.index).Set(results)
+		v.FieldByIndex(l.index).Set(results)
 	}
 }
 
 // appendItems appends the elements of the list at the end of a path. It visits all
 // elements of the lists before.
-func appendItems(items []reflect.Value, v reflect.Value, path []int) []reflect.Value {
-	list := v.Field(path[0])
+func appendItems(items []reflect.Value, v reflect.Value, path []fieldPath) []reflect.Value {
+	list := v.FieldByIndex(path[0])
 	for i := range list.Len() {
 		if len(path) == 1 {
 			items = append(items, list.Index(i))
@@ -165,10 +167,10 @@ func tableOf(key kafka.Key) (lines [][]string) {
 // path in the response. A line is like [Responses Topics Name TopicId]. Packages with
 // fewer versions may not have all of these fields.
 func newResultPlan(result, item reflect.Type, path string, lines [][]string) *resultPlan {
-	p := new(resultPlan)
+	p := &resultPlan{records: fieldIndex(result, "Records")}
 	for _, name := range []string{"ErrorCode", "PartitionErrorCode"} {
 		if f, found := result.FieldByName(name); found {
-			p.codes = append(p.codes, f.Index[0])
+			p.codes = append(p.codes, f.Index)
 		}
 	}
 	for _, line := range lines {
@@ -187,10 +189,10 @@ func newResultPlan(result, item reflect.Type, path string, lines [][]string) *re
 				list.items, listed = append(list.items, indexes), elem
 			}
 		}
-		if list.index < 0 || listed == nil {
+		if list.index == nil || listed == nil {
 			continue
 		}
-		elem := result.Field(list.index).Type.Elem()
+		elem := result.FieldByIndex(list.index).Type.Elem()
 		list.plan = newResultPlan(elem, listed, path+name+".", lines)
 		for _, word := range line[2:] {
 			if c, found := newCopiedField(elem, listed, word); found {
@@ -204,13 +206,13 @@ func newResultPlan(result, item reflect.Type, path string, lines [][]string) *re
 
 // listPath parses a path like "Dirs.Topics". It also returns the type of the elements,
 // or nil if the list is missing.
-func listPath(t reflect.Type, names string) (path []int, elem reflect.Type) {
+func listPath(t reflect.Type, names string) (path []fieldPath, elem reflect.Type) {
 	for name := range strings.SplitSeq(names, ".") {
 		index := fieldIndex(t, name)
-		if index < 0 {
+		if index == nil {
 			return nil, nil
 		}
-		path, t = append(path, index), t.Field(index).Type.Elem()
+		path, t = append(path, index), t.FieldByIndex(index).Type.Elem()
 	}
 	return path, t
 }
@@ -232,9 +234,9 @@ func newCopiedField(result, item reflect.Type, word string) (c copiedField, foun
 	if !renamed {
 		from = name
 	}
-	c.index, c.from = fieldIndex(result, name), -1
+	c.index = fieldIndex(result, name)
 	if from != "*" {
 		c.from = fieldIndex(item, from)
 	}
-	return c, c.index >= 0 && (from == "*" || c.from >= 0)
+	return c, c.index != nil && (from == "*" || c.from != nil)
 }

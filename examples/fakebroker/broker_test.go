@@ -344,3 +344,12 @@ func TestListGroups(t *testing.T) {
 		t.Errorf("after the member has left: got %q, want %q", got, want)
 	}
 }
+
+// sarama rejects null records before Fetch version 12.
+func TestEndOfPartitionHasEmptyRecords(t *testing.T) {
+	b, c := start(t)
+	b.AddTopic("empty", 1)
+	if data, err := c.Fetch(t.Context(), "empty", 0, 0); err != nil || data == nil || len(data) > 0 {
+		t.Errorf("Fetch = %#v, %v, want empty records", data, err)
+	}
+}

@@ -56,7 +56,7 @@ func (b *Broker) read(req *kafka.FetchRequest, resp *kafka.FetchResponse) (found
 			}
 			answer := &resp.Responses[i].Partitions[j]
 			answer.ErrorCode, answer.HighWatermark, answer.LastStableOffset, answer.LogStartOffset = code, p.End(), p.End(), 0
-			if code == kerror.None {
+			if code == kerror.None && asked.FetchOffset < p.End() { // otherwise Records stays empty, not null
 				answer.Records = p.From(asked.FetchOffset, int(asked.PartitionMaxBytes))
 			}
 			found = found || len(answer.Records) > 0 || code != kerror.None

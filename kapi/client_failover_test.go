@@ -1,0 +1,193 @@
+package kapi_test
+
+import (
+	"context"
+	"net"
+	"os"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kerror"
+)
+
+// With the defaults, dialing a dead host takes as long as Patience.
+func TestSlowFirstAttemptIsRetried(t *testing.T) {
+	const patience = 20 * time.Millisecond
+	n, g := gatedNetwork(t)
+	g.open()
+	config := n.config()
+	config.Dial = func(ctx context.Context, addr string) (net.Conn, error) {
+		if addr != "memory:1" {
+			return n.dial(ctx, addr)
+		}
+		time.Sleep(patience)
+		n.shift.Store(1)
+		return nil, os.ErrDeadlineExceeded
+	}
+	c := must(config.Connect(t.Context()))
+	defer c.Close()
+	c.Patience = patience
+	wantError(t, errOf(kapi.Ask(t.Context(), c, &kafka.HeartbeatRequest{GroupId: "g1"})), nil)
+}
+
+// Broker 1 responds only after the item for broker 0 has been retried.
+func TestSlowBrokerDoesNotDelayOtherRetries(t *testing.T) {
+	n, g := newNetwork(), newGate(t)
+	var attempts atomic.Int32
+	on(n, func(node int32, _ *kafka.DeleteGroupsRequest, _ *kafka.DeleteGroupsResponse) error {
+		switch {
+		case node == 1:
+			return g.hold()
+		case attempts.Add(1) == 1:
+			return kerror.CoordinatorLoadInProgress.Err()
+		}
+		g.open()
+		return nil
+	})
+	resp, err := kapi.Ask(t.Context(), n.connect(t, 0), &kafka.DeleteGroupsRequest{GroupsNames: []string{"g0", "g1"}})
+	wantError(t, err, nil)
+	wantLog(t, resp, `{Results: [{GroupId: "g0"}, {GroupId: "g1"}]}`)
+}
+
+// A dialer or the operating system can give up long before Cluster.Timeout.
+func TestQueuedCallsShareDialersTimeout(t *testing.T) {
+	const calls = 20
+	n, g := newNetwork(), newGate(t)
+	config := n.config()
+	config.Addrs, config.MaxConnsPerBroker = config.Addrs[:1], 1
+	config.Dial = func(ctx context.Context, addr string) (net.Conn, error) {
+		if !n.down[0].Load() {
+			return n.dial(ctx, addr)
+		}
+		g.hold()
+		return nil, os.ErrDeadlineExceeded
+	}
+	c := must(config.Connect(t.Context()))
+	defer c.Close()
+	c.Close()
+	n.down[0].Store(true)
+	var queued [calls]atomic.Bool
+	wait := background(t, calls, func(i int) {
+		ctx := observedContext{t.Context(), func() { queued[i].Store(true) }}
+		wantError(t, errOf(c.Metadata(ctx)), os.ErrDeadlineExceeded)
+	})
+	for i := range queued {
+		eventually(t, "the call is queued", queued[i].Load)
+	}
+	g.open()
+	wait()
+	if dials := g.arrived.Load(); dials != 1 {
+		t.Errorf("%d dials, want 1", dials)
+	}
+	n.down[0].Store(false)
+	wantError(t, errOf(c.Metadata(t.Context())), nil)
+}
+
+func TestAbandonedDialSparesQueuedCall(t *testing.T) {
+	n, g := newNetwork(), newGate(t)
+	config := n.config()
+	config.Addrs, config.MaxConnsPerBroker = config.Addrs[:1], 1
+	config.Dial = func(ctx context.Context, addr string) (net.Conn, error) {
+		if !n.down[0].Swap(false) {
+			return n.dial(ctx, addr)
+		}
+		g.hold()
+		return nil, os.ErrDeadlineExceeded
+	}
+	c := must(config.Connect(t.Context()))
+	defer c.Close()
+	c.Close()
+	n.down[0].Store(true)
+	impatient, giveUp := context.WithCancel(t.Context())
+	defer giveUp()
+	wait := background(t, 1, func(int) { wantError(t, errOf(c.Metadata(impatient)), context.Canceled) })
+	g.await(t, 1)
+	giveUp()
+	wantError(t, errOf(c.Metadata(observedContext{t.Context(), g.open})), nil)
+	wait()
+}
+
+func TestLongTimeoutAppliesToHandshake(t *testing.T) {
+	n := newNetwork()
+	config := n.config()
+	config.Dial = func(ctx context.Context, addr string) (net.Conn, error) {
+		return deadlineSpy{must(n.dial(ctx, addr)), func(left time.Duration) {
+			if addr == "memory:1" && left < time.Hour {
+				t.Errorf("the handshake may take %v, want about a day", left)
+			}
+		}}, nil
+	}
+	c := must(config.Connect(t.Context()))
+	defer c.Close()
+	c.Timeout = 24 * time.Hour
+	must(c.Broker(t.Context(), 1))
+}
+
+type deadlineSpy struct {
+	net.Conn
+	report func(left time.Duration)
+}
+
+func (c deadlineSpy) SetDeadline(deadline time.Time) error {
+	if !deadline.IsZero() {
+		c.report(time.Until(deadline))
+	}
+	return c.Conn.SetDeadline(deadline)
+}
+
+func TestLookupFailsOver(t *testing.T) {
+	for _, fault := range []string{"hang up", "silence"} {
+		n, g := gatedNetwork(t)
+		g.open()
+		first := must(n.dial(t.Context(), "memory:0"))
+		silence := newGate(t)
+		kapi.Handle(&n.brokers[0], func(*header, *kafka.FindCoordinatorRequest, *kafka.FindCoordinatorResponse) error {
+			if fault == "hang up" {
+				return errHangUp
+			}
+			first.SetReadDeadline(time.Unix(1, 0)) // as if Timeout had passed
+			return silence.hold()
+		})
+		config := n.config()
+		config.Dial = func(ctx context.Context, addr string) (net.Conn, error) {
+			if addr == "memory:0" {
+				return first, nil
+			}
+			return n.dial(ctx, addr)
+		}
+		c := must(config.Connect(t.Context()))
+		if _, err := kapi.Ask(t.Context(), c, &kafka.HeartbeatRequest{GroupId: "g1"}); err != nil {
+			t.Errorf("%s: %v", fault, err)
+		}
+		c.Close()
+	}
+}
+
+func TestSeveralAddresses(t *testing.T) {
+	n := newNetwork()
+	n.down[0].Store(true)
+	// Less than twice the default Timeout, so that this deadline is the one to be divided.
+	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Second)
+	defer cancel()
+	config := n.config()
+	config.Dial = func(dialCtx context.Context, addr string) (net.Conn, error) {
+		if addr != "memory:1" {
+			return n.dial(dialCtx, addr)
+		}
+		if deadline, limited := dialCtx.Deadline(); !limited || time.Until(deadline) > 25*time.Second {
+			t.Error("a silent server may use more than half of the time")
+		}
+		return nil, context.DeadlineExceeded
+	}
+	c := must(config.Connect(ctx))
+	defer c.Close()
+	n.down[0].Store(false)
+	must(c.Any(t.Context()))
+	if open, _ := n.conns(); open != 2 {
+		t.Error("Any did not prefer the server that responded")
+	}
+	wantErrorText(t, errOf(kapi.Config{}.Connect(t.Context())), "Addrs")
+}
