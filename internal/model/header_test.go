@@ -34,7 +34,7 @@ func TestHeaderVersion(t *testing.T) {
 		{"response",
 			`"apiKey": 908, "type": "response", "validVersions": "0-2", "flexibleVersions": "1+"`,
 			[]int16{0, 0, 1, 1, 1}},
-		{"ControlledShutdown request has no client ID in version 0",
+		{"ControlledShutdown request has no client id in version 0",
 			`"apiKey": 7, "type": "request", "validVersions": "0-3", "flexibleVersions": "3+"`,
 			[]int16{0, 0, 1, 1, 2, 2}},
 		{"private request with the key of ControlledShutdown",
@@ -52,15 +52,6 @@ func TestHeaderVersion(t *testing.T) {
 		{"ApiVersions response",
 			`"apiKey": 18, "type": "response", "validVersions": "0-4", "flexibleVersions": "3+"`,
 			[]int16{0, 0, 0, 0, 0, 0, 0}},
-		{"private response with the key of ApiVersions",
-			`"apiKey": 18, "type": "response", "validVersions": "0-1", "flexibleVersions": "1+"`,
-			[]int16{0, 0, 1, 1}},
-		{"private response with that key and a flexible header",
-			`"apiKey": 18, "type": "response", "validVersions": "0", "flexibleVersions": "0+", "headerVersions": { "0+": "1" }`,
-			[]int16{1, 1, 1}},
-		{"private response with that key and the header of ApiVersions",
-			`"apiKey": 18, "type": "response", "validVersions": "0", "flexibleVersions": "0+", "headerVersions": { "0+": "0" }`,
-			[]int16{0, 0, 0}},
 		{"no versions",
 			`"apiKey": 18, "type": "request", "validVersions": "none"`,
 			[]int16{-1, -1}},
@@ -79,9 +70,6 @@ func TestHeaderVersion(t *testing.T) {
 			}
 			if strings.HasPrefix(test.name, "ControlledShutdown request") {
 				name = "ControlledShutdownRequest"
-			}
-			if test.name == "ApiVersions response" {
-				name = "ApiVersionsResponse"
 			}
 			m := build(t, fmt.Sprintf(`{ "name": %q, %s }`, name, test.schema)).Messages[0]
 			var got []int16

@@ -137,14 +137,8 @@ func checkAPIVersionsHeader(c *checker, m *messageSpec) {
 }
 
 // isAPIVersionsResponse reports whether m is the ApiVersionsResponse, which always
-// has header version 0. Another protocol may reuse its key.
+// has header version 0.
 func (m *messageSpec) isAPIVersionsResponse() bool {
-	return m.mayKeepClassicHeader() && m.baseName() == "ApiVersions"
-}
-
-// mayKeepClassicHeader reports whether headerVersions may give flexible versions of m a header
-// that is not flexible. Kafka's generator goes by the key alone, so peers may expect that of any name.
-func (m *messageSpec) mayKeepClassicHeader() bool {
 	return m.is(Response) && m.apiKey.value == apiVersionsKey
 }
 
@@ -197,7 +191,7 @@ func checkHeadersExist(c *checker, messages []*messageSpec) {
 				continue
 			}
 			flexible := h.bodies.Intersect(m.flexible.Versions).Intersect(m.body.effective)
-			if !flexible.Empty() && !header.flexible.Contains(version) && !m.mayKeepClassicHeader() {
+			if !flexible.Empty() && !header.flexible.Contains(version) && !m.isAPIVersionsResponse() {
 				c.report(h.pos, "%s: version %d is flexible, but version %d of %s is not", m, flexible.Low, version, header.name)
 			}
 		}
