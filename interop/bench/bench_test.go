@@ -12,12 +12,12 @@ import (
 )
 
 func BenchmarkEncode(b *testing.B) {
+	var dst []byte // shared by all codecs, because its address affects the speed of copying
 	eachCodec(b, func(_ workload.Case, codec peer.Codec) func() error {
 		encode := codec.Encode
 		if encode == nil {
 			return nil
 		}
-		dst := encode(nil)
 		return func() error {
 			dst = encode(dst[:0])
 			return nil

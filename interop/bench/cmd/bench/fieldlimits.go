@@ -40,8 +40,8 @@ func (v fieldVerdict) met() bool {
 	return isFast && v.own.allocs == 0
 }
 
-// judgeFields returns a verdict for each limit and workload that was measured.
-func judgeFields(res results) []fieldVerdict {
+// checkFields returns a verdict for each limit and workload that was measured.
+func checkFields(res results) []fieldVerdict {
 	var verdicts []fieldVerdict
 	for _, k := range res.keys {
 		for _, l := range fieldLimits {

@@ -20,7 +20,7 @@ func TestFieldLimits(t *testing.T) {
 	add("Find", "topics,metadata", "decode-again", 100, 0)
 	add("Change", "addresses,metadata", "kgen", 1500, 1)
 	var b bytes.Buffer
-	reportFields(&b, judgeFields(res))
+	reportFields(&b, checkFields(res))
 	for _, want := range []string{"| 5.00 × by-hand | 5.00 | 0 |", "| **0.36 × decode-again** | 0.35 | 0 |", "| **1.5 µs** | 2 µs | 1 |"} {
 		if !strings.Contains(b.String(), want) {
 			t.Errorf("missing %q in the report:\n%s", want, b.String())

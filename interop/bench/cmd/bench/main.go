@@ -19,13 +19,10 @@
 //
 //	go run ./bench/cmd/bench -before COMMIT -bench 'code/././=(kgen|before)$'
 //
-// The same code can be 10 % slower at another place in the program. So run it with the
-// commit of this tree as well, and ignore differences that also appear there.
-//
 // The results are medians of several passes. Each pass runs all benchmarks
 // once, so that a slow minute of the machine affects all codecs, and starts
-// with another codec. GOMAXPROCS is 1, so the time of an operation includes the
-// garbage collection that it causes.
+// with another codec and another code layout. GOMAXPROCS is 1, so the time of an
+// operation includes the garbage collection that it causes.
 package main
 
 import (

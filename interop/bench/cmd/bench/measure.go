@@ -13,6 +13,7 @@ import (
 // A suite is a test binary and the benchmarks to run in it.
 type suite struct {
 	binary, pattern string
+	buildArgs       []string          // for go test -c
 	rename          *strings.Replacer // gives the results names that parse accepts
 }
 
@@ -34,6 +35,9 @@ func measure(dir string, o options, progress io.Writer) ([]byte, error) {
 		passStart := time.Now()
 		fmt.Fprintf(progress, "%s pass %d\n", passStart.Format(time.TimeOnly), pass+1)
 		for _, s := range suites {
+			if err := s.link(dir, pass); err != nil {
+				return nil, err
+			}
 			out, err := s.run(pass, o.benchtime)
 			if err != nil {
 				return nil, fmt.Errorf("pass %d: %w\n%s", pass+1, err, out)
@@ -58,9 +62,13 @@ func build(dir, temp string, o options) ([]suite, error) {
 	if err != nil {
 		return nil, err
 	}
-	messages := suite{filepath.Join(temp, "bench.test"), o.pattern, strings.NewReplacer()}
-	// vet fails, because the directories in the overlay do not exist.
-	if _, err := goCommand(dir, "test", "-c", "-vet=off", "-overlay", overlay, "-o", messages.binary, "./bench"); err != nil {
+	messages := suite{
+		binary:    filepath.Join(temp, "bench.test"),
+		pattern:   o.pattern,
+		buildArgs: []string{"-overlay", overlay, "./bench"},
+		rename:    strings.NewReplacer(),
+	}
+	if err := messages.link(dir, 0); err != nil {
 		return nil, err
 	}
 	if out, err := exec.Command(messages.binary).CombinedOutput(); err != nil {
@@ -70,12 +78,21 @@ func build(dir, temp string, o options) ([]suite, error) {
 		return []suite{messages}, nil
 	}
 	batches := suite{
-		binary:  filepath.Join(temp, "records.test"),
-		pattern: "^Benchmark(Decode|Encode)$/./=(kgen|kmsg)",
-		rename:  strings.NewReplacer("Decode/", "ReadBatch/", "Encode/", "WriteBatch/", "/peer=", "/v=2/codec="),
+		binary:    filepath.Join(temp, "records.test"),
+		pattern:   "^Benchmark(Decode|Encode)$/./=(kgen|kmsg)",
+		buildArgs: []string{"./records"},
+		rename:    strings.NewReplacer("Decode/", "ReadBatch/", "Encode/", "WriteBatch/", "/peer=", "/v=2/codec="),
 	}
-	_, err = goCommand(dir, "test", "-c", "-vet=off", "-o", batches.binary, "./records")
-	return []suite{messages, batches}, err
+	return []suite{messages, batches}, batches.link(dir, 0)
+}
+
+// link builds the binary for a pass. Each pass has its functions in a different order,
+// because the same loop can be 20% slower at another address.
+func (s suite) link(dir string, pass int) error {
+	// vet would fail, because the directories in the overlay do not exist.
+	args := []string{"test", "-c", "-vet=off", "-o", s.binary, fmt.Sprintf("-ldflags=-s -w -randlayout=%d", pass+1)}
+	_, err := goCommand(dir, append(args, s.buildArgs...)...)
+	return err
 }
 
 func (s suite) run(pass int, benchtime time.Duration) (string, error) {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -31,7 +32,8 @@ type figure struct {
 // results has the figures of all benchmarks.
 type results struct {
 	figures map[key]figure
-	keys    []key // in the order of the first pass
+	times   map[key][]float64 // ns in each pass
+	keys    []key             // in the order of the first pass
 	cpu     string
 	passes  int
 }
@@ -44,7 +46,7 @@ var benchmarkName = regexp.MustCompile(`^Benchmark(\w+)/([^/]+)/v=(\d+)/codec=(\
 // parse reads the output of one or more passes. It ignores lines without a
 // benchmark.
 func parse(r io.Reader) (results, error) {
-	res := results{figures: map[key]figure{}}
+	res := results{figures: map[key]figure{}, times: map[key][]float64{}}
 	samples := map[key]map[string][]float64{}
 	in := bufio.NewScanner(r)
 	for in.Scan() {
@@ -79,7 +81,7 @@ func parse(r io.Reader) (results, error) {
 	for k, s := range samples {
 		f := figure{bytes: median(s["B/op"]), allocs: median(s["allocs/op"])}
 		f.ns, f.spread = median(s["ns/op"]), spread(s["ns/op"])
-		res.figures[k] = f
+		res.figures[k], res.times[k] = f, s["ns/op"]
 		res.passes = max(res.passes, len(s["ns/op"]))
 	}
 	return res, in.Err()
@@ -99,6 +101,23 @@ func addSamples(to map[string][]float64, fields []string) error {
 		to[pair[1]] = append(to[pair[1]], value)
 	}
 	return nil
+}
+
+// relativeTime returns the median, over all passes, of the time of k divided by that of
+// the same benchmark with another codec. The two run back to back, so a change in the
+// speed of the machine cancels out. It returns NaN if either was not measured.
+func (res results) relativeTime(k key, codec string) float64 {
+	own := res.times[k]
+	k.codec = codec
+	other := res.times[k]
+	var ratios []float64
+	for pass := range min(len(own), len(other)) {
+		ratios = append(ratios, own[pass]/other[pass])
+	}
+	if len(ratios) == 0 {
+		return math.NaN()
+	}
+	return median(ratios)
 }
 
 func median(values []float64) float64 { return quantile(values, 0.5) }

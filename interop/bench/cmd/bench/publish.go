@@ -14,7 +14,7 @@ import (
 func publish(path string, res results, a about) error {
 	for _, op := range mainOps {
 		for _, c := range allCases() {
-			if math.IsNaN(res.ratio(op, c, bestKmsg)) {
+			if math.IsNaN(res.ratio(op, c, fasterKmsg)) {
 				return fmt.Errorf("cannot publish: %s of %v was not measured", op, c)
 			}
 		}
@@ -26,7 +26,7 @@ func publish(path string, res results, a about) error {
 	conditions := fmt.Sprintf("Measured on %s with %s on %s; medians of %d passes of %v each.",
 		a.date.Format(time.DateOnly), a.goVersion, strings.TrimSpace(a.cpu), a.passes, a.benchtime)
 	paragraphs := strings.Split(strings.TrimSpace(strings.ReplaceAll(string(page), "\r\n", "\n")), "\n\n")
-	for _, part := range []string{conditions, meansTable(res, bestKmsg), casesTable(res), batchTable(res), fieldTable(res)} {
+	for _, part := range []string{conditions, meansTable(res, fasterKmsg), casesTable(res), batchTable(res), fieldTable(res)} {
 		start := strings.Join(strings.Fields(part)[:2], " ") + " "
 		i := slices.IndexFunc(paragraphs, func(p string) bool { return strings.HasPrefix(p, start) })
 		if i < 0 {
@@ -42,7 +42,7 @@ func casesTable(res results) string {
 	for _, c := range allCases() {
 		cells := []any{c.Name, c.Version, len(c.Wire)}
 		for _, op := range mainOps {
-			cells = append(cells, boldIfSlower(res.ratio(op, c, bestKmsg)))
+			cells = append(cells, boldIfSlower(res.ratio(op, c, fasterKmsg)))
 		}
 		decode := res.figures[key{"Decode", c.Name, c.Version, "kgen"}]
 		encode := res.figures[key{"Encode", c.Name, c.Version, "kgen"}]
@@ -58,7 +58,9 @@ func batchTable(res results) string {
 			continue
 		}
 		ns := func(op, codec string) float64 { return res.figures[key{op, k.workload, k.version, codec}].ns }
-		ratio := func(op, codec string) string { return boldIfSlower(ns(op, codec) / ns(op, "kmsg")) }
+		ratio := func(op, codec string) string {
+			return boldIfSlower(res.relativeTime(key{op, k.workload, k.version, codec}, "kmsg"))
+		}
 		t.row(k.workload, ratio("ReadBatch", "kgen"), ratio("ReadBatch", "kgen-slice"), ratio("WriteBatch", "kgen"),
 			duration(ns("ReadBatch", "kgen")), duration(ns("WriteBatch", "kgen")))
 	}

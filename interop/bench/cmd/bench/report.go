@@ -56,9 +56,9 @@ operations.
 
 `, a.date.Format(time.DateOnly), a.goVersion, a.cpu, a.passes, a.benchtime, strings.Join(a.peers, ", "))
 	fmt.Fprintf(&b, "## Summary\n\n%s\n", summary(res))
-	reportTargets(&b, judge(res))
+	reportTargets(&b, checkTargets(res))
 	reportFloor(&b, compareWithFloor(res))
-	reportFields(&b, judgeFields(res))
+	reportFields(&b, checkFields(res))
 	reportChanges(&b, changesSince(res))
 	for _, op := range operations(res) {
 		reportOperation(&b, res, op)

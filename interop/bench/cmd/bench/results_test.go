@@ -41,6 +41,7 @@ func TestParse(t *testing.T) {
 			decodeKey("kmsg"):      {ns: 1500, bytes: 1264, allocs: 3},
 			decodeKey("kmsg-1.14"): {ns: 1000, bytes: 1264, allocs: 4},
 		},
+		times:  map[key][]float64{decodeKey("kgen"): {300, 340}, decodeKey("kmsg"): {1500, 1500}, decodeKey("kmsg-1.14"): {1000, 1000}},
 		keys:   []key{decodeKey("kgen"), decodeKey("kmsg"), decodeKey("kmsg-1.14")},
 		cpu:    "Some CPU @ 2.30GHz",
 		passes: 2,
@@ -61,6 +62,14 @@ func TestParseErrors(t *testing.T) {
 		if _, err := parse(strings.NewReader(text)); err == nil {
 			t.Errorf("%s: no error", name)
 		}
+	}
+}
+
+func TestRelativeTimeComparesWithinEachPass(t *testing.T) {
+	// The machine halves its speed between the two codecs in the second pass.
+	res := results{times: map[key][]float64{decodeKey("kgen"): {80, 80, 160}, decodeKey("kmsg"): {100, 200, 200}}}
+	if got := res.relativeTime(decodeKey("kgen"), "kmsg"); got != 0.8 {
+		t.Errorf("relativeTime = %v, want 0.8", got)
 	}
 }
 

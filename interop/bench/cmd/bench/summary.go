@@ -52,22 +52,24 @@ const (
 	worstRatio = 1.05
 )
 
-// A baseline looks up the result that kgen is compared with.
-type baseline func(res results, op, workload string, version int16) (figure, bool)
+// A baseline lists the codecs that kgen is compared with. The fastest one counts.
+type baseline []string
 
-func earlierKgen(res results, op, workload string, version int16) (figure, bool) {
-	f, ok := res.figures[key{op, workload, version, "before"}]
-	return f, ok
-}
+var (
+	fasterKmsg  = baseline{"kmsg", "kmsg-1.14"}
+	earlierKgen = baseline{"before"}
+)
 
 // ratio returns kgen's time relative to base, or NaN if either was not measured.
 func (res results) ratio(op string, c workload.Case, base baseline) float64 {
-	own, hasOwn := res.figures[key{op, c.Name, c.Version, "kgen"}]
-	other, hasOther := base(res, op, c.Name, c.Version)
-	if !hasOwn || !hasOther {
-		return math.NaN()
+	worst := math.NaN()
+	for _, codec := range base {
+		r := res.relativeTime(key{op, c.Name, c.Version, "kgen"}, codec)
+		if math.IsNaN(worst) || r > worst {
+			worst = r
+		}
 	}
-	return own.ns / other.ns
+	return worst
 }
 
 // mean returns the geometric mean of the ratios in g, or NaN if one is missing.
@@ -87,18 +89,18 @@ func (g group) cases() []workload.Case {
 // summary returns the geometric means and the goals that were missed, as Markdown.
 func summary(res results) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "Time relative to the faster kmsg:\n\n%s\n", meansTable(res, bestKmsg))
+	fmt.Fprintf(&b, "Time relative to the faster kmsg:\n\n%s\n", meansTable(res, fasterKmsg))
 	if len(changesSince(res)) > 0 {
 		fmt.Fprintf(&b, "Time relative to the commit given with -before:\n\n%s\n", meansTable(res, earlierKgen))
 	}
 	for _, goal := range goals {
-		if mean := res.mean(goal.op, small, bestKmsg); exceeds(mean, goal.ratio) {
+		if mean := res.mean(goal.op, small, fasterKmsg); exceeds(mean, goal.ratio) {
 			fmt.Fprintf(&b, "- missed: %s of the small workloads takes %.2f, goal %.2f\n", goal.op, mean, goal.ratio)
 		}
 	}
 	for _, op := range mainOps {
 		for _, c := range allCases() {
-			if r := res.ratio(op, c, bestKmsg); len(c.Wire) > tinyBytes && exceeds(r, worstRatio) {
+			if r := res.ratio(op, c, fasterKmsg); len(c.Wire) > tinyBytes && exceeds(r, worstRatio) {
 				fmt.Fprintf(&b, "- missed: %s of %v takes %.2f, goal %.2f\n", op, c, r, worstRatio)
 			}
 		}

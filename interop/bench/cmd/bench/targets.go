@@ -117,8 +117,8 @@ func (v verdict) allocsMet() bool { return v.own.allocs <= v.allocs.limit(v.own,
 
 func (v verdict) met() bool { return v.timeMet() && v.allocsMet() }
 
-// judge returns a verdict for each target and workload that was measured.
-func judge(res results) []verdict {
+// checkTargets returns a verdict for each target and workload that was measured.
+func checkTargets(res results) []verdict {
 	var verdicts []verdict
 	workloads := workload.All()
 	for _, t := range targets {
@@ -145,7 +145,7 @@ func judge(res results) []verdict {
 // bestKmsg returns the lowest time and the lowest number of allocations of the
 // two versions of kmsg.
 func bestKmsg(res results, op, workload string, version int16) (best figure, ok bool) {
-	for _, codec := range []string{"kmsg", "kmsg-1.14"} {
+	for _, codec := range fasterKmsg {
 		f, found := res.figures[key{op, workload, version, codec}]
 		switch {
 		case !found:
