@@ -18,7 +18,8 @@ import (
 
 // Err returns the first error code in a response as an error, or nil if there is none.
 // The error names the field and includes the broker's message, if any. Use [errors.Is]
-// or [errors.As] to get the code as a [*kerror.Error].
+// or [errors.As] to get the code as a [*kerror.Error]. Like [kreflect.Errors], Err ignores
+// codes in tagged fields.
 func Err(resp kwire.Message) error {
 	if tallyOf(resp).failed == 0 {
 		return nil

@@ -233,5 +233,15 @@ func (c *Conn) reusable() bool {
 		return false
 	}
 	trusted := time.Since(c.lastUsed) < probeAfter && c.failuresSeen == c.peer.failures.Load()
-	return trusted || c.watch(time.Millisecond) == nil
+	return trusted || c.probe()
+}
+
+// probe reports whether an idle connection is still open. Where possible it asks the
+// kernel, because waiting for a read to time out adds a millisecond to the call.
+func (c *Conn) probe() bool {
+	drained := c.buffered == nil || c.buffered.Buffered() == 0
+	if drained && isQuiet(c.Conn) {
+		return true
+	}
+	return c.watch(time.Millisecond) == nil
 }
