@@ -68,13 +68,39 @@ type Broker struct {
 	Data     string // the directory with its logs (log.dirs)
 
 	exit, kill, stop func()
+
+	addrs []string       // of all its listeners
+	held  []net.Listener // on addrs, after the process has ended
 }
 
 // Exit stops the broker and keeps its files.
-func (b *Broker) Exit() { b.exit() }
+func (b *Broker) Exit() {
+	b.exit()
+	b.holdPorts()
+}
 
 // Kill ends the process of the broker at once and keeps its files.
-func (b *Broker) Kill() { b.kill() }
+func (b *Broker) Kill() {
+	b.kill()
+	b.holdPorts()
+}
+
+// holdPorts takes over the ports of an ended broker and hangs up on every client. The
+// other brokers keep dialing them, and must not reach a listener of another test.
+func (b *Broker) holdPorts() {
+	for _, addr := range b.addrs {
+		l, err := net.Listen("tcp", addr)
+		if err != nil {
+			continue // already held
+		}
+		b.held = append(b.held, l)
+		go func() {
+			for conn, err := l.Accept(); err == nil; conn, err = l.Accept() {
+				conn.Close()
+			}
+		}()
+	}
+}
 
 // Start starts a cluster of n nodes on free loopback ports, with their files in
 // temporary directories. If advertised is not nil, the brokers direct clients to
@@ -107,7 +133,7 @@ func StartWith(n int, advertised func(addr string) string, settings string) (*Cl
 			a := addrs[i*listeners:]
 			brokers[i], failures[i] = start(func(data string) string {
 				return fmt.Sprintf(config, i+1, a[0], a[1], a[2], outside[i], strings.Join(voters, ","), data) + settings
-			}, a[0], a[1], n)
+			}, a[:listeners], n)
 		})
 	}
 	all.Wait()
@@ -131,15 +157,21 @@ func (c *Cluster) Stop() {
 		all.Go(b.stop)
 	}
 	all.Wait()
+	for _, b := range c.Brokers {
+		for _, l := range b.held {
+			l.Close()
+		}
+	}
 }
 
 // start starts a node and waits until it knows all n nodes of the cluster.
-func start(config func(data string) string, addr, internal string, n int) (*Broker, error) {
+func start(config func(data string) string, addrs []string, n int) (*Broker, error) {
 	dir, err := os.MkdirTemp("", "kgen-broker-")
 	if err != nil {
 		return nil, err
 	}
-	b := &Broker{Addr: addr, Internal: internal, Data: filepath.Join(dir, "data"), stop: func() { os.RemoveAll(dir) }}
+	b := &Broker{Addr: addrs[0], Internal: addrs[1], Data: filepath.Join(dir, "data"), addrs: addrs}
+	b.stop = func() { os.RemoveAll(dir) }
 	properties := filepath.Join(dir, "server.properties")
 	log := filepath.Join(dir, "log")
 	err = os.WriteFile(properties, []byte(config(b.Data)), 0o644)
@@ -152,7 +184,7 @@ func start(config func(data string) string, addr, internal string, n int) (*Brok
 	if err != nil {
 		text, _ := os.ReadFile(log)
 		b.stop()
-		return nil, fmt.Errorf("starting broker %s: %w\n%s", addr, err, text)
+		return nil, fmt.Errorf("starting broker %s: %w\n%s", b.Addr, err, text)
 	}
 	return b, nil
 }
