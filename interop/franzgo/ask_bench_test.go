@@ -46,6 +46,37 @@ func BenchmarkAsk(b *testing.B) {
 	compare(b, cluster, client, metadata)                              // any broker
 	compare(b, cluster, client, &kafka.HeartbeatRequest{GroupId: "g"}) // a coordinator
 	compare(b, cluster, client, offsets)                               // split by leader
+	b.Run("Heartbeat/goroutines=64/client=sockets", func(b *testing.B) { bareSockets(b, addr) })
+}
+
+// bareSockets measures the lower bound for a pool that does not pipeline: one write and one
+// read per request, with no encoding, decoding, routing or deadlines.
+func bareSockets(b *testing.B, addr string) {
+	const goroutines, poolSize = 64, 16
+	request, err := kafka.AppendRequest(nil, 1, "bench", &kafka.HeartbeatRequest{GroupId: "g"}, 4)
+	if err != nil {
+		b.Fatal(err)
+	}
+	pool := make(chan net.Conn, poolSize)
+	for range poolSize {
+		conn, err := net.Dial("tcp", addr)
+		if err != nil {
+			b.Fatal(err)
+		}
+		defer conn.Close()
+		pool <- conn
+	}
+	var responses [goroutines][16]byte // size, header and body
+	b.ResetTimer()
+	measure(b, goroutines, func(_ context.Context, i int) error {
+		conn := <-pool
+		defer func() { pool <- conn }()
+		if _, err := conn.Write(request); err != nil {
+			return err
+		}
+		_, err := io.ReadFull(conn, responses[i][:])
+		return err
+	})
 }
 
 func compare[R kwire.Message](b *testing.B, cluster *kapi.Cluster, client *kgo.Client, req kapi.Request[R]) {
