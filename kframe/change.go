@@ -34,16 +34,19 @@ func (s *Selection[T]) Filter(dst []byte, f Frame, keep func(*T) bool) (front, r
 	if err != nil {
 		return nil, nil, err
 	}
-	if len(p.steps) == 0 {
-		front, rest = dst, f.Content
-	} else if front, rest, err = s.filterOwn(p, dst, f, keep); err != nil {
-		return nil, nil, err
+	front, rest = dst, f.Content
+	if len(p.steps) > 0 {
+		front, rest, err = s.filterOwn(p, dst, f, keep)
+		if err != nil {
+			return nil, nil, err
+		}
 	}
 	if !p.hasParts {
 		return front, rest, nil
 	}
 	f.Content = slices.Concat(front[len(dst):], rest)
-	if f.Content, err = filterParts(s.partsIn(f.Message, f.Version), f, keep); err != nil {
+	f.Content, err = filterParts(s.partsIn(f.Message, f.Version), f, keep)
+	if err != nil {
 		return nil, nil, err
 	}
 	if dst == nil {

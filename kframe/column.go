@@ -59,7 +59,8 @@ func structColumns(columns []column, t reflect.Type, offset uintptr) ([]column, 
 		case tag == "-":
 			continue
 		case f.Anonymous && tag == "" && f.Type.Kind() == reflect.Struct && f.Type != nullStringType:
-			if columns, err = structColumns(columns, f.Type, offset+f.Offset); err != nil {
+			columns, err = structColumns(columns, f.Type, offset+f.Offset)
+			if err != nil {
 				return nil, err
 			}
 			continue

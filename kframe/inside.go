@@ -170,7 +170,8 @@ func filterParts[T any](parts []part[T], f Frame, keep func(*T) bool) ([]byte, e
 		for i := range values {
 			kept[i] = keep(&values[i])
 		}
-		if f.Content, err = p.change(f, values, kept); err != nil {
+		f.Content, err = p.change(f, values, kept)
+		if err != nil {
 			return nil, err
 		}
 	}

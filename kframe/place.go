@@ -201,7 +201,8 @@ func (s *source) setForm(isValue bool) (err error) {
 	if s.column.isIndex {
 		return nil
 	}
-	if s.form, err = formOf(s.column.goType, s.field.Kind); err != nil {
+	s.form, err = formOf(s.column.goType, s.field.Kind)
+	if err != nil {
 		return fmt.Errorf("%s has type %s, and %w", s.field.GoName, s.field.Kind, err)
 	}
 	s.recordsNull = isValue && s.form == text

@@ -84,7 +84,8 @@ func Fields[T any](m kwire.Message, path string) (*Selection[T], error) {
 		return nil, err
 	}
 	r := rule{message: facts, path: path, isValue: isValue[T]()}
-	if r.place, err = r.find(facts, columns); err != nil {
+	r.place, err = r.find(facts, columns)
+	if err != nil {
 		return nil, fmt.Errorf("%s: %w", facts.Info.Name, err)
 	}
 	return newSelection(columns, []rule{r}, []func(*T) bool{nil}), nil
@@ -172,7 +173,8 @@ func (s *Selection[T]) program(m kwire.Message, version int16) (*program, error)
 	p := (*s.programs.Load())[t]
 	if p == nil {
 		var err error
-		if p, err = s.compile(m, t); err != nil {
+		p, err = s.compile(m, t)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -188,7 +190,8 @@ func (s *Selection[T]) compile(m kwire.Message, t target) (*program, error) {
 	}
 	p := &program{target: t}
 	if len(s.parts) > 0 || slices.ContainsFunc(s.rules, func(r rule) bool { return r.isFor(facts.Info) }) {
-		if p, err = s.compileFor(facts, t); err != nil {
+		p, err = s.compileFor(facts, t)
+		if err != nil {
 			return nil, err
 		}
 		p.hasParts = len(s.partsIn(m, t.version)) > 0

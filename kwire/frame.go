@@ -24,7 +24,8 @@ func AppendFrame(dst []byte, header Message, headerVersion int16, body Message, 
 	if err != nil {
 		return dst, err
 	}
-	if b, err = body.Encode(b, version); err != nil {
+	b, err = body.Encode(b, version)
+	if err != nil {
 		return dst, err
 	}
 	size := len(b) - len(dst) - 4
@@ -83,7 +84,7 @@ func FrameBuffers(v *Vector, header Message, headerVersion int16, body Message, 
 		buffers = v.state.End(b)
 	}
 	if err != nil {
-		v.state.Fail(nil)
+		v.state.Reclaim(nil)
 		return nil, err
 	}
 	size := v.state.Len() - 4
@@ -165,7 +166,8 @@ func ReadFrame(r io.Reader, buf []byte, limit int) ([]byte, error) {
 func WriteFrame(w io.Writer, content ...[]byte) error {
 	size := 0
 	for _, part := range content {
-		if size += len(part); size < 0 || size > MaxLen {
+		size += len(part)
+		if size < 0 || size > MaxLen {
 			return badLength(-1, "more than %d bytes", MaxLen)
 		}
 	}

@@ -10,11 +10,11 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// claim returns a slice that starts with b and has the length n, without
+// fakeSlice returns a slice that starts with b and has the length n, without
 // allocating n bytes. Only the bytes of b may be accessed.
 //
 //go:nocheckptr
-func claim(t *testing.T, b []byte, n int64) []byte {
+func fakeSlice(t *testing.T, b []byte, n int64) []byte {
 	t.Helper()
 	if n > math.MaxInt {
 		t.Skip("slices cannot be that long on this platform")
@@ -31,7 +31,7 @@ type huge struct {
 }
 
 func (m huge) Encode(dst []byte, _ int16) ([]byte, error) {
-	return claim(m.t, append(dst, 0), int64(len(dst))+m.size), nil
+	return fakeSlice(m.t, append(dst, 0), int64(len(dst))+m.size), nil
 }
 
 // TestFrameLimit: header and body together must not have more than MaxLen
@@ -58,12 +58,12 @@ func TestFrameLimit(t *testing.T) {
 		// A number of four bytes and a length of four are before the
 		// content.
 		var v kwire.Vector
-		buffers, err := kwire.FrameBuffers(&v, header, 0, vectored{body, claim(t, nil, size-8)}, 1)
+		buffers, err := kwire.FrameBuffers(&v, header, 0, vectored{body, fakeSlice(t, nil, size-8)}, 1)
 		b = bytes.Join(buffers[:min(len(buffers), 1)], nil)
 		check("FrameBuffers", b[:min(len(b), 4)], err)
 
 		if !fits {
-			b, err = kwire.AppendFrame(nil, header, 0, vectored{body, claim(t, nil, size-8)}, 1)
+			b, err = kwire.AppendFrame(nil, header, 0, vectored{body, fakeSlice(t, nil, size-8)}, 1)
 			check("AppendFrame to nil", b, err)
 		}
 	}

@@ -48,10 +48,12 @@ func DecodeMetadataRecord(newRecord func(key int16) (Message, error), src []byte
 	if err != nil {
 		return nil, 0, err
 	}
-	if version, i, err = frameNumber(src, i, "Version", flags); err != nil {
+	version, i, err = frameNumber(src, i, "Version", flags)
+	if err != nil {
 		return nil, 0, err
 	}
-	if m, err = newRecord(key); err != nil {
+	m, err = newRecord(key)
+	if err != nil {
 		return nil, 0, err
 	}
 	return m, version, m.DecodeWith(src[i:], version, flags)
@@ -135,7 +137,8 @@ func DecodeRecordValue(newValue func(key int16) (Message, error), key int16, src
 	if len(src) < 2 {
 		return nil, 0, short(src, 0, 2)
 	}
-	if value, err = newValue(key); err != nil {
+	value, err = newValue(key)
+	if err != nil {
 		return nil, 0, err
 	}
 	version = int16(binary.BigEndian.Uint16(src))
@@ -166,5 +169,5 @@ func CheckKind(m Message, want Kind) error {
 
 func isNil(m Message) bool {
 	v := reflect.ValueOf(m)
-	return m == nil || v.Kind() == reflect.Pointer && v.IsNil()
+	return m == nil || (v.Kind() == reflect.Pointer && v.IsNil())
 }

@@ -162,7 +162,7 @@ func TestTagsAgainstMap(t *testing.T) {
 		case 3:
 			data, found := tags[i].Get(number)
 			v, has := want[i][number]
-			if found != has || found && data[0] != v {
+			if found != has || (found && data[0] != v) {
 				t.Fatalf("Get(%d) = %x, %v, want %x, %v", number, data, found, v, has)
 			}
 		default:

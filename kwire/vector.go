@@ -11,7 +11,7 @@ type Vector struct {
 }
 
 // Len returns the total length of the fields that were not copied.
-func (v *Vector) Len() int { return v.state.Fields() }
+func (v *Vector) Len() int { return v.state.ReferencedBytes() }
 
 // State is only for generated code.
 func (v *Vector) State() *vector.State { return &v.state }

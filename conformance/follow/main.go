@@ -79,7 +79,8 @@ func follow(version, work string, out io.Writer, lists func(version string) ([]s
 	}
 	var tables []string
 	if releases := jars.Releases(); jars.CompareVersions(version, releases[len(releases)-1]) > 0 {
-		if tables, err = lists(version); err != nil {
+		tables, err = lists(version)
+		if err != nil {
 			return err
 		}
 		tables = append(newLine(version), tables...)
@@ -119,7 +120,8 @@ func compareSet(set jars.Set, version, work string, out io.Writer) (section, err
 	if err != nil {
 		return s, err
 	}
-	if s.theirs, s.refused, err = load(jar); err != nil {
+	s.theirs, s.refused, err = load(jar)
+	if err != nil {
 		return s, err
 	}
 	s.findings = compare.Sets(ours, s.theirs)

@@ -63,7 +63,8 @@ func (c *checker) try(from, to *generated) (result, error) {
 	}
 	r.score(findings)
 	r.advice, _ = upgrade.Advise(findings)
-	if r.needed, err = c.needed(r, from, to); err != nil {
+	r.needed, err = c.needed(r, from, to)
+	if err != nil {
 		return result{}, err
 	}
 	return r, nil

@@ -139,10 +139,12 @@ func (c *checker) tryPart(work string, releases [2]string, part prune.Selection)
 		if err != nil {
 			return result{}, err
 		}
-		if set, err = prune.Set(set, part); err != nil {
+		set, err = prune.Set(set, part)
+		if err != nil {
 			return result{}, err
 		}
-		if pair[i], err = c.generate(set); err != nil {
+		pair[i], err = c.generate(set)
+		if err != nil {
 			return result{}, err
 		}
 	}

@@ -132,7 +132,8 @@ func (c *Client) Do(req, resp kwire.Message) error {
 		return err
 	}
 	c.next++
-	if c.request, err = kafka.AppendRequest(c.request[:0], c.next, c.clientID, req, version); err != nil {
+	c.request, err = kafka.AppendRequest(c.request[:0], c.next, c.clientID, req, version)
+	if err != nil {
 		return err
 	}
 	if err := c.conn.SetDeadline(time.Now().Add(timeout)); err != nil {

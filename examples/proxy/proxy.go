@@ -54,7 +54,8 @@ func (p *Proxy) Listen(broker string) (*net.TCPAddr, error) {
 			return nil, fmt.Errorf("no listener for broker %s: there are already %d", broker, maxBrokers)
 		}
 		var err error
-		if l, err = net.Listen("tcp", "127.0.0.1:0"); err != nil {
+		l, err = net.Listen("tcp", "127.0.0.1:0")
+		if err != nil {
 			return nil, err
 		}
 		if p.listeners == nil {
@@ -120,11 +121,13 @@ func (p *Proxy) log(f kframe.Frame) {
 	if p.Log == nil {
 		return
 	}
-	var m kwire.Message
-	var err error
 	if f.Message.Info().Kind == kwire.KindRequest {
-		_, m, err = kafka.DecodeRequest(f.Content)
-	} else if m, err = kafka.NewResponse(kafka.Key(f.Message.Info().APIKey)); err == nil {
+		_, m, err := kafka.DecodeRequest(f.Content)
+		p.Log(kreflect.Log(m), err)
+		return
+	}
+	m, err := kafka.NewResponse(kafka.Key(f.Message.Info().APIKey))
+	if err == nil {
 		_, err = kafka.DecodeResponse(f.Content, m, f.Version)
 	}
 	p.Log(kreflect.Log(m), err)

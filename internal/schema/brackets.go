@@ -104,7 +104,8 @@ func wantedIn(closing byte, last *Value, comma Pos) string {
 func (p *parser) member(object *Value) (*Member, *syntaxError) {
 	m := &Member{KeyPos: p.pos(), Comments: p.takeComments()}
 	var err *syntaxError
-	if m.Key, err = p.key(); err != nil {
+	m.Key, err = p.key()
+	if err != nil {
 		return nil, err
 	}
 	if err := p.skipSpace(); err != nil {
@@ -123,7 +124,8 @@ func (p *parser) member(object *Value) (*Member, *syntaxError) {
 		m.Value = &Value{Kind: Null, Pos: p.pos()}
 		return m, nil
 	}
-	if m.Value, err = p.value(); err != nil {
+	m.Value, err = p.value()
+	if err != nil {
 		return nil, err
 	}
 	text := p.text[start:p.offset]

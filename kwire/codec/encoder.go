@@ -76,7 +76,7 @@ func (e *Encoder) end(dst, b []byte, info *kwire.Info, version int16) ([]byte, e
 	var whole []byte
 	switch {
 	case err != nil:
-	case e.vector.Fields() > 0:
+	case e.vector.ReferencedBytes() > 0:
 		whole = e.vector.Join(b)
 	default:
 		whole = make([]byte, len(b))
@@ -88,7 +88,7 @@ func (e *Encoder) end(dst, b []byte, info *kwire.Info, version int16) ([]byte, e
 
 // release returns the vector and the temporary buffer b to the pool.
 func (e *Encoder) release(b []byte) {
-	e.vector.Fail(b)
+	e.vector.Reclaim(b)
 	if e.vector.Reset() {
 		vectors.Put(e.vector)
 	}
@@ -107,7 +107,7 @@ func (e *Encoder) BeginBuffers(v *kwire.Vector) []byte {
 // copied.
 func (e *Encoder) EndBuffers(b []byte, info *kwire.Info, version int16) ([][]byte, error) {
 	if err := e.failure(len(b)-e.vector.Kept()+e.fields(), info, version); err != nil {
-		e.vector.Fail(b)
+		e.vector.Reclaim(b)
 		return nil, err
 	}
 	return e.vector.End(b), nil
@@ -117,7 +117,7 @@ func (e *Encoder) fields() int {
 	if e.vector == nil {
 		return 0
 	}
-	return e.vector.Fields()
+	return e.vector.ReferencedBytes()
 }
 
 // failure returns the error, if any. A message with an encoded size of n bytes

@@ -61,7 +61,7 @@ func TestBuffers(t *testing.T) {
 		for _, dst := range [][]byte{nil, {}, []byte("before")} {
 			var e codec.Encoder
 			got, err := e.End(dst, encode(&e, e.Begin(dst)), orders, 4)
-			if err != nil || !bytes.Equal(got, append(bytes.Clone(dst), want...)) || dst == nil && cap(got) != len(got) {
+			if err != nil || !bytes.Equal(got, append(bytes.Clone(dst), want...)) || (dst == nil && cap(got) != len(got)) {
 				t.Errorf("%s after %q: got length %d and capacity %d, %v, want length %d", test.name, dst, len(got), cap(got), err, len(dst)+len(want))
 			}
 		}

@@ -132,7 +132,7 @@ func TestTrailingBytes(t *testing.T) {
 			t.Errorf("EndPrefix = %d, %v", next, err)
 		}
 		err := d.End(src, i, orders, 4)
-		if want == "" && err != nil || want != "" && (!errors.Is(err, kwire.ErrTrailingBytes) || err.Error() != want) {
+		if (want == "" && err != nil) || (want != "" && (!errors.Is(err, kwire.ErrTrailingBytes) || err.Error() != want)) {
 			t.Errorf("flags %d: got error %v, want %q", flags, err, want)
 		}
 		if err := d.End(src[:4], i, orders, 4); err != nil {

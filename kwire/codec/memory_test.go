@@ -66,7 +66,7 @@ func TestAliasStrings(t *testing.T) {
 				copying.Begin(input, 0)
 				plain = old
 				copying.String(input, 1, form, &plain, "Name")
-				if within(plain) || plain != text || old == text && unsafe.StringData(plain) != unsafe.StringData(old) {
+				if within(plain) || plain != text || (old == text && unsafe.StringData(plain) != unsafe.StringData(old)) {
 					t.Errorf("%d bytes, form %d, previous value %.5q: a copied string is wrong", n, form, old)
 				}
 			}

@@ -14,7 +14,7 @@ func EncodedSize(m interface {
 }, version int16) (int, error) {
 	v := vectors.Get().(*vector.State)
 	b, err := m.Encode(v.Header(), version)
-	v.Fail(b)
+	v.Reclaim(b)
 	if v.Reset() {
 		vectors.Put(v)
 	}

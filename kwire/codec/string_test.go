@@ -243,7 +243,7 @@ func TestPaddedStrings(t *testing.T) {
 		}
 		plain := "before"
 		next := d.String(input, 0, codec.Compact, &plain, "Name")
-		if want.Valid && (next != len(input) || plain != want.Value) || !want.Valid && !errors.Is(failure(&d, next), kwire.ErrNullNotAllowed) {
+		if (want.Valid && (next != len(input) || plain != want.Value)) || (!want.Valid && !errors.Is(failure(&d, next), kwire.ErrNullNotAllowed)) {
 			t.Errorf("%s: got %q up to byte %d", text, plain, next)
 		}
 	}

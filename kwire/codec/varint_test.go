@@ -68,7 +68,7 @@ func TestUvarintOddities(t *testing.T) {
 	for _, test := range tests {
 		check := func(drop bool, value uint32, want error) {
 			got, next, err := codec.Uvarint(hextest.Bytes(t, test.bytes), 0, drop)
-			if got != value || (err == nil) != (want == nil) || err != nil && err.Err != want {
+			if got != value || (err == nil) != (want == nil) || (err != nil && err.Err != want) {
 				t.Errorf("%s, dropExcess %v: got %d, %v, want %d, %v", test.name, drop, got, err, value, want)
 			}
 			if err != nil && (next != 0 || err.Offset != 0) {

@@ -82,7 +82,8 @@ func NewBuilder(dst []byte, o *BuilderOptions) (*Builder, error) {
 		return nil, errors.New("records: brokers do not accept a base offset or control records in Produce requests")
 	}
 	var err error
-	if b.compressor, err = newCompressor(b.options.Codec, b.options.Level); err != nil {
+	b.compressor, err = newCompressor(b.options.Codec, b.options.Level)
+	if err != nil {
 		return nil, err
 	}
 	b.batch = Batch{
@@ -231,7 +232,8 @@ func (b *Builder) encode() ([]byte, error) {
 		header.BaseTimestamp, header.MaxTimestamp = NoTimestamp, NoTimestamp
 	case b.options.Codec != None:
 		var err error
-		if dst, err = b.compressor.compress(dst, b.records); err != nil {
+		dst, err = b.compressor.compress(dst, b.records)
+		if err != nil {
 			return dst[:b.start], fmt.Errorf("records: compress batch: %w", err)
 		}
 		if len(dst)-b.start > b.options.MaxBytes { // data such as random bytes grows

@@ -29,7 +29,8 @@ func AppendMessages(dst []byte, magic int8, codec Codec, level int, recs []Recor
 	}
 	if codec == None {
 		for i := range recs {
-			if dst, err = w.append(dst, &recs[i], None); err != nil {
+			dst, err = w.append(dst, &recs[i], None)
+			if err != nil {
 				return dst, err
 			}
 		}
@@ -44,11 +45,13 @@ func AppendMessages(dst []byte, magic int8, codec Codec, level int, recs []Recor
 		if magic == 1 {
 			rec.Offset -= recs[0].Offset
 		}
-		if set, err = w.append(set, &rec, None); err != nil {
+		set, err = w.append(set, &rec, None)
+		if err != nil {
 			return dst, err
 		}
 	}
-	if wrapper.Value, err = w.compressor.compress(nil, set); err != nil {
+	wrapper.Value, err = w.compressor.compress(nil, set)
+	if err != nil {
 		return dst, err
 	}
 	return w.append(dst, &wrapper, codec)

@@ -107,7 +107,8 @@ func (r *recordReader) next(rec *Record) error {
 		if headers < 0 || int(headers) > (len(body)-pos)/2 {
 			return r.location.errorf(fieldPos, kwire.ErrBadLength, "header count is %d, but the headers have length %d", headers, len(body)-pos)
 		}
-		if rec.Headers, pos, err = r.headers(body, pos, int(headers)); err != nil {
+		rec.Headers, pos, err = r.headers(body, pos, int(headers))
+		if err != nil {
 			return err
 		}
 	}
@@ -164,7 +165,8 @@ func (r *recordReader) headers(body []byte, pos, n int) ([]Header, int, error) {
 				r.keys[i] = h.Key
 			}
 		}
-		if h.Value, pos, err = r.bytes(body, next, "header value"); err != nil {
+		h.Value, pos, err = r.bytes(body, next, "header value")
+		if err != nil {
 			return nil, 0, err
 		}
 	}

@@ -112,7 +112,8 @@ func (t *Templates) each(fsys fs.FS, sub string, do func(path, text string) erro
 		if err != nil {
 			return err
 		}
-		if text, err = charset.UTF8(text); err != nil {
+		text, err = charset.UTF8(text)
+		if err != nil {
 			return fmt.Errorf("%s: %w", p, err)
 		}
 		if err := do(p, string(text)); err != nil {
@@ -171,7 +172,8 @@ func render(tmpl namedTemplate, name string, data any) (output.File, error) {
 		if err != nil {
 			return output.File{}, fmt.Errorf("a template generated invalid Go: %w\n%s", err, gogen.Around(content, err))
 		}
-		if content, err = format.Source(content); err != nil {
+		content, err = format.Source(content)
+		if err != nil {
 			return output.File{}, err
 		}
 	}

@@ -44,7 +44,9 @@ func SplitWords(line string) ([]string, error) {
 func JoinWords(words []string) string {
 	quoted := make([]string, len(words))
 	for i, word := range words {
-		if quoted[i] = strconv.Quote(word); quoted[i] == `"`+word+`"` && word != "" && !strings.Contains(word, " ") {
+		quoted[i] = strconv.Quote(word)
+		hasEscapes := quoted[i] != `"`+word+`"`
+		if !hasEscapes && word != "" && !strings.Contains(word, " ") {
 			quoted[i] = word
 		}
 	}

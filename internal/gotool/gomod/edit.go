@@ -29,14 +29,17 @@ type Edit struct {
 // Edit records the state of m. Call it before adding code that imports kgen.
 func (m *Module) Edit(ctx context.Context) (e *Edit, err error) {
 	e = &Edit{module: m}
-	if e.modPath, err = m.modFilePath(ctx); err != nil {
+	e.modPath, err = m.modFilePath(ctx)
+	if err != nil {
 		return nil, err
 	}
-	if e.mod, err = readModFile(ctx, m.Dir); err != nil {
+	e.mod, err = readModFile(ctx, m.Dir)
+	if err != nil {
 		return nil, err
 	}
 	if m.Workspace != "" {
-		if e.work, err = readWorkFile(ctx, m.Workspace); err != nil {
+		e.work, err = readWorkFile(ctx, m.Workspace)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -141,7 +144,8 @@ func (e *Edit) requirementFlags(ctx context.Context) ([]string, error) {
 		return nil, err
 	}
 	if kgen == nil {
-		if kgen, err = e.module.runningRequirement(); err != nil {
+		kgen, err = e.module.runningRequirement()
+		if err != nil {
 			return nil, err
 		}
 		e.UsesRunningKgen = true

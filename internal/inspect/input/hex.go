@@ -90,7 +90,8 @@ func readMarked(text, mark string) ([]byte, error) {
 	}
 	if i := strings.IndexAny(text, "{["); i >= 0 && mark != `\x` {
 		var err error
-		if text, err = unwrap(text); err != nil {
+		text, err = unwrap(text)
+		if err != nil {
 			return nil, err
 		}
 		text = replaceCharLiterals(text, "0x%02x")

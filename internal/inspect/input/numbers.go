@@ -46,7 +46,8 @@ func readNumbers(text string) ([]byte, error) {
 	inner := text
 	if strings.ContainsAny(text, "[]{}") {
 		var err error
-		if inner, err = unwrap(text); err != nil {
+		inner, err = unwrap(text)
+		if err != nil {
 			return nil, err
 		}
 	}

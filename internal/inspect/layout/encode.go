@@ -26,10 +26,12 @@ func (c *Catalog) Encode(m *model.Message, version int16, parts Parts, header, b
 	if parts == WholeFrame {
 		dst = make([]byte, 4)
 	}
-	if dst, err = value.Append(dst, h, header, m.HeaderVersion(version)); err != nil {
+	dst, err = value.Append(dst, h, header, m.HeaderVersion(version))
+	if err != nil {
 		return nil, err
 	}
-	if dst, err = value.Append(dst, m, body, version); err != nil {
+	dst, err = value.Append(dst, m, body, version)
+	if err != nil {
 		return nil, err
 	}
 	if parts == WholeFrame {

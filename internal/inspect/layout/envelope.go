@@ -94,7 +94,8 @@ func (c *Catalog) Open(text []byte) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		if header, err = value.FromPart(h, e.Header, m.HeaderVersion(*e.Version)); err != nil {
+		header, err = value.FromPart(h, e.Header, m.HeaderVersion(*e.Version))
+		if err != nil {
 			return nil, err
 		}
 	}

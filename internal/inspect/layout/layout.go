@@ -42,7 +42,8 @@ func (c *Catalog) Decode(src []byte, m *model.Message, version int16, parts Part
 	d := &Decoded{Tree: Tree{Bytes: src}, Message: m, Version: version, Parts: parts}
 	if parts != BodyOnly {
 		var err error
-		if d.HeaderMessage, err = c.Header(m, version); err != nil {
+		d.HeaderMessage, err = c.Header(m, version)
+		if err != nil {
 			return nil, err
 		}
 		d.HeaderVersion = m.HeaderVersion(version)

@@ -25,7 +25,8 @@ func LoadWithHistory(fsys fs.FS, names ...string) (*Catalog, error) {
 func load(fsys fs.FS, names []string, withHistory bool) (*Catalog, error) {
 	if len(names) == 0 {
 		var err error
-		if names, err = SetNames(fsys); err != nil {
+		names, err = SetNames(fsys)
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -9,7 +9,8 @@ func ReadBatch(src []byte) (b records.Batch, rest []byte, checksum, err error) {
 	if checksum == nil {
 		return b, rest, nil, nil
 	}
-	if b, rest, err = records.ReadBatch(src, &records.Options{SkipChecksum: true}); err != nil {
+	b, rest, err = records.ReadBatch(src, &records.Options{SkipChecksum: true})
+	if err != nil {
 		return b, rest, nil, err
 	}
 	return b, rest, checksum, nil

@@ -149,7 +149,8 @@ func (s *stream) head(n int) (head []byte, size int64) {
 	size += 4
 	// Do not read past the frame: a SASL token may be shorter than n, and its
 	// sender is waiting for a response.
-	if head, err = s.r.Peek(int(min(int64(n), size))); err != nil {
+	head, err = s.r.Peek(int(min(int64(n), size)))
+	if err != nil {
 		return nil, size
 	}
 	return head, size

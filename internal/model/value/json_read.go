@@ -110,7 +110,8 @@ func (r *jsonReader) structureAfter(first json.Token, t *model.Struct) (*Struct,
 		key := token.(string) // the decoder checks this
 		if key == UnknownTagsKey && !seenTags {
 			seenTags = true
-			if s.Unknown, err = r.tags(); err != nil {
+			s.Unknown, err = r.tags()
+			if err != nil {
 				return nil, inField(key, err)
 			}
 			continue
@@ -124,7 +125,8 @@ func (r *jsonReader) structureAfter(first json.Token, t *model.Struct) (*Struct,
 		}
 		seen[i] = true
 		f := t.Fields[i]
-		if s.Fields[i], err = r.value(f.Type, !f.Nullable.Empty()); err != nil {
+		s.Fields[i], err = r.value(f.Type, !f.Nullable.Empty())
+		if err != nil {
 			return nil, inField(f.Name, err)
 		}
 	}

@@ -224,7 +224,8 @@ func (tool Tool) broken(items []string) (map[string]string, error) {
 		command, assertion, _ := strings.Cut(item, ": ")
 		if command != last {
 			var err error
-			if r, err = tool.run(command); err != nil {
+			r, err = tool.run(command)
+			if err != nil {
 				return nil, err
 			}
 			last, keys = command, jsonAssertions(r.stdout)

@@ -42,7 +42,8 @@ func Record(name string) error {
 		return err
 	}
 	files := map[string][]byte{}
-	if files[moduleFile], files[commandsFile], err = recordModule(t.root, next); err != nil {
+	files[moduleFile], files[commandsFile], err = recordModule(t.root, next)
+	if err != nil {
 		return err
 	}
 	var errs [4]error

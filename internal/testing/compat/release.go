@@ -92,7 +92,8 @@ func (r Release) CheckStored() ([]Problem, error) {
 	for _, m := range messages {
 		add(fmt.Sprintf("JSON of %s v%d", m.Message, m.Version), m.problem())
 	}
-	if lines, err = r.lines(linksFile); err != nil {
+	lines, err = r.lines(linksFile)
+	if err != nil {
 		return nil, err
 	}
 	links, err := parseLines[storedLink](lines)

@@ -36,7 +36,8 @@ func newSources(root string) (*sources, error) {
 	if err != nil {
 		return nil, fmt.Errorf("locating GOROOT: %w", err)
 	}
-	if command, err = filepath.EvalSymlinks(command); err != nil {
+	command, err = filepath.EvalSymlinks(command)
+	if err != nil {
 		return nil, err
 	}
 	s := &sources{
@@ -108,7 +109,8 @@ func (s *sources) parse(dir string, tests bool) ([]*ast.File, error) {
 	}
 	files := make([]*ast.File, len(names))
 	for i, name := range names {
-		if files[i], err = parser.ParseFile(s.files, filepath.Join(dir, name), nil, parser.SkipObjectResolution); err != nil {
+		files[i], err = parser.ParseFile(s.files, filepath.Join(dir, name), nil, parser.SkipObjectResolution)
+		if err != nil {
 			return nil, err
 		}
 	}

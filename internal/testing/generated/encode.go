@@ -27,7 +27,8 @@ func CheckEncode(m kwire.Message, version int16, want []byte) (wrong []string) {
 	if n, err := m.EncodedSize(version); err != nil || n != len(want) {
 		problem("EncodedSize returns %d, %v, want %d", n, err, len(want))
 	}
-	if b, err = m.Encode([]byte("before"), version); err != nil || string(b) != "before"+string(want) {
+	b, err = m.Encode([]byte("before"), version)
+	if err != nil || string(b) != "before"+string(want) {
 		problem("appending to a buffer returns %x, %v", b, err)
 	}
 	if e, hasBytes := m.(BufferEncoder); hasBytes {

@@ -60,7 +60,8 @@ func buildSuites(dir, overlay string, packages []*pkg, tested []string) ([]*suit
 		if err != nil {
 			return nil, fmt.Errorf("go test -c %s: %v\n%s", s.path, err, out)
 		}
-		if s.sum, err = sum(s); err != nil {
+		s.sum, err = sum(s)
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -49,7 +49,8 @@ func (c *checker) layout(r *rand.Rand) {
 		for version := c.m.Valid.Low; version <= c.m.Valid.High; version++ {
 			s := &sample{version: version, value: random.Message(r, c.m, version)}
 			var err error
-			if s.body, err = value.Append(nil, c.m, s.value, version); err != nil {
+			s.body, err = value.Append(nil, c.m, s.value, version)
+			if err != nil {
 				c.problem(s, "package layout cannot encode the value: %v", err)
 				continue
 			}

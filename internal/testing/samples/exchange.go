@@ -92,7 +92,8 @@ func (c *checker) read(r *Reading) error {
 		return err
 	}
 	s := &sample{version: r.Version, body: body}
-	if s.value, err = value.FromPartialJSON(c.m, r.Value); err != nil {
+	s.value, err = value.FromPartialJSON(c.m, r.Value)
+	if err != nil {
 		return err
 	}
 	c.check(s)

@@ -51,8 +51,8 @@ func (s *State) flush(b []byte) {
 // Kept returns the size of the header that was passed to Keep.
 func (s *State) Kept() int { return s.kept }
 
-// Fields returns the number of bytes that are referenced instead of copied.
-func (s *State) Fields() int { return s.fields }
+// ReferencedBytes returns the number of bytes that are referenced instead of copied.
+func (s *State) ReferencedBytes() int { return s.fields }
 
 // Len returns the size of the message that End has returned, including its
 // header.
@@ -66,9 +66,9 @@ func (s *State) End(b []byte) [][]byte {
 	return s.buffers
 }
 
-// Fail reclaims b as scratch space when its message is no longer needed, whether
+// Reclaim keeps b as scratch space when its message is no longer needed, whether
 // or not encoding succeeded. b may be nil.
-func (s *State) Fail(b []byte) {
+func (s *State) Reclaim(b []byte) {
 	s.kept = 0
 	if b != nil {
 		s.scratch = b

@@ -90,13 +90,15 @@ func (opts *initOptions) Run(std base.Stdio) error {
 		pkg.command = "go run ./" + standalone.Dir
 		inDirective = "go run " + launcherFrom(module, path)
 	}
-	if pkg.doc, err = opts.docSource(inDirective); err != nil {
+	pkg.doc, err = opts.docSource(inDirective)
+	if err != nil {
 		return err
 	}
 	if err := pkg.checkDir(); err != nil {
 		return err
 	}
-	if pkg.files, err = generateFiles(&opts.generateOptions, std); err != nil {
+	pkg.files, err = generateFiles(&opts.generateOptions, std)
+	if err != nil {
 		return err
 	}
 	ctx, stop := interruptContext()

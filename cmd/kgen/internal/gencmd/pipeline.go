@@ -87,7 +87,8 @@ func (opts *generateOptions) config(goPackage string) (cfg codegen.Config, err e
 		cfg.Templates = *templates
 	}
 	if opts.license != "" {
-		if cfg.License, err = readLicense(opts.license); err != nil {
+		cfg.License, err = readLicense(opts.license)
+		if err != nil {
 			return cfg, err
 		}
 	}
@@ -121,7 +122,8 @@ func readLicense(path string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if text, err = charset.UTF8(text); err != nil {
+	text, err = charset.UTF8(text)
+	if err != nil {
 		return "", fmt.Errorf("%s: %w", path, err)
 	}
 	if !utf8.Valid(text) || len(bytes.TrimSpace(text)) == 0 {

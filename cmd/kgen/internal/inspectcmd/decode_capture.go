@@ -57,7 +57,8 @@ func (p *capturePrinter) Call(c *capture.Call) error {
 	var request *layout.Decoded
 	if c.Message != nil && c.Request != nil {
 		var err error
-		if request, err = p.decode(c.Request, c.Message, c.Version); err != nil {
+		request, err = p.decode(c.Request, c.Message, c.Version)
+		if err != nil {
 			return err
 		}
 	}

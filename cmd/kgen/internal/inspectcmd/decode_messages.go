@@ -23,7 +23,8 @@ func printMessages(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio,
 	}
 	hints := inspect.Hints{Version: opts.version.Version, HasVersion: opts.version.Given, Parts: opts.parts()}
 	if opts.message != "" {
-		if hints.Message, err = findMessage(catalog, opts.message); err != nil {
+		hints.Message, err = findMessage(catalog, opts.message)
+		if err != nil {
 			return err
 		}
 	}

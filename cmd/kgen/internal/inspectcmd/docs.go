@@ -65,7 +65,8 @@ func (opts *docsOptions) Run(std base.Stdio) error {
 	}
 	var program *site.Program
 	if opts.decoder {
-		if program, err = buildDecoder(std); err != nil {
+		program, err = buildDecoder(std)
+		if err != nil {
 			return err
 		}
 	}

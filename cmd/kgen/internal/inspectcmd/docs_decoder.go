@@ -34,7 +34,8 @@ func buildDecoder(std base.Stdio) (*site.Program, error) {
 		return nil, fmt.Errorf("cannot build the decoder: %w\n%s", err, bytes.TrimSpace(out))
 	}
 	program := &site.Program{}
-	if program.WASM, err = os.ReadFile(file); err != nil {
+	program.WASM, err = os.ReadFile(file)
+	if err != nil {
 		return nil, err
 	}
 	root, err := exec.Command("go", "env", "GOROOT").Output()

@@ -116,7 +116,8 @@ func (opts *layoutOptions) page(catalog *layout.Catalog, std base.Stdio) (*layou
 		if err != nil {
 			return nil, err
 		}
-		if body, err = value.FromJSON(messages[0], text, version); err != nil {
+		body, err = value.FromJSON(messages[0], text, version)
+		if err != nil {
 			return nil, err
 		}
 	}

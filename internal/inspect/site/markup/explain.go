@@ -165,7 +165,8 @@ func ParseLink(fragment string) (*Question, error) {
 	}
 	q := &Question{Message: values.Get("m"), Version: -1, Data: fmt.Appendf(nil, "%x", data)}
 	if v := values.Get("v"); v != "" {
-		if q.Version, err = strconv.Atoi(v); err != nil {
+		q.Version, err = strconv.Atoi(v)
+		if err != nil {
 			return nil, fmt.Errorf("the link is corrupt: %w", err)
 		}
 	}
