@@ -29,13 +29,13 @@ func sets(t *testing.T) []string {
 
 func load(t *testing.T, set string) *model.Set {
 	t.Helper()
-	files, findings, err := schema.Load([]string{schema.EmbeddedPrefix + set}, schemas.FS())
-	if err != nil || schema.HasErrors(findings) {
-		t.Fatal(err, findings)
+	files, diagnostics, err := schema.Load([]string{schema.EmbeddedPrefix + set}, schemas.FS())
+	if err != nil || schema.HasErrors(diagnostics) {
+		t.Fatal(err, diagnostics)
 	}
-	s, findings := model.Build(files, model.Options{})
-	if schema.HasErrors(findings) {
-		t.Fatal(findings)
+	s, diagnostics := model.Build(files, model.Options{})
+	if schema.HasErrors(diagnostics) {
+		t.Fatal(diagnostics)
 	}
 	return s
 }

@@ -32,7 +32,7 @@ func TestScript(t *testing.T) {
 		Dir: filepath.Join("testdata", "script"),
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits":      exits,
-			"cmpplaces":  cmpPlaces,
+			"cmppos":     cmpPositions,
 			"crlf":       crlf,
 			"snapshot":   snapshot,
 			"untouched":  untouched,
@@ -71,16 +71,16 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 	}
 }
 
-// goPlace matches lines and columns of generated Go, in text and in JSON.
-var goPlace = regexp.MustCompile(`(\.go:)\d+(:)\d+|(\.go","line":)\d+(,"col":)\d+`)
+// goPosition matches lines and columns of generated Go, in text and in JSON.
+var goPosition = regexp.MustCompile(`(\.go:)\d+(:)\d+|(\.go","line":)\d+(,"col":)\d+`)
 
-// cmpPlaces is like cmp, but replaces the lines and columns of generated Go with L and C,
+// cmpPositions is like cmp, but replaces the lines and columns of generated Go with L and C,
 // because they change with the templates.
-func cmpPlaces(ts *testscript.TestScript, neg bool, args []string) {
+func cmpPositions(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) != 2 {
-		ts.Fatalf("usage: cmpplaces stdout file")
+		ts.Fatalf("usage: cmppos stdout file")
 	}
-	got := goPlace.ReplaceAllString(ts.ReadFile(args[0]), "${1}${3}L${2}${4}C")
+	got := goPosition.ReplaceAllString(ts.ReadFile(args[0]), "${1}${3}L${2}${4}C")
 	if d := cmp.Diff(ts.ReadFile(args[1]), got); d != "" {
 		ts.Fatalf("%s (-want +got):\n%s", args[1], d)
 	}

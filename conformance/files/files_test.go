@@ -70,12 +70,12 @@ func TestDataDirectories(t *testing.T) {
 	if len(kinds) < 13 {
 		t.Errorf("found %d kinds of files, want 13", len(kinds))
 	}
-	cutOff(t, kgen, filepath.Join(c.Brokers[2].Data, "__cluster_metadata-0", "00000000000000000000.log"))
+	checkTruncated(t, kgen, filepath.Join(c.Brokers[2].Data, "__cluster_metadata-0", "00000000000000000000.log"))
 }
 
-// cutOff cuts the last batch of a segment, as a crash of the machine may do. The
+// checkTruncated truncates the last batch of a segment, as a crash of the machine may do. The
 // batch must be named with its offset, with exit code 1.
-func cutOff(t *testing.T, kgen, segment string) {
+func checkTruncated(t *testing.T, kgen, segment string) {
 	t.Helper()
 	data, err := os.ReadFile(segment)
 	if err != nil {

@@ -98,10 +98,10 @@ func follow(version, work string, out io.Writer, lists func(version string) ([]s
 
 // A section is the part of the list about one set.
 type section struct {
-	set      jars.Set
-	theirs   *model.Set // nil if the release does not publish the set
-	findings []compare.Finding
-	refused  []string // errors that kgen reports unless -accept is set
+	set     jars.Set
+	theirs  *model.Set // nil if the release does not publish the set
+	diffs   []compare.Difference
+	refused []string // errors that kgen reports unless -accept is set
 }
 
 // compareSet compares one set with a release, and prints the sizes of both and
@@ -124,12 +124,12 @@ func compareSet(set jars.Set, version, work string, out io.Writer) (section, err
 	if err != nil {
 		return s, err
 	}
-	s.findings = compare.Sets(ours, s.theirs)
+	s.diffs = compare.Sets(ours, s.theirs)
 	was, is := compare.SizeOf(ours), compare.SizeOf(s.theirs)
 	fmt.Fprintf(out, "%s: messages %d -> %d, versions %d -> %d, fields %d -> %d, differences %d\n", set.Name,
-		was.Messages, is.Messages, was.Versions, is.Versions, was.Fields, is.Fields, len(s.findings))
-	for _, f := range s.findings {
-		fmt.Fprintf(out, "  %s: %s [%s]\n", f.Subject(), f.Text(), f.Kind)
+		was.Messages, is.Messages, was.Versions, is.Versions, was.Fields, is.Fields, len(s.diffs))
+	for _, d := range s.diffs {
+		fmt.Fprintf(out, "  %s: %s [%s]\n", d.Subject(), d.Text(), d.Kind)
 	}
 	return s, nil
 }
@@ -138,23 +138,23 @@ func compareSet(set jars.Set, version, work string, out io.Writer) (section, err
 // yet, so load accepts them and returns the errors that kgen reports without
 // -accept.
 func load(source string) (set *model.Set, refused []string, err error) {
-	files, findings, err := schema.Load([]string{source}, schemas.FS())
+	files, diagnostics, err := schema.Load([]string{source}, schemas.FS())
 	if err != nil {
 		return nil, nil, err
 	}
-	if !schema.HasErrors(findings) {
-		set, findings = model.Build(files, model.Options{Accept: model.Accept{Level: model.AcceptAll}})
+	if !schema.HasErrors(diagnostics) {
+		set, diagnostics = model.Build(files, model.Options{Accept: model.Accept{Level: model.AcceptAll}})
 	}
 	if set == nil {
-		for _, f := range findings {
-			fmt.Fprintln(os.Stderr, f)
+		for _, d := range diagnostics {
+			fmt.Fprintln(os.Stderr, d)
 		}
 		return nil, nil, fmt.Errorf("%s: invalid schemas; see the errors above", source)
 	}
-	_, findings = model.Build(files, model.Options{})
-	for _, f := range findings {
-		if !f.Warning {
-			refused = append(refused, fmt.Sprintf("`%s`: %s [%s]", path.Base(f.Path), f.Message, f.Rule))
+	_, diagnostics = model.Build(files, model.Options{})
+	for _, d := range diagnostics {
+		if !d.Warning {
+			refused = append(refused, fmt.Sprintf("`%s`: %s [%s]", path.Base(d.Path), d.Message, d.Rule))
 		}
 	}
 	return set, refused, nil

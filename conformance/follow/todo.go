@@ -17,7 +17,7 @@ func todo(version string, sections []section, tables []string) []byte {
 		"Copy the facts from Kafka's schemas, but write all descriptions in your own words.\n", version)
 	done := len(tables) == 0
 	for _, s := range sections {
-		if len(s.findings)+len(s.refused) == 0 {
+		if len(s.diffs)+len(s.refused) == 0 {
 			continue
 		}
 		done = false
@@ -35,18 +35,18 @@ func todo(version string, sections []section, tables []string) []byte {
 	return b.Bytes()
 }
 
-// list writes the findings of the given kinds under a heading, if there are any.
-func (s section) list(b *bytes.Buffer, heading string, is func(compare.Kind) bool, write func(f compare.Finding)) {
+// list writes the differences of the given kinds under a heading, if there are any.
+func (s section) list(b *bytes.Buffer, heading string, is func(compare.Kind) bool, write func(d compare.Difference)) {
 	first := true
-	for _, f := range s.findings {
-		if !is(f.Kind) {
+	for _, d := range s.diffs {
+		if !is(d.Kind) {
 			continue
 		}
 		if first {
 			fmt.Fprintf(b, "\n### %s\n\n", heading)
 			first = false
 		}
-		write(f)
+		write(d)
 	}
 }
 
@@ -65,15 +65,15 @@ func only(kinds ...compare.Kind) func(compare.Kind) bool {
 }
 
 func (s section) newMessages(b *bytes.Buffer) {
-	s.list(b, "New messages", only(compare.MessageAdded), func(f compare.Finding) {
-		fmt.Fprintf(b, "- [ ] `%s.json`: %s; describe its purpose and what each version changes\n", f.Message, f.New.Value)
-		s.abouts(b, f.Message, "")
+	s.list(b, "New messages", only(compare.MessageAdded), func(d compare.Difference) {
+		fmt.Fprintf(b, "- [ ] `%s.json`: %s; describe its purpose and what each version changes\n", d.Message, d.New.Value)
+		s.abouts(b, d.Message, "")
 	})
 }
 
 func (s section) newFields(b *bytes.Buffer) {
-	s.list(b, "New fields, which need an `about`", only(compare.FieldAdded), func(f compare.Finding) {
-		s.abouts(b, f.Message, f.Field)
+	s.list(b, "New fields, which need an `about`", only(compare.FieldAdded), func(d compare.Difference) {
+		s.abouts(b, d.Message, d.Field)
 	})
 }
 
@@ -117,17 +117,17 @@ func (s section) changed(b *bytes.Buffer) {
 	isChange := func(k compare.Kind) bool {
 		return !only(compare.MessageAdded, compare.FieldAdded, compare.MessageRemoved, compare.FieldRemoved)(k)
 	}
-	s.list(b, "Changed facts", isChange, func(f compare.Finding) {
+	s.list(b, "Changed facts", isChange, func(d compare.Difference) {
 		hint := ""
-		if f.Kind == compare.ValidVersions {
+		if d.Kind == compare.ValidVersions {
 			hint = "; describe in the comment what the new versions change"
 		}
-		fmt.Fprintf(b, "- [ ] `%s`: %s%s\n", f.Subject(), f.Text(), hint)
+		fmt.Fprintf(b, "- [ ] `%s`: %s%s\n", d.Subject(), d.Text(), hint)
 	})
 }
 
 func (s section) removed(b *bytes.Buffer) {
-	s.list(b, "Removed", only(compare.MessageRemoved, compare.FieldRemoved), func(f compare.Finding) {
-		fmt.Fprintf(b, "- [ ] `%s`: %s\n", f.Subject(), f.Text())
+	s.list(b, "Removed", only(compare.MessageRemoved, compare.FieldRemoved), func(d compare.Difference) {
+		fmt.Fprintf(b, "- [ ] `%s`: %s\n", d.Subject(), d.Text())
 	})
 }

@@ -261,12 +261,12 @@ func checkListeners(t *testing.T, list map[string]string) {
 		word := head + upperFirst(tail)
 		text := fmt.Sprintf(`{"type": "request", "apiKey": 900, "listeners": [%q], "name": "AskRequest", "validVersions": "0", "flexibleVersions": "none", "fields": []}`,
 			word)
-		file, findings := schema.Parse("AskRequest.json", "AskRequest.json", []byte(text))
+		file, diagnostics := schema.Parse("AskRequest.json", "AskRequest.json", []byte(text))
 		_, more := model.Build([]*schema.File{file}, model.Options{})
-		for _, f := range append(findings, more...) {
-			if f.Rule == "unknown-listener" {
+		for _, d := range append(diagnostics, more...) {
+			if d.Rule == "unknown-listener" {
 				t.Errorf("Kafka has listener %s: add it to listenerWords in internal/model/rules_file.go (%s)",
-					word, f.Message)
+					word, d.Message)
 			}
 		}
 	}

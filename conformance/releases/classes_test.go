@@ -90,9 +90,9 @@ func messageVersions(t *testing.T, jar string) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	set, findings := model.Build(files, model.Options{})
+	set, diagnostics := model.Build(files, model.Options{})
 	if set == nil {
-		t.Fatal(findings)
+		t.Fatal(diagnostics)
 	}
 	var list []string
 	for _, m := range set.Messages {

@@ -75,7 +75,7 @@ func TestTable(t *testing.T) {
 	for i, jar := range paths {
 		code := filepath.Join(dir, "v"+releases[i])
 		_, warnings := kgen.run(0, "-schemas", jar, "-package", "kafka", "-out", code)
-		findings, _ := kgen.run(0, "lint", jar)
+		diagnostics, _ := kgen.run(0, "lint", jar)
 		site := filepath.Join(dir, "site")
 		kgen.run(0, "docs", "-schemas", jar, "-out", site)
 		if tree, _ := kgen.run(0, "layout", "-schemas", jar, "Metadata"); !bytes.Contains(tree, []byte("MetadataRequest")) {
@@ -86,7 +86,7 @@ func TestTable(t *testing.T) {
 			next = kgen.compare(jar, paths[i+1])
 		}
 		fmt.Fprintf(&table, "%9s  %4d  %4d  %4d  %4d  %s\n", releases[i], count(t, code, "*.go"), bytes.Count(warnings, []byte(": warning: ")),
-			bytes.Count(findings, []byte(": warning: ")), count(t, site, "*.html"), next)
+			bytes.Count(diagnostics, []byte(": warning: ")), count(t, site, "*.html"), next)
 		if err := os.RemoveAll(site); err != nil {
 			t.Fatal(err)
 		}
@@ -126,7 +126,7 @@ type command struct {
 func (c command) compare(jar, next string) string {
 	c.t.Helper()
 	lines, _ := c.run(0, "compare", "-breaking", "none", "-format", "json", jar, next)
-	var findings []compare.Finding
+	var diffs []compare.Difference
 	for decoder := json.NewDecoder(bytes.NewReader(lines)); decoder.More(); {
 		var f struct {
 			API   string
@@ -135,11 +135,11 @@ func (c command) compare(jar, next string) string {
 		if err := decoder.Decode(&f); err != nil {
 			c.t.Fatal(err)
 		}
-		findings = append(findings, compare.Finding{API: f.API, Class: f.Class})
+		diffs = append(diffs, compare.Difference{API: f.API, Class: f.Class})
 	}
 	apis := map[compare.Class]int{}
 	code := 0
-	for _, v := range compare.Verdicts(findings) {
+	for _, v := range compare.Verdicts(diffs) {
 		apis[v.Class]++
 		if v.Class.AtLeast(compare.Source) {
 			code = 1

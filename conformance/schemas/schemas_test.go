@@ -27,16 +27,16 @@ func kafkaJar(t *testing.T, set jars.Set) string {
 
 func load(t *testing.T, source string) *model.Set {
 	t.Helper()
-	files, findings, err := schema.Load([]string{source}, schemas.FS())
-	if err == nil && schema.HasErrors(findings) {
+	files, diagnostics, err := schema.Load([]string{source}, schemas.FS())
+	if err == nil && schema.HasErrors(diagnostics) {
 		err = errors.New("invalid schemas")
 	}
 	if err != nil {
-		t.Fatal(err, findings)
+		t.Fatal(err, diagnostics)
 	}
-	set, findings := model.Build(files, model.Options{})
-	if schema.HasErrors(findings) {
-		t.Fatal(findings)
+	set, diagnostics := model.Build(files, model.Options{})
+	if schema.HasErrors(diagnostics) {
+		t.Fatal(diagnostics)
 	}
 	return set
 }

@@ -19,14 +19,14 @@ type result struct {
 	errors         []string // names that no longer compile
 	missedErrors   []string // those that the report does not mention
 	differences             // what changes without a compile error
-	missedBytes    []string // changed bytes without a finding
-	missedMeaning  []string // fields that are treated differently, without a finding
-	findings       int      // of the classes wire, drops and source
+	missedBytes    []string // changed bytes that the report omits
+	missedMeaning  []string // changes in a field's meaning that the report omits
+	diffs          int      // of the classes wire, drops and source
 	falseAlarms    []string // those without a change
 	advice, needed upgrade.Level
 }
 
-// missed and wrong findings fail a test.
+// missed and wrong differences fail a test.
 func (r result) problems() []string {
 	problems := slices.Concat(r.missedErrors, r.missedBytes, r.missedMeaning, r.falseAlarms)
 	if r.advice != r.needed {
@@ -45,9 +45,9 @@ func (c *checker) try(from, to *generated) (result, error) {
 	if err != nil {
 		return result{}, err
 	}
-	findings := upgrade.Compare(from.read, to.read)
+	diffs := upgrade.Compare(from.read, to.read)
 	var text strings.Builder
-	if err := report.New("", from.read, to.read, findings).Write(&text, report.Text); err != nil {
+	if err := report.New("", from.read, to.read, diffs).Write(&text, report.Text); err != nil {
 		return result{}, err
 	}
 	r := result{errors: errors, differences: differencesOf(from.set, to.set)}
@@ -61,8 +61,8 @@ func (c *checker) try(from, to *generated) (result, error) {
 			r.missedErrors = append(r.missedErrors, name)
 		}
 	}
-	r.score(findings)
-	r.advice, _ = upgrade.Advise(findings)
+	r.score(diffs)
+	r.advice, _ = upgrade.Advise(diffs)
 	r.needed, err = c.needed(r, from, to)
 	if err != nil {
 		return result{}, err
@@ -106,95 +106,96 @@ func isForetold(name, text string, set *model.Set) bool {
 	})
 }
 
-// score compares findings with the changes.
-func (r *result) score(findings []compare.Finding) {
+// score compares the reported differences with the actual changes.
+func (r *result) score(diffs []compare.Difference) {
 	for _, version := range r.bytes {
 		message, number, _ := strings.Cut(version, " ")
-		if !slices.ContainsFunc(findings, func(f compare.Finding) bool {
-			return f.Message == message && !f.Versions.Empty() && slices.Contains(numbers(f), number)
+		if !slices.ContainsFunc(diffs, func(d compare.Difference) bool {
+			return d.Message == message && !d.Versions.Empty() && slices.Contains(numbers(d), number)
 		}) {
 			r.missedBytes = append(r.missedBytes, version)
 		}
 	}
 	for _, name := range r.meaning {
-		if !slices.ContainsFunc(findings, func(f compare.Finding) bool { return f.Class.AtLeast(compare.Source) && nameOf(f) == name }) {
+		breaksName := func(d compare.Difference) bool { return d.Class.AtLeast(compare.Source) && nameOf(d) == name }
+		if !slices.ContainsFunc(diffs, breaksName) {
 			r.missedMeaning = append(r.missedMeaning, name)
 		}
 	}
 	var renamed []string // the new names of fields
-	for _, f := range findings {
-		if f.Kind == compare.Name && f.Field != "" {
-			renamed = append(renamed, nameOf(f))
+	for _, d := range diffs {
+		if d.Kind == compare.Name && d.Field != "" {
+			renamed = append(renamed, nameOf(d))
 		}
 	}
-	for _, f := range findings {
-		if !f.Class.AtLeast(compare.Source) {
+	for _, d := range diffs {
+		if !d.Class.AtLeast(compare.Source) {
 			continue
 		}
-		r.findings++
-		if !r.isTrue(f, renamed) {
-			r.falseAlarms = append(r.falseAlarms, f.String())
+		r.diffs++
+		if !r.isTrue(d, renamed) {
+			r.falseAlarms = append(r.falseAlarms, d.String())
 		}
 	}
 }
 
-// numbers returns the versions whose bytes a finding is about.
-func numbers(f compare.Finding) []string {
+// numbers returns the versions whose bytes a difference is about.
+func numbers(d compare.Difference) []string {
 	var list []string
-	for v := f.Versions.Low; v <= f.Versions.High; v++ {
+	for v := d.Versions.Low; v <= d.Versions.High; v++ {
 		list = append(list, fmt.Sprint(v))
 	}
 	return list
 }
 
-// nameOf returns the Go name that a finding is about.
-func nameOf(f compare.Finding) string {
-	name := gogen.StructName(f.Message, f.Struct)
-	if f.Field == "" || f.Kind == upgrade.GoComparable {
+// nameOf returns the Go name that a difference is about.
+func nameOf(d compare.Difference) string {
+	name := gogen.StructName(d.Message, d.Struct)
+	if d.Field == "" || d.Kind == upgrade.GoComparable {
 		return name
 	}
-	field := f.Field[strings.LastIndexByte(f.Field, '.')+1:]
-	if f.Kind != upgrade.GoRemoved && f.Kind != upgrade.GoType {
+	field := d.Field[strings.LastIndexByte(d.Field, '.')+1:]
+	if d.Kind != upgrade.GoRemoved && d.Kind != upgrade.GoType {
 		field = gogen.FieldName(field)
 	}
 	return name + "." + field
 }
 
-// isTrue reports whether there is a change that a finding can be about.
-func (r *result) isTrue(f compare.Finding, renamed []string) bool {
+// isTrue reports whether there is a change that a difference can be about.
+func (r *result) isTrue(d compare.Difference, renamed []string) bool {
 	of := func(list []string) bool { // versions of the message
-		return slices.ContainsFunc(list, func(version string) bool { return strings.HasPrefix(version, f.OldMessage+" ") })
+		return slices.ContainsFunc(list, func(version string) bool { return strings.HasPrefix(version, d.OldMessage+" ") })
 	}
-	if !f.Versions.Empty() {
+	if !d.Versions.Empty() {
 		return of(r.bytes)
 	}
-	if f.Kind == compare.ValidVersions || f.Kind == compare.MessageRemoved {
+	if d.Kind == compare.ValidVersions || d.Kind == compare.MessageRemoved {
 		return of(r.lost)
 	}
-	name := nameOf(f)
+	name := nameOf(d)
 	if slices.Contains(r.meaning, name) || slices.Contains(renamed, name) {
 		return true
 	}
 	fails := func(name string) bool { return slices.Contains(r.errors, name) }
-	if fails(name) || fails(name+equality) || (f.OldMessage != "" && fails(gogen.StructName(f.OldMessage, f.OldStruct))) {
+	if fails(name) || fails(name+equality) || (d.OldMessage != "" && fails(gogen.StructName(d.OldMessage, d.OldStruct))) {
 		return true
 	}
-	if f.Kind == compare.Name || f.Kind == compare.StructName {
-		return fails(oldNameOf(f))
+	if d.Kind == compare.Name || d.Kind == compare.StructName {
+		return fails(oldNameOf(d))
 	}
 	// Another map key changes the method that finds elements.
-	return strings.Contains(f.Text(), "map key") && slices.ContainsFunc(r.errors, func(name string) bool {
-		return strings.HasPrefix(name, f.OldMessage) && strings.Contains(name, ".Find")
+	return strings.Contains(d.Text(), "map key") && slices.ContainsFunc(r.errors, func(name string) bool {
+		return strings.HasPrefix(name, d.OldMessage) && strings.Contains(name, ".Find")
 	})
 }
 
-// oldNameOf returns the old Go name for a finding about a new name.
-func oldNameOf(f compare.Finding) string {
+// oldNameOf returns the old Go name for a difference about a new name.
+func oldNameOf(d compare.Difference) string {
 	switch {
-	case f.Kind == compare.StructName:
-		return gogen.StructName(f.OldMessage, f.Old.Value)
-	case f.Field == "":
-		return gogen.StructName(f.Old.Value, "")
+	case d.Kind == compare.StructName:
+		return gogen.StructName(d.OldMessage, d.Old.Value)
+	case d.Field == "":
+		return gogen.StructName(d.Old.Value, "")
 	}
-	return gogen.StructName(f.OldMessage, f.OldStruct) + "." + gogen.FieldName(f.Old.Value)
+	return gogen.StructName(d.OldMessage, d.OldStruct) + "." + gogen.FieldName(d.Old.Value)
 }

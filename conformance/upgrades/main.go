@@ -1,7 +1,7 @@
 // Upgrades measures how well kgen predicts what new schemas change. For each Kafka
 // release and the next one, it compiles a program that uses every exported name of the
 // old package with the new package, and compares the layouts of all messages. Then it
-// looks for each change in kgen's report, and for each finding among the changes.
+// looks for each change in kgen's report, and for each reported difference among the changes.
 //
 // A second table does the same for packages that are generated with -only, and checks
 // the version bump that kgen recommends. Run this in the directory of
@@ -103,7 +103,7 @@ func (m *measurement) releases(releases []string) error {
 			}
 			fmt.Fprintf(m.out, "%6s %6s %5d %4d %7d %9d %4d %7d %7d %7d %9d %6d  %s\n", releases[i-1], release, r.uses,
 				len(r.errors), len(r.missedErrors), r.versions, len(r.bytes), len(r.missedBytes),
-				len(r.meaning), len(r.missedMeaning), r.findings, len(r.falseAlarms), r.advice)
+				len(r.meaning), len(r.missedMeaning), r.diffs, len(r.falseAlarms), r.advice)
 			m.add(releases[i-1]+" to "+release, r)
 		}
 		former = current
@@ -157,12 +157,12 @@ func load(work, release string) (*model.Set, error) {
 	if err != nil {
 		return nil, err
 	}
-	files, findings, err := schema.Load([]string{jar}, nil)
+	files, diagnostics, err := schema.Load([]string{jar}, nil)
 	if err != nil {
 		return nil, err
 	}
-	set, findings := model.BuildSound(files, findings, model.Options{})
-	if schema.HasErrors(findings) {
+	set, diagnostics := model.BuildSound(files, diagnostics, model.Options{})
+	if schema.HasErrors(diagnostics) {
 		return nil, errors.New(jar + ": the schemas have errors")
 	}
 	return set, nil

@@ -61,9 +61,9 @@ type generated struct {
 
 // generate generates the Go for set and checks the types of its declarations.
 func (c *checker) generate(set *model.Set) (*generated, error) {
-	files, findings, err := gogen.Generate(set, gogen.Options{Package: "p"})
-	if err != nil || len(findings) > 0 {
-		return nil, fmt.Errorf("cannot generate Go: %v %v", err, findings)
+	files, diffs, err := gogen.Generate(set, gogen.Options{Package: "p"})
+	if err != nil || len(diffs) > 0 {
+		return nil, fmt.Errorf("cannot generate Go: %v %v", err, diffs)
 	}
 	var parsed []*ast.File
 	var written []output.File

@@ -1,5 +1,5 @@
-// Package verdicts_test checks the findings of kgen compare and kgen lint for
-// all Kafka releases since 2.3. The expected findings are lists in this
+// Package verdicts_test checks the results of kgen compare and kgen lint for
+// all Kafka releases since 2.3. The expected results are lists in this
 // package. Maven downloads the jars on the first run.
 package verdicts_test
 
@@ -47,7 +47,7 @@ func TestCompare(t *testing.T) {
 		classes := map[compare.Class]int{}
 		for _, v := range compare.Verdicts(compare.Sets(old, next)) {
 			classes[v.Class]++
-			for _, f := range v.Findings {
+			for _, f := range v.Differences {
 				for version := f.Versions.Low; version <= f.Versions.High; version++ {
 					text := fmt.Sprintf("%s v%d", f.Message, version)
 					if f.Unstable {
@@ -76,9 +76,9 @@ func TestCompare(t *testing.T) {
 // only as warnings, because Kafka's own generator accepts these schemas.
 var expectedRules = []string{"flexible-versions-missing", "header-version-missing", "json-extra-bracket", "json-repeated-key", "tagged-struct-versions"}
 
-// expectedFindings lists all other warnings, by file and rule. Each of them is
+// expectedDiagnostics lists all other warnings, by file and rule. Each of them is
 // correct.
-var expectedFindings = []string{
+var expectedDiagnostics = []string{
 	// The field belongs to version 0, which the message no longer has.
 	"ShareFetchRequest.json field-never-valid",
 	// Only in 4.1, the first release with streams groups.
@@ -97,16 +97,16 @@ func TestLint(t *testing.T) {
 	found := map[string]bool{}
 	messages := 0
 	lint := func(artifact, release string) {
-		set, findings := read(t, artifact, release)
-		for _, f := range append(findings, gogen.CheckNames(set)...) {
-			switch finding := path.Base(f.Path) + " " + f.Rule; {
-			case !f.Warning:
-				t.Errorf("%s", f)
-			case slices.Contains(expectedRules, f.Rule):
-			case slices.Contains(expectedFindings, finding):
-				found[finding] = true
+		set, diagnostics := read(t, artifact, release)
+		for _, d := range append(diagnostics, gogen.CheckNames(set)...) {
+			switch diagnostic := path.Base(d.Path) + " " + d.Rule; {
+			case !d.Warning:
+				t.Errorf("%s", d)
+			case slices.Contains(expectedRules, d.Rule):
+			case slices.Contains(expectedDiagnostics, diagnostic):
+				found[diagnostic] = true
 			default:
-				t.Errorf("unexpected finding: %s", f)
+				t.Errorf("unexpected diagnostic: %s", d)
 			}
 		}
 		messages += len(set.Messages)
@@ -117,33 +117,33 @@ func TestLint(t *testing.T) {
 	for _, set := range jars.Sets()[1:] {
 		lint(set.Artifact, releases[len(releases)-1])
 	}
-	for _, finding := range expectedFindings {
-		if !found[finding] {
-			t.Errorf("missing finding: %s", finding)
+	for _, diagnostic := range expectedDiagnostics {
+		if !found[diagnostic] {
+			t.Errorf("missing diagnostic: %s", diagnostic)
 		}
 	}
 	t.Logf("checked %d messages", messages)
 }
 
 // read reads the schemas in a jar. It returns the valid ones and all diagnostics.
-func read(t *testing.T, artifact, release string) (*model.Set, []schema.Finding) {
+func read(t *testing.T, artifact, release string) (*model.Set, []schema.Diagnostic) {
 	t.Helper()
 	jar, err := jars.Fetch("../work", artifact, release)
 	if err != nil {
 		t.Fatal(err)
 	}
-	files, findings, err := schema.Load([]string{jar}, nil)
+	files, diagnostics, err := schema.Load([]string{jar}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return model.BuildSound(files, findings, model.Options{})
+	return model.BuildSound(files, diagnostics, model.Options{})
 }
 
 func load(t *testing.T, release string) *model.Set {
 	t.Helper()
-	set, findings := read(t, "kafka-clients", release)
-	if schema.HasErrors(findings) {
-		t.Fatal(findings)
+	set, diagnostics := read(t, "kafka-clients", release)
+	if schema.HasErrors(diagnostics) {
+		t.Fatal(diagnostics)
 	}
 	return set
 }

@@ -41,7 +41,7 @@ type SelectionError struct{ error }
 // Generate returns the files of the package for set. It does no I/O.
 //
 // If any of the diagnostics is an error, for example because two names clash, there are no files.
-func Generate(set *model.Set, cfg Config) ([]output.File, []schema.Finding, error) {
+func Generate(set *model.Set, cfg Config) ([]output.File, []schema.Diagnostic, error) {
 	warnings := prune.Omissions(set, cfg.Selection)
 	set, err := prune.Set(set, cfg.Selection)
 	if err != nil {
@@ -91,7 +91,7 @@ func (cfg Config) goOptions() gogen.Options {
 }
 
 // codecFiles renders the built-in templates, with the user's overrides.
-func codecFiles(set *model.Set, cfg Config) ([]output.File, []schema.Finding, error) {
+func codecFiles(set *model.Set, cfg Config) ([]output.File, []schema.Diagnostic, error) {
 	opts := cfg.goOptions()
 	rendered, diagnostics, err := gogen.Generate(set, opts)
 	if err != nil && len(opts.Overrides) == 0 {

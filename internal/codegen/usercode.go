@@ -77,14 +77,14 @@ func (u *userCode) parseAffected(generated []output.File) map[int]*goFile {
 
 // clashes reports the names that both the user and the generated files declare,
 // and the built-in functions that the user redefines although generated code calls them.
-func (u *userCode) clashes(generated []output.File) []schema.Finding {
-	var diagnostics []schema.Finding
+func (u *userCode) clashes(generated []output.File) []schema.Diagnostic {
+	var diagnostics []schema.Diagnostic
 	report := func(f *goFile, node ast.Node, name, problem string, mayCompile bool) {
 		if user := u.declared[name]; user != nil {
-			diagnostics = append(diagnostics, schema.Finding{
+			diagnostics = append(diagnostics, schema.Diagnostic{
 				Path: user.path, Pos: user.pos, Rule: "go-name-clash",
 				Message: fmt.Sprintf("%s %s; rename it", name, problem),
-				Also:    &schema.Place{Path: f.path, Pos: f.pos(node), Note: "generated"},
+				Also:    &schema.Related{Path: f.path, Pos: f.pos(node), Note: "generated"},
 				Warning: mayCompile || user.conditional,
 			})
 		}
@@ -106,5 +106,5 @@ func (u *userCode) clashes(generated []output.File) []schema.Finding {
 			}
 		}
 	}
-	return schema.SortFindings(diagnostics)
+	return schema.SortDiagnostics(diagnostics)
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // generateWith generates a small package next to one file of the user.
-func generateWith(t *testing.T, name, source string) ([]output.File, []schema.Finding) {
+func generateWith(t *testing.T, name, source string) ([]output.File, []schema.Diagnostic) {
 	t.Helper()
 	file, _ := schema.Parse("Box.json", "Box.json", []byte(`{
 		"type": "data", "name": "Box", "validVersions": "0", "flexibleVersions": "0+", "fields": [

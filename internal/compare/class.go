@@ -41,29 +41,29 @@ func worse(a, b Class) Class { return Classes()[min(a.rank(), b.rank())] }
 // Verdict summarizes the differences in an API, or in a message that belongs to
 // no API.
 type Verdict struct {
-	Name     string // "Fetch", or "LeaderChangeMessage"
-	Class    Class  // the most severe class of the findings
-	Findings []Finding
+	Name        string // "Fetch", or "LeaderChangeMessage"
+	Class       Class  // the most severe class of the differences
+	Differences []Difference
 }
 
-// Verdicts groups findings by API. The groups are sorted by severity and then
-// by name, and their findings by severity.
-func Verdicts(findings []Finding) []Verdict {
+// Verdicts groups differences by API. The groups are sorted by severity and then
+// by name, and their differences by severity.
+func Verdicts(diffs []Difference) []Verdict {
 	var verdicts []Verdict
-	for _, f := range findings {
-		i := slices.IndexFunc(verdicts, func(v Verdict) bool { return v.Name == f.API })
+	for _, d := range diffs {
+		i := slices.IndexFunc(verdicts, func(v Verdict) bool { return v.Name == d.API })
 		if i < 0 {
-			verdicts = append(verdicts, Verdict{Name: f.API, Class: f.Class})
+			verdicts = append(verdicts, Verdict{Name: d.API, Class: d.Class})
 			i = len(verdicts) - 1
 		}
-		verdicts[i].Class = worse(verdicts[i].Class, f.Class)
-		verdicts[i].Findings = append(verdicts[i].Findings, f)
+		verdicts[i].Class = worse(verdicts[i].Class, d.Class)
+		verdicts[i].Differences = append(verdicts[i].Differences, d)
 	}
 	slices.SortStableFunc(verdicts, func(a, b Verdict) int {
 		return cmp.Or(cmp.Compare(a.Class.rank(), b.Class.rank()), cmp.Compare(a.Name, b.Name))
 	})
 	for _, v := range verdicts {
-		slices.SortStableFunc(v.Findings, func(a, b Finding) int { return cmp.Compare(a.Class.rank(), b.Class.rank()) })
+		slices.SortStableFunc(v.Differences, func(a, b Difference) int { return cmp.Compare(a.Class.rank(), b.Class.rank()) })
 	}
 	return verdicts
 }

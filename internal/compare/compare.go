@@ -15,9 +15,9 @@ import (
 // It first matches messages with the same name. Among the rest, it matches
 // those with the same type and API key, because they were probably renamed.
 // Fields are matched in a similar way; see pairFields.
-func Sets(from, to *model.Set) []Finding {
+func Sets(from, to *model.Set) []Difference {
 	oldFacts, newFacts := factsOf(from), factsOf(to)
-	var findings []Finding
+	var diffs []Difference
 	for _, p := range pairMessages(from.Messages, to.Messages) {
 		c := comparer{old: p.old, new: p.new, visits: map[structPair]int{}}
 		if p.old != nil && p.new != nil {
@@ -25,24 +25,24 @@ func Sets(from, to *model.Set) []Finding {
 			c.oldUsed, c.newUsed = oldFacts.used(p.old), newFacts.used(p.new)
 		}
 		c.message()
-		findings = append(findings, c.findings...)
+		diffs = append(diffs, c.diffs...)
 	}
-	return foldAPIs(findings)
+	return foldAPIs(diffs)
 }
 
-// foldAPIs replaces the two findings for a removed API by a single one, which
+// foldAPIs replaces the two differences for a removed API by a single one, which
 // has the request as Message and the response as Partner.
-func foldAPIs(findings []Finding) []Finding {
-	var folded []Finding
-	for _, f := range findings {
-		i := slices.IndexFunc(folded, func(o Finding) bool {
-			return o.Kind == f.Kind && o.API == f.API && o.Message != f.Message && o.RemovesMessage() && f.RemovesMessage()
+func foldAPIs(diffs []Difference) []Difference {
+	var folded []Difference
+	for _, d := range diffs {
+		i := slices.IndexFunc(folded, func(o Difference) bool {
+			return o.Kind == d.Kind && o.API == d.API && o.Message != d.Message && o.RemovesMessage() && d.RemovesMessage()
 		})
 		if i >= 0 {
-			folded[i].Partner = f.Message
+			folded[i].Partner = d.Message
 			continue
 		}
-		folded = append(folded, f)
+		folded = append(folded, d)
 	}
 	return folded
 }
@@ -53,7 +53,7 @@ type messagePair struct {
 	old, new *model.Message
 }
 
-// name returns the name for findings.
+// name returns the name for differences.
 func (p messagePair) name() string {
 	if p.new != nil {
 		return p.new.Name

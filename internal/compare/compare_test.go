@@ -33,7 +33,7 @@ func TestSets(t *testing.T) {
 				}
 			}
 			if d := cmp.Diff(strings.Split(want, "\n"), strings.Split(lines(Sets(old, current)), "\n")); d != "" {
-				t.Errorf("findings (-want +got):\n%s", d)
+				t.Errorf("differences (-want +got):\n%s", d)
 			}
 			for _, set := range []*model.Set{old, current} {
 				if got := lines(Sets(set, set)); got != "" {
@@ -44,10 +44,10 @@ func TestSets(t *testing.T) {
 	}
 }
 
-func lines(findings []Finding) string {
+func lines(diffs []Difference) string {
 	var b strings.Builder
-	for _, f := range findings {
-		b.WriteString(f.String() + "\n")
+	for _, d := range diffs {
+		b.WriteString(d.String() + "\n")
 	}
 	return b.String()
 }
@@ -57,24 +57,24 @@ func buildSet(t *testing.T, archive *txtar.Archive, dir string) *model.Set {
 	var files []*schema.File
 	for _, f := range archive.Files {
 		if name, found := strings.CutPrefix(f.Name, dir); found {
-			file, findings := schema.Parse(f.Name, name, bytes.TrimSpace(f.Data))
-			if schema.HasErrors(findings) {
-				t.Fatal(findings)
+			file, diagnostics := schema.Parse(f.Name, name, bytes.TrimSpace(f.Data))
+			if schema.HasErrors(diagnostics) {
+				t.Fatal(diagnostics)
 			}
 			files = append(files, file)
 		}
 	}
-	set, findings := model.Build(files, model.Options{})
-	if schema.HasErrors(findings) {
-		t.Fatal(findings)
+	set, diagnostics := model.Build(files, model.Options{})
+	if schema.HasErrors(diagnostics) {
+		t.Fatal(diagnostics)
 	}
 	return set
 }
 
 // Text must support the kinds of package upgrade, which are about Go code.
 func TestKindsOfGo(t *testing.T) {
-	f := Finding{Kind: "go-type", Old: &Place{Value: "int32"}, New: &Place{Value: "int64"}}
-	if got, want := f.Text(), "Go type int64, was int32"; got != want {
+	d := Difference{Kind: "go-type", Old: &Location{Value: "int32"}, New: &Location{Value: "int64"}}
+	if got, want := d.Text(), "Go type int64, was int32"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -176,8 +176,8 @@ func TestEdits(t *testing.T) {
 		var got []string
 		for _, f := range Sets(old, buildText(t, text)) {
 			got = append(got, strings.Join([]string{string(f.Class), string(f.Kind), f.Field}, " "))
-			if place := f.Place(); place.Pos.Line < 1 || place.Path == "" {
-				t.Errorf("%s: the finding has no position", f)
+			if location := f.Location(); location.Pos.Line < 1 || location.Path == "" {
+				t.Errorf("%s: the difference has no position", f)
 			}
 		}
 		want := strings.Split(test.want, "; ")
@@ -192,21 +192,21 @@ func TestEdits(t *testing.T) {
 	}
 }
 
-// A finding must have the name of the struct that contains the field.
+// A difference must have the name of the struct that contains the field.
 func TestStructOfField(t *testing.T) {
 	for edit, want := range map[[2]string]string{
 		{`"Id", "type": "int32"`, `"Id", "type": "int64"`}:            "Lamp",
 		{`"Watts", "type": "int16"`, `"Watts", "type": "int8"`}:       "Bulb",
 		{`{ "name": "Hue", "type": "int16", "versions": "1+" },`, ``}: "Shade",
 	} {
-		findings := Sets(buildText(t, lampSchema), buildText(t, strings.Replace(lampSchema, edit[0], edit[1], 1)))
-		if len(findings) != 1 || findings[0].Struct != want {
-			t.Errorf("got %+v, want a single finding in struct %s", findings, want)
+		diffs := Sets(buildText(t, lampSchema), buildText(t, strings.Replace(lampSchema, edit[0], edit[1], 1)))
+		if len(diffs) != 1 || diffs[0].Struct != want {
+			t.Errorf("got %+v, want a single difference in struct %s", diffs, want)
 		}
 	}
 }
 
-// A difference in a struct that many fields use must be a single finding with a
+// A difference in a struct that many fields use must be reported once, with a
 // limited number of paths.
 func TestManyPaths(t *testing.T) {
 	text := `{ "type": "data", "name": "Lamp", "validVersions": "0", "flexibleVersions": "none",
@@ -216,21 +216,21 @@ func TestManyPaths(t *testing.T) {
 		text += fmt.Sprintf(`, { "name": "Bulb%d", "type": "Bulb", "versions": "0+" }`, i+1)
 	}
 	text += "] }"
-	findings := Sets(buildText(t, text), buildText(t, strings.Replace(text, "int16", "int32", 1)))
-	if len(findings) != 1 || len(findings[0].Others) != maxVisits-1 {
-		t.Errorf("got %v, want a single finding with %d other paths", findings, maxVisits-1)
+	diffs := Sets(buildText(t, text), buildText(t, strings.Replace(text, "int16", "int32", 1)))
+	if len(diffs) != 1 || len(diffs[0].Others) != maxVisits-1 {
+		t.Errorf("got %v, want a single difference with %d other paths", diffs, maxVisits-1)
 	}
 }
 
 func buildText(t *testing.T, text string) *model.Set {
 	t.Helper()
-	file, findings := schema.Parse("Lamp.json", "Lamp.json", []byte(text))
-	if schema.HasErrors(findings) {
-		t.Fatalf("%v in\n%s", findings, text)
+	file, diagnostics := schema.Parse("Lamp.json", "Lamp.json", []byte(text))
+	if schema.HasErrors(diagnostics) {
+		t.Fatalf("%v in\n%s", diagnostics, text)
 	}
-	set, findings := model.Build([]*schema.File{file}, model.Options{})
+	set, diagnostics := model.Build([]*schema.File{file}, model.Options{})
 	if set == nil {
-		t.Fatalf("%v in\n%s", findings, text)
+		t.Fatalf("%v in\n%s", diagnostics, text)
 	}
 	return set
 }

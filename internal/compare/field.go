@@ -38,13 +38,14 @@ func (c *comparer) structs(from, to *model.Struct, path string, in, omittable sc
 		if former != "" {
 			class = Source // code that uses the name still compiles
 		}
-		c.addIn(s, Finding{Kind: FieldAdded, Class: s.class(class), Struct: to.Name, Field: join(path, f.Name),
-			Former: former, NewField: f, New: &Place{c.new.Path, f.Pos, describeField(f, c.new)}})
+		c.addIn(s, Difference{Kind: FieldAdded, Class: s.class(class), Struct: to.Name, Field: join(path, f.Name),
+			Former: former, NewField: f, New: &Location{c.new.Path, f.Pos, describeField(f, c.new)}})
 	}
 	for _, f := range removed {
 		s := in.within(inlineVersions(f)) // tagged fields become unknown tags
-		c.addIn(s, Finding{Kind: FieldRemoved, Class: s.class(Source), Struct: to.Name, OldStruct: from.Name, Field: join(path, f.Name),
-			Old: &Place{c.old.Path, f.Pos, describeField(f, c.old)}})
+		c.addIn(s, Difference{Kind: FieldRemoved, Class: s.class(Source),
+			Struct: to.Name, OldStruct: from.Name, Field: join(path, f.Name),
+			Old: &Location{c.old.Path, f.Pos, describeField(f, c.old)}})
 	}
 	c.order(pairs, from.Fields, path, in)
 	for _, p := range pairs {
@@ -71,7 +72,7 @@ func inSomeVersion(fields []*model.Field) []*model.Field {
 
 // field compares two fields and the structs that they contain.
 func (c *comparer) field(p fieldPair, within structPair, path string, in, omittable scope) {
-	first := len(c.findings)
+	first := len(c.diffs)
 	differ := func(kind Kind, class Class, s scope, was, is string) { // for all properties
 		c.differ(kind, class, s, path, p.old.Pos, p.new.Pos, was, is)
 	}
@@ -114,8 +115,8 @@ func (c *comparer) field(p fieldPair, within structPair, path string, in, omitta
 	if from != nil && to != nil {
 		plain(StructName, Source, from.Name, to.Name)
 	}
-	for i := first; i < len(c.findings); i++ {
-		c.findings[i].Struct, c.findings[i].OldStruct = within.new.Name, within.old.Name
+	for i := first; i < len(c.diffs); i++ {
+		c.diffs[i].Struct, c.diffs[i].OldStruct = within.new.Name, within.old.Name
 	}
 	if from != nil && to != nil {
 		below := noVersion
@@ -182,7 +183,7 @@ func ignorableClass(f *model.Field, s *model.Struct, in scope) Class {
 // in all versions of their struct, because a change of the struct's versions is
 // a single difference. If the field becomes tagged in further versions, the
 // class is only Added, because old programs skip unknown tagged fields. If the
-// latest version no longer has the field, there is a finding even if the versions
+// latest version no longer has the field, there is a difference even if the versions
 // of the field are the same: that version can have been unstable before.
 func (c *comparer) fieldVersions(p fieldPair, within structPair, path string, in scope) {
 	lost := c.lostInLatest(p, within.new)
@@ -197,12 +198,13 @@ func (c *comparer) fieldVersions(p fieldPair, within structPair, path string, in
 		class = Added
 	}
 	wasText, isText := c.displayVersions(p.old.Versions, p.new.Versions)
-	f := Finding{Kind: Versions, Class: class, Field: path, Old: &Place{c.old.Path, p.old.Pos, wasText}, New: &Place{c.new.Path, p.new.Pos, isText}}
+	d := Difference{Kind: Versions, Class: class, Field: path,
+		Old: &Location{c.old.Path, p.old.Pos, wasText}, New: &Location{c.new.Path, p.new.Pos, isText}}
 	if lost {
-		f.Class, f.Lost = worse(class, Source), lossOf(p.new, within.new)
+		d.Class, d.Lost = worse(class, Source), lossOf(p.new, within.new)
 	}
 	if lost || wasText != isText {
-		c.addIn(s, f)
+		c.addIn(s, d)
 	}
 }
 

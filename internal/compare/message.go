@@ -18,50 +18,52 @@ type comparer struct {
 	// see setFacts. They are only set if both sets have the message.
 	oldStable, newStable, oldUsed, newUsed model.Versions
 
-	findings []Finding
+	diffs []Difference
 	// visits counts how often each pair of structs was compared. It can be more
 	// than once, because several fields can use a common struct.
 	visits map[structPair]int
 }
 
-// add adds a finding. If the same difference was found through another path, it
-// only adds the path to that finding.
-func (c *comparer) add(f Finding) {
+// add records a difference. If it was already found through another path, add
+// only records the new path.
+func (c *comparer) add(d Difference) {
 	m := c.new
 	if m == nil {
 		m = c.old
 	}
-	f.Message, f.API = m.Name, m.APIName()
+	d.Message, d.API = m.Name, m.APIName()
 	if c.old != nil {
-		f.OldMessage = c.old.Name
+		d.OldMessage = c.old.Name
 	}
-	for i := range c.findings {
-		known := &c.findings[i]
-		if known.Kind == f.Kind && f.Field != "" && samePlace(known.Old, f.Old) && samePlace(known.New, f.New) {
-			known.Class = worse(known.Class, f.Class)
-			known.Versions = known.Versions.Hull(f.Versions)
-			known.Unstable = known.Unstable && f.Unstable
-			if f.Field != known.Field && !slices.Contains(known.Others, f.Field) {
-				known.Others = append(known.Others, f.Field)
+	for i := range c.diffs {
+		known := &c.diffs[i]
+		if known.Kind == d.Kind && d.Field != "" && sameLocation(known.Old, d.Old) && sameLocation(known.New, d.New) {
+			known.Class = worse(known.Class, d.Class)
+			known.Versions = known.Versions.Hull(d.Versions)
+			known.Unstable = known.Unstable && d.Unstable
+			if d.Field != known.Field && !slices.Contains(known.Others, d.Field) {
+				known.Others = append(known.Others, d.Field)
 			}
 			return
 		}
 	}
-	c.findings = append(c.findings, f)
+	c.diffs = append(c.diffs, d)
 }
 
-// samePlace reports whether two positions are equal. Both must be nil or both
-// not nil, which is always the case for findings of the same kind.
-func samePlace(a, b *Place) bool { return a == nil || *a == *b }
+// sameLocation reports whether two positions are equal. Both must be nil or both
+// not nil, which is always the case for differences of the same kind.
+func sameLocation(a, b *Location) bool { return a == nil || *a == *b }
 
 // message compares the properties of the message and then its fields.
 func (c *comparer) message() {
 	switch {
 	case c.old == nil:
-		c.addIn(noVersion, Finding{Kind: MessageAdded, Class: Added, New: &Place{c.new.Path, c.new.Pos, describeMessage(c.new)}})
+		c.addIn(noVersion, Difference{Kind: MessageAdded, Class: Added,
+			New: &Location{c.new.Path, c.new.Pos, describeMessage(c.new)}})
 		return
 	case c.new == nil:
-		c.addIn(noVersion, Finding{Kind: MessageRemoved, Class: Drops, Old: &Place{c.old.Path, c.old.Pos, describeMessage(c.old)}})
+		c.addIn(noVersion, Difference{Kind: MessageRemoved, Class: Drops,
+			Old: &Location{c.old.Path, c.old.Pos, describeMessage(c.old)}})
 		return
 	}
 	common := c.old.Valid.Intersect(c.new.Valid)
@@ -136,23 +138,23 @@ func (c *comparer) recordKeyVersions() (was, is int16, found bool) {
 	return 0, 0, false
 }
 
-// differ adds a finding if was and is differ. Both are display strings. If
+// differ adds a difference if was and is differ. Both are display strings. If
 // the difference changes the encoding, in has the versions that it affects.
 func (c *comparer) differ(kind Kind, class Class, in scope, field string, oldPos, newPos schema.Pos, was, is string) {
 	if was != is {
-		c.addIn(in, Finding{Kind: kind, Class: class, Field: field,
-			Old: &Place{c.old.Path, oldPos, was}, New: &Place{c.new.Path, newPos, is}})
+		c.addIn(in, Difference{Kind: kind, Class: class, Field: field,
+			Old: &Location{c.old.Path, oldPos, was}, New: &Location{c.new.Path, newPos, is}})
 	}
 }
 
-// addIn adds f and sets its versions to those of in. If the class of f means
+// addIn adds d and sets its versions to those of in. If the class of d means
 // that the encoding did not change, it sets them to none.
-func (c *comparer) addIn(in scope, f Finding) {
-	f.Versions = model.None
-	if f.Class == Wire || f.Class == Source {
-		f.Versions, f.Unstable = in.all, in.stable.Empty() && !in.all.Empty()
+func (c *comparer) addIn(in scope, d Difference) {
+	d.Versions = model.None
+	if d.Class == Wire || d.Class == Source {
+		d.Versions, d.Unstable = in.all, in.stable.Empty() && !in.all.Empty()
 	}
-	c.add(f)
+	c.add(d)
 }
 
 // displayVersions returns two version ranges of the old and the new message as

@@ -52,14 +52,14 @@ func TestMutations(t *testing.T) {
 				continue // the edit makes the schema invalid
 			}
 			tested++
-			findings := Sets(&model.Set{Messages: []*model.Message{old}}, &model.Set{Messages: []*model.Message{changed}})
-			reportedWire := slices.ContainsFunc(findings, func(f Finding) bool { return f.Class == Wire })
+			diffs := Sets(&model.Set{Messages: []*model.Message{old}}, &model.Set{Messages: []*model.Message{changed}})
+			reportedWire := slices.ContainsFunc(diffs, func(d Difference) bool { return d.Class == Wire })
 			version, differs := bytesDiffer(old, changed, edit)
 			if differs {
 				wire++
 			}
 			if differs != reportedWire {
-				t.Errorf("%s: %s: encoding differs: %v (version %d), findings:\n%s", path.Base(name), edit.name, differs, version, lines(findings))
+				t.Errorf("%s: %s: encoding differs: %v (version %d), differences:\n%s", path.Base(name), edit.name, differs, version, lines(diffs))
 			}
 		}
 	}
@@ -71,9 +71,9 @@ func TestMutations(t *testing.T) {
 
 func parseOne(t *testing.T, name string, text []byte) *schema.File {
 	t.Helper()
-	file, findings := schema.Parse(name, path.Base(name), text)
-	if schema.HasErrors(findings) {
-		t.Fatal(findings)
+	file, diagnostics := schema.Parse(name, path.Base(name), text)
+	if schema.HasErrors(diagnostics) {
+		t.Fatal(diagnostics)
 	}
 	return file
 }

@@ -11,14 +11,14 @@ import (
 // the longest sequence of fields whose order did not change.
 func (c *comparer) order(pairs []fieldPair, from []*model.Field, path string, in scope) {
 	var inline []fieldPair // fields that are not always tagged
-	var places []int       // positions of their old fields in from
+	var positions []int    // positions of their old fields in from
 	for _, p := range pairs {
 		if !inlineVersions(p.old).Empty() && !inlineVersions(p.new).Empty() {
 			inline = append(inline, p)
-			places = append(places, slices.Index(from, p.old))
+			positions = append(positions, slices.Index(from, p.old))
 		}
 	}
-	kept := longestIncreasing(places)
+	kept := longestIncreasing(positions)
 	inOldOrder := slices.SortedFunc(slices.Values(inline), func(a, b fieldPair) int {
 		return slices.Index(from, a.old) - slices.Index(from, b.old)
 	})
@@ -26,20 +26,20 @@ func (c *comparer) order(pairs []fieldPair, from []*model.Field, path string, in
 		if slices.Contains(kept, i) {
 			continue
 		}
-		if s := movedVersions(inline, places, i, in); !s.all.Empty() {
+		if s := movedVersions(inline, positions, i, in); !s.all.Empty() {
 			c.differ(Order, s.class(Added), s, join(path, p.new.Name), p.old.Pos, p.new.Pos,
-				placeText(inOldOrder, slices.Index(inOldOrder, p)), placeText(inline, i))
+				positionText(inOldOrder, slices.Index(inOldOrder, p)), positionText(inline, i))
 		}
 	}
 }
 
 // movedVersions returns the range from the first to the last version in which
-// the i-th field changed places with another one.
-func movedVersions(pairs []fieldPair, places []int, i int, in scope) scope {
+// the i-th field swapped positions with another one.
+func movedVersions(pairs []fieldPair, positions []int, i int, in scope) scope {
 	inlineBoth := func(p fieldPair) scope { return in.within(inlineVersions(p.old)).within(inlineVersions(p.new)) }
 	result := noVersion
 	for j := range pairs {
-		if (j < i) != (places[j] < places[i]) {
+		if (j < i) != (positions[j] < positions[i]) {
 			both := inlineBoth(pairs[i])
 			other := inlineBoth(pairs[j])
 			result.all = result.all.Hull(both.all.Intersect(other.all))
@@ -49,8 +49,8 @@ func movedVersions(pairs []fieldPair, places []int, i int, in scope) scope {
 	return result
 }
 
-// placeText describes the position of the i-th field.
-func placeText(fields []fieldPair, i int) string {
+// positionText describes the position of the i-th field.
+func positionText(fields []fieldPair, i int) string {
 	if i == 0 {
 		return "first"
 	}

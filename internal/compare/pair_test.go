@@ -122,12 +122,12 @@ func TestPairMessages(t *testing.T) {
 	}
 }
 
-// A difference that is found through several paths must be a single finding,
+// A difference that is found through several paths must be reported once,
 // with the most severe class and all versions.
-func TestSameFinding(t *testing.T) {
-	at := func(line int) *Place { return &Place{Path: "A.json", Pos: schema.Pos{Line: line, Col: 1}} }
+func TestSameDifference(t *testing.T) {
+	at := func(line int) *Location { return &Location{Path: "A.json", Pos: schema.Pos{Line: line, Col: 1}} }
 	c := &comparer{new: &model.Message{Name: "A", Type: model.Data}}
-	for _, f := range []Finding{
+	for _, d := range []Difference{
 		{Kind: Default, Class: Source, Versions: of(2, 3), Unstable: true, Field: "X.N", Old: at(1), New: at(2)},
 		{Kind: Default, Class: Wire, Versions: of(5, 6), Field: "Y.N", Old: at(1), New: at(2)},
 		{Kind: Default, Class: Words, Versions: of(2, 2), Field: "Y.N", Old: at(1), New: at(2)},
@@ -142,44 +142,46 @@ func TestSameFinding(t *testing.T) {
 		{Kind: Name, Class: Words, Old: at(1), New: at(2)}, // of the message as a omittable
 		{Kind: Name, Class: Words, Old: at(1), New: at(2)},
 	} {
-		c.add(f)
+		c.add(d)
 	}
-	if len(c.findings) != 9 {
-		t.Fatalf("got %d findings, want 9: %+v", len(c.findings), c.findings)
+	if len(c.diffs) != 9 {
+		t.Fatalf("got %d differences, want 9: %+v", len(c.diffs), c.diffs)
 	}
-	f := c.findings[0]
-	if f.Class != Wire || f.Versions != of(2, 6) || f.Unstable || f.Field != "X.N" || !cmp.Equal(f.Others, []string{"Y.N"}) || f.Message != "A" || f.API != "A" {
-		t.Errorf("got %+v", f)
+	d := c.diffs[0]
+	if d.Class != Wire || d.Versions != of(2, 6) || d.Unstable || d.Field != "X.N" || !cmp.Equal(d.Others, []string{"Y.N"}) || d.Message != "A" || d.API != "A" {
+		t.Errorf("got %+v", d)
 	}
-	if f := c.findings[4]; f.Kind != FieldAdded || !cmp.Equal(f.Others, []string{"Y.M"}) {
-		t.Errorf("got %+v", f)
+	if d := c.diffs[4]; d.Kind != FieldAdded || !cmp.Equal(d.Others, []string{"Y.M"}) {
+		t.Errorf("got %+v", d)
 	}
 }
 
-// The removal of a request and its response must be a single finding.
+// The removal of a request and its response must be a single difference.
 func TestFoldAPIs(t *testing.T) {
-	removed := func(api, message string) Finding { return Finding{Kind: MessageRemoved, API: api, Message: message} }
-	versions := func(message, is string) Finding {
-		return Finding{Kind: ValidVersions, API: "C", Message: message, New: &Place{Value: is}}
+	removed := func(api, message string) Difference {
+		return Difference{Kind: MessageRemoved, API: api, Message: message}
+	}
+	versions := func(message, is string) Difference {
+		return Difference{Kind: ValidVersions, API: "C", Message: message, New: &Location{Value: is}}
 	}
 	for _, test := range []struct {
-		findings []Finding
-		want     string
+		diffs []Difference
+		want  string
 	}{
-		{[]Finding{removed("A", "ARequest"), removed("A", "AResponse")}, "ARequest+AResponse"},
-		{[]Finding{removed("A", "ARequest"), removed("B", "BResponse")}, "ARequest BResponse"},
-		{[]Finding{removed("A", "ARequest"), removed("A", "ARequest")}, "ARequest ARequest"},
-		{[]Finding{{Kind: MessageAdded, API: "A", Message: "ARequest"}, removed("A", "AResponse")}, "ARequest AResponse"},
-		{[]Finding{versions("CRequest", "none"), versions("CResponse", "none")}, "CRequest+CResponse"},
-		{[]Finding{versions("CRequest", "none"), versions("CResponse", "1")}, "CRequest CResponse"},
-		{[]Finding{removed("C", "CRequest"), versions("CResponse", "none")}, "CRequest CResponse"},
-		{[]Finding{versions("CRequest", "1"), versions("CResponse", "none")}, "CRequest CResponse"},
+		{[]Difference{removed("A", "ARequest"), removed("A", "AResponse")}, "ARequest+AResponse"},
+		{[]Difference{removed("A", "ARequest"), removed("B", "BResponse")}, "ARequest BResponse"},
+		{[]Difference{removed("A", "ARequest"), removed("A", "ARequest")}, "ARequest ARequest"},
+		{[]Difference{{Kind: MessageAdded, API: "A", Message: "ARequest"}, removed("A", "AResponse")}, "ARequest AResponse"},
+		{[]Difference{versions("CRequest", "none"), versions("CResponse", "none")}, "CRequest+CResponse"},
+		{[]Difference{versions("CRequest", "none"), versions("CResponse", "1")}, "CRequest CResponse"},
+		{[]Difference{removed("C", "CRequest"), versions("CResponse", "none")}, "CRequest CResponse"},
+		{[]Difference{versions("CRequest", "1"), versions("CResponse", "none")}, "CRequest CResponse"},
 	} {
 		var got []string
-		for _, f := range foldAPIs(test.findings) {
-			name := f.Message
-			if f.Partner != "" {
-				name += "+" + f.Partner
+		for _, d := range foldAPIs(test.diffs) {
+			name := d.Message
+			if d.Partner != "" {
+				name += "+" + d.Partner
 			}
 			got = append(got, name)
 		}
@@ -201,14 +203,14 @@ func TestClasses(t *testing.T) {
 			}
 		}
 	}
-	verdicts := Verdicts([]Finding{
+	verdicts := Verdicts([]Difference{
 		{API: "C", Class: Added, Message: "1"}, {API: "B", Class: Words, Message: "2"}, {API: "A", Class: Added, Message: "3"}, {API: "B", Class: Wire, Message: "4"}, {API: "C", Class: Words, Message: "5"},
 	})
 	var got []string
 	for _, v := range verdicts {
 		text := v.Name + " " + string(v.Class)
-		for _, f := range v.Findings {
-			text += " " + f.Message
+		for _, d := range v.Differences {
+			text += " " + d.Message
 		}
 		got = append(got, text)
 	}

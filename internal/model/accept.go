@@ -75,24 +75,24 @@ func (a Accept) accepts(rule Rule) bool {
 	return a.Level == AcceptReleases && rule.Accepted == InReleases
 }
 
-// setSeverity makes f a warning if a accepts the rule, and an error otherwise.
+// setSeverity makes d a warning if a accepts the rule, and an error otherwise.
 // The error then mentions how to accept the rule. Diagnostics of rules that can
 // never be accepted stay as they are.
-func (a Accept) setSeverity(rule Rule, f schema.Finding) schema.Finding {
+func (a Accept) setSeverity(rule Rule, d schema.Diagnostic) schema.Diagnostic {
 	if rule.Accepted == Never {
-		return f
+		return d
 	}
-	f.Warning = a.accepts(rule)
-	if !f.Warning {
-		f.Message += "; to accept it, pass -accept " + rule.ID
+	d.Warning = a.accepts(rule)
+	if !d.Warning {
+		d.Message += "; to accept it, pass -accept " + rule.ID
 	}
-	return f
+	return d
 }
 
 // setSeverities returns the diagnostics of package schema with their severity set.
-func (a Accept) setSeverities(findings []schema.Finding) []schema.Finding {
+func (a Accept) setSeverities(diagnostics []schema.Diagnostic) []schema.Diagnostic {
 	rules := rulesByID()
-	result := slices.Clone(findings)
+	result := slices.Clone(diagnostics)
 	for i, f := range result {
 		result[i] = a.setSeverity(rules[f.Rule], f)
 	}

@@ -42,7 +42,7 @@ func TestParseAccept(t *testing.T) {
 // releases of Kafka violate, a rule for future schemas, and a rule that can
 // never be accepted.
 func TestAccept(t *testing.T) {
-	earlier := []schema.Finding{
+	earlier := []schema.Diagnostic{
 		{Path: "A", Message: "released", Rule: schema.RuleExtraBracket},
 		{Path: "B", Message: "wrong", Rule: schema.RuleSyntax},
 	}
@@ -59,14 +59,14 @@ func TestAccept(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, findings := BuildSound(files, earlier, Options{Accept: accept})
-		if len(findings) != 4 {
-			t.Errorf("with %s: got diagnostics %v, want 4", test.words, findings)
+		_, diagnostics := BuildSound(files, earlier, Options{Accept: accept})
+		if len(diagnostics) != 4 {
+			t.Errorf("with %s: got diagnostics %v, want 4", test.words, diagnostics)
 		}
 		var errors []string
-		for _, f := range findings {
-			if !f.Warning {
-				errors = append(errors, f.Rule)
+		for _, d := range diagnostics {
+			if !d.Warning {
+				errors = append(errors, d.Rule)
 			}
 		}
 		if got := strings.Join(errors, " "); got != test.errors {

@@ -30,13 +30,13 @@ type allowance struct {
 
 // allow removes the diagnostics that comments in files hide. It adds a warning for
 // each comment that hides nothing or is invalid.
-func allow(files []*schema.File, findings []schema.Finding) []schema.Finding {
+func allow(files []*schema.File, diagnostics []schema.Diagnostic) []schema.Diagnostic {
 	rules := rulesByID()
 	for _, file := range files {
 		for _, a := range allowances(file) {
 			rule, known := rules[a.rule]
 			problem := ""
-			switch i := slices.IndexFunc(findings, a.covers); {
+			switch i := slices.IndexFunc(diagnostics, a.covers); {
 			case !known:
 				problem = fmt.Sprintf("unknown rule %q", a.rule)
 			case a.reason == "":
@@ -46,21 +46,21 @@ func allow(files []*schema.File, findings []schema.Finding) []schema.Finding {
 			case i < 0:
 				problem = fmt.Sprintf("%s reports nothing here; remove the comment", a.rule)
 			default:
-				findings = slices.Delete(findings, i, i+1)
+				diagnostics = slices.Delete(diagnostics, i, i+1)
 			}
 			if problem != "" {
-				findings = append(findings, schema.Finding{
+				diagnostics = append(diagnostics, schema.Diagnostic{
 					Path: a.path, Pos: a.pos, Message: problem, Rule: ruleAllow, Warning: true,
 				})
 			}
 		}
 	}
-	return schema.SortFindings(findings)
+	return schema.SortDiagnostics(diagnostics)
 }
 
-// covers reports whether a applies to f.
-func (a allowance) covers(f schema.Finding) bool {
-	return f.Rule == a.rule && f.Path == a.path && comparePos(a.first, f.Pos) <= 0 && comparePos(f.Pos, a.last) <= 0
+// covers reports whether a applies to d.
+func (a allowance) covers(d schema.Diagnostic) bool {
+	return d.Rule == a.rule && d.Path == a.path && comparePos(a.first, d.Pos) <= 0 && comparePos(d.Pos, a.last) <= 0
 }
 
 // allowances returns the kgen:allow comments of file.

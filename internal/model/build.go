@@ -23,18 +23,18 @@ type Options struct {
 // Build checks the parsed files of a set and returns its messages. If there is
 // an error among the diagnostics, the set is nil. The diagnostics are sorted, and the
 // order of the files does not matter.
-func Build(files []*schema.File, opts Options) (*Set, []schema.Finding) {
-	set, findings := BuildSound(files, nil, opts)
-	if schema.HasErrors(findings) {
-		return nil, findings
+func Build(files []*schema.File, opts Options) (*Set, []schema.Diagnostic) {
+	set, diagnostics := BuildSound(files, nil, opts)
+	if schema.HasErrors(diagnostics) {
+		return nil, diagnostics
 	}
-	return set, findings
+	return set, diagnostics
 }
 
 // BuildSound is like Build but returns the valid messages even if others have
 // errors. The earlier diagnostics, from parsing the files, are included in the
 // result.
-func BuildSound(files []*schema.File, earlier []schema.Finding, opts Options) (*Set, []schema.Finding) {
+func BuildSound(files []*schema.File, earlier []schema.Diagnostic, opts Options) (*Set, []schema.Diagnostic) {
 	files = slices.SortedStableFunc(slices.Values(files), func(a, b *schema.File) int {
 		return strings.Compare(a.Path, b.Path)
 	})
@@ -48,9 +48,9 @@ func BuildSound(files []*schema.File, earlier []schema.Finding, opts Options) (*
 	if len(opts.Only) > 0 {
 		related = only.related(messages)
 	}
-	c := &checker{options: opts, findings: opts.Accept.setSeverities(earlier)}
+	c := &checker{options: opts, diagnostics: opts.Accept.setSeverities(earlier)}
 	c.run(messages, related)
-	diagnostics := allow(files, schema.SortFindings(c.findings))
+	diagnostics := allow(files, schema.SortDiagnostics(c.diagnostics))
 	invalid := pathsWithErrors(diagnostics)
 	set := &Set{}
 	for _, m := range messages {
@@ -68,7 +68,7 @@ func BuildSound(files []*schema.File, earlier []schema.Finding, opts Options) (*
 	return set, diagnostics
 }
 
-func pathsWithErrors(diagnostics []schema.Finding) map[string]bool {
+func pathsWithErrors(diagnostics []schema.Diagnostic) map[string]bool {
 	paths := map[string]bool{}
 	for _, d := range diagnostics {
 		if !d.Warning {

@@ -17,9 +17,9 @@ func parse(t *testing.T, texts ...string) []*schema.File {
 	var files []*schema.File
 	for i, text := range texts {
 		name := fmt.Sprintf("File%d.json", i)
-		file, findings := schema.Parse("dir/"+name, name, []byte(text))
-		if len(findings) > 0 {
-			t.Fatalf("invalid test schema: %v", findings)
+		file, diagnostics := schema.Parse("dir/"+name, name, []byte(text))
+		if len(diagnostics) > 0 {
+			t.Fatalf("invalid test schema: %v", diagnostics)
 		}
 		files = append(files, file)
 	}
@@ -29,9 +29,9 @@ func parse(t *testing.T, texts ...string) []*schema.File {
 // build builds schemas that have no errors; warnings are allowed.
 func build(t *testing.T, texts ...string) *Set {
 	t.Helper()
-	set, findings := Build(parse(t, texts...), Options{})
+	set, diagnostics := Build(parse(t, texts...), Options{})
 	if set == nil {
-		t.Fatalf("unexpected diagnostics: %v", findings)
+		t.Fatalf("unexpected diagnostics: %v", diagnostics)
 	}
 	return set
 }
@@ -225,7 +225,7 @@ func TestBuildOrder(t *testing.T) {
 		`{ "apiKey": 1, "type": "request", "name": "BRequest", "validVersions": "0", "flexibleVersions": "none" }`,
 		`{ "apiKey": 1, "type": "request", "name": "ARequest", "validVersions": "0", "flexibleVersions": "none", "x": 1 }`,
 		`{ "apiKey": 1, "type": "request", "name": "ARequest", "validVersions": "0", "flexibleVersions": "none" }`)
-	wantFindings := []string{
+	wantDiagnostics := []string{
 		`dir/File1.json:1:13: message ARequest: apiKey 1 is already used by message BRequest (first used at dir/File0.json:1:13) [api-key-unique]`,
 		`dir/File1.json:1:105: message ARequest: unknown key "x"; to accept it, pass -accept unknown-key [unknown-key]`,
 		`dir/File2.json:1:13: message ARequest: apiKey 1 is already used by message BRequest (first used at dir/File0.json:1:13) [api-key-unique]`,
@@ -240,23 +240,23 @@ func TestBuildOrder(t *testing.T) {
 		if diff := cmp.Diff([]string{"Ant", "Mole", "Zebra"}, names); diff != "" {
 			t.Errorf("with files in order %v, messages differ (-want +got):\n%s", order, diff)
 		}
-		_, findings := Build([]*schema.File{bad[order[0]], bad[order[1]], bad[order[2]]}, Options{})
+		_, diagnostics := Build([]*schema.File{bad[order[0]], bad[order[1]], bad[order[2]]}, Options{})
 		var got []string
-		for _, f := range findings {
-			if !f.Warning {
-				got = append(got, f.String())
+		for _, d := range diagnostics {
+			if !d.Warning {
+				got = append(got, d.String())
 			}
 		}
-		if diff := cmp.Diff(wantFindings, got); diff != "" {
+		if diff := cmp.Diff(wantDiagnostics, got); diff != "" {
 			t.Errorf("with files in order %v, diagnostics differ (-want +got):\n%s", order, diff)
 		}
 	}
 }
 
 func TestBuildNothing(t *testing.T) {
-	set, findings := Build(nil, Options{})
-	if set == nil || len(set.Messages) > 0 || len(findings) > 0 {
-		t.Errorf("got %v, %v", set, findings)
+	set, diagnostics := Build(nil, Options{})
+	if set == nil || len(set.Messages) > 0 || len(diagnostics) > 0 {
+		t.Errorf("got %v, %v", set, diagnostics)
 	}
 }
 
@@ -273,13 +273,13 @@ func TestManyPaths(t *testing.T) {
 		}
 	}
 	text.WriteString(`]}]}`)
-	file, findings := schema.Parse("M.json", "M.json", []byte(text.String()))
+	file, diagnostics := schema.Parse("M.json", "M.json", []byte(text.String()))
 	if file == nil {
-		t.Fatal(findings)
+		t.Fatal(diagnostics)
 	}
-	_, findings = Build([]*schema.File{file}, Options{})
-	if len(findings) != 1 || findings[0].Rule != "struct-expansion" {
-		t.Errorf("diagnostics = %v, want struct-expansion", findings)
+	_, diagnostics = Build([]*schema.File{file}, Options{})
+	if len(diagnostics) != 1 || diagnostics[0].Rule != "struct-expansion" {
+		t.Errorf("diagnostics = %v, want struct-expansion", diagnostics)
 	}
 }
 
@@ -289,9 +289,9 @@ func TestBuildSound(t *testing.T) {
 		`{ "type": "data", "name": "File0", "validVersions": "0", "flexibleVersions": "none", "x": 1, "fields": [
   { "name": "Late", "type": "int8", "versions": "1+" } ] }`,
 		`{ "type": "data", "name": "File1", "validVersions": "0", "flexibleVersions": "none" }`)
-	set, findings := BuildSound(files, nil, Options{})
-	if len(findings) != 2 || findings[0].Warning || !findings[1].Warning {
-		t.Errorf("diagnostics are %v, want an error and a warning", findings)
+	set, diagnostics := BuildSound(files, nil, Options{})
+	if len(diagnostics) != 2 || diagnostics[0].Warning || !diagnostics[1].Warning {
+		t.Errorf("diagnostics are %v, want an error and a warning", diagnostics)
 	}
 	if len(set.Messages) != 1 || set.Messages[0].Name != "File1" {
 		t.Errorf("got messages %v, want only File1", set.Messages)

@@ -21,14 +21,14 @@ func FuzzBuild(f *testing.F) {
 			return
 		}
 		for _, level := range []Level{AcceptNone, AcceptReleases, AcceptAll} {
-			set, findings := Build([]*schema.File{file}, Options{Accept: Accept{Level: level}})
-			for _, finding := range findings {
-				if !finding.Pos.IsValid() || finding.Path != "X.json" || finding.Message == "" || finding.Rule == "" {
-					t.Fatalf("diagnostic is %+v", finding)
+			set, diagnostics := Build([]*schema.File{file}, Options{Accept: Accept{Level: level}})
+			for _, diagnostic := range diagnostics {
+				if !diagnostic.Pos.IsValid() || diagnostic.Path != "X.json" || diagnostic.Message == "" || diagnostic.Rule == "" {
+					t.Fatalf("diagnostic is %+v", diagnostic)
 				}
 			}
-			if (set == nil) != schema.HasErrors(findings) {
-				t.Fatalf("set %v with diagnostics %v", set, findings)
+			if (set == nil) != schema.HasErrors(diagnostics) {
+				t.Fatalf("set %v with diagnostics %v", set, diagnostics)
 			}
 			if set != nil {
 				checkWhole(t, set)

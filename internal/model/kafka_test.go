@@ -34,7 +34,7 @@ func checkSources(t *testing.T, sources []string) {
 	t.Helper()
 	messages := 0
 	for _, source := range sources {
-		files, findings, err := schema.Load([]string{source}, schemas.FS())
+		files, diagnostics, err := schema.Load([]string{source}, schemas.FS())
 		if err != nil && strings.Contains(err.Error(), "no schemas in this archive") {
 			continue
 		}
@@ -43,13 +43,13 @@ func checkSources(t *testing.T, sources []string) {
 			continue
 		}
 		set, more := Build(files, Options{})
-		findings = append(findings, more...)
-		if schema.HasErrors(findings) {
-			t.Errorf("%s has errors: %v", source, findings)
+		diagnostics = append(diagnostics, more...)
+		if schema.HasErrors(diagnostics) {
+			t.Errorf("%s has errors: %v", source, diagnostics)
 			continue
 		}
-		if len(findings) > 5 {
-			t.Errorf("%s has %d warnings, want at most 5: %v", source, len(findings), findings)
+		if len(diagnostics) > 5 {
+			t.Errorf("%s has %d warnings, want at most 5: %v", source, len(diagnostics), diagnostics)
 		}
 		checkWhole(t, set)
 		messages += len(set.Messages)

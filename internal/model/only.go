@@ -82,7 +82,7 @@ func partnerByKey(messages []*messageSpec, m *messageSpec) *messageSpec {
 
 // filter returns the diagnostics of the files that hold a selected message or seem meant to.
 // It adds one for each valid message that misses the selection only because of its name.
-func (s *selection) filter(all []schema.Finding, messages []*messageSpec, unparsed []schema.Unparsed) []schema.Finding {
+func (s *selection) filter(all []schema.Diagnostic, messages []*messageSpec, unparsed []schema.Unparsed) []schema.Diagnostic {
 	relevant := map[string]bool{} // by path
 	for _, file := range unparsed {
 		relevant[file.Path] = s.mayInclude(file)
@@ -92,7 +92,7 @@ func (s *selection) filter(all []schema.Finding, messages []*messageSpec, unpars
 		otherHalf[partnerByKey(messages, m)] = m
 	}
 	invalid := pathsWithErrors(all)
-	var kept []schema.Finding
+	var kept []schema.Diagnostic
 	for _, m := range messages {
 		path := m.file.Path
 		byFileName := s.missing(stem(m.file.Name))
@@ -103,10 +103,11 @@ func (s *selection) filter(all []schema.Finding, messages []*messageSpec, unpars
 			relevant[path] = byFileName != "" || s.missing(m.name.value) != "" || otherHalf[m] != nil
 		case byFileName != "" && fold(byFileName) != fold(m.name.value):
 			text := fmt.Sprintf("-only selects %s, but this file declares %s", byFileName, m)
-			kept = append(kept, schema.Finding{Path: path, Pos: m.namePos(), Message: text, Rule: SelectionRule})
+			kept = append(kept, schema.Diagnostic{Path: path, Pos: m.namePos(), Message: text, Rule: SelectionRule})
 		case otherHalf[m] != nil:
 			text := fmt.Sprintf("-only omits %s, although it has the apiKey of %s", m, otherHalf[m])
-			kept = append(kept, schema.Finding{Path: path, Pos: m.namePos(), Message: text, Rule: SelectionRule, Warning: true})
+			kept = append(kept, schema.Diagnostic{Path: path, Pos: m.namePos(), Message: text,
+				Rule: SelectionRule, Warning: true})
 		}
 	}
 	for _, diagnostic := range all {
@@ -114,7 +115,7 @@ func (s *selection) filter(all []schema.Finding, messages []*messageSpec, unpars
 			kept = append(kept, diagnostic)
 		}
 	}
-	return schema.SortFindings(kept)
+	return schema.SortDiagnostics(kept)
 }
 
 // SelectionRule is the rule ID of diagnostics about flags that select messages and versions.

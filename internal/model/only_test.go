@@ -43,7 +43,7 @@ func TestOnlyReportsSelectedSchemas(t *testing.T) {
 				t.Fatal(err)
 			}
 			opts := Options{Only: []string{"Ping"}, Unparsed: loaded.Unparsed, Partial: true}
-			_, diagnostics := BuildSound(loaded.Files, loaded.Findings, opts)
+			_, diagnostics := BuildSound(loaded.Files, loaded.Diagnostics, opts)
 			got := ""
 			if schema.HasErrors(diagnostics) {
 				got = "error"

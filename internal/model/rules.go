@@ -48,10 +48,10 @@ func rulesByID() map[string]Rule {
 
 // checker runs the rules and collects their diagnostics.
 type checker struct {
-	options  Options
-	rule     *Rule        // the current rule
-	file     *schema.File // the file of the current message
-	findings []schema.Finding
+	options     Options
+	rule        *Rule        // the current rule
+	file        *schema.File // the file of the current message
+	diagnostics []schema.Diagnostic
 }
 
 // run checks all rules. Those that compare messages see only the related ones.
@@ -100,8 +100,8 @@ func (c *checker) report(pos schema.Pos, format string, args ...any) {
 }
 
 // reportAlso is like report but adds a second position, unless also is nil.
-func (c *checker) reportAlso(pos schema.Pos, also *schema.Place, format string, args ...any) {
-	c.findings = append(c.findings, c.options.Accept.setSeverity(*c.rule, schema.Finding{
+func (c *checker) reportAlso(pos schema.Pos, also *schema.Related, format string, args ...any) {
+	c.diagnostics = append(c.diagnostics, c.options.Accept.setSeverity(*c.rule, schema.Diagnostic{
 		Path:    c.file.Path,
 		Pos:     pos,
 		Message: fmt.Sprintf(format, args...),
@@ -112,6 +112,6 @@ func (c *checker) reportAlso(pos schema.Pos, also *schema.Place, format string, 
 }
 
 // here returns a position in the current file, for reportAlso.
-func (c *checker) here(note string, pos schema.Pos) *schema.Place {
-	return &schema.Place{Path: c.file.Path, Pos: pos, Note: note}
+func (c *checker) here(note string, pos schema.Pos) *schema.Related {
+	return &schema.Related{Path: c.file.Path, Pos: pos, Note: note}
 }

@@ -151,7 +151,7 @@ type headerInfo struct {
 
 // declared returns the position of the header's validVersions, or nil if the
 // set does not have the header.
-func (h headerInfo) declared() *schema.Place {
+func (h headerInfo) declared() *schema.Related {
 	if h.message == nil {
 		return nil
 	}

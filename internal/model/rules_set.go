@@ -154,6 +154,6 @@ func acrossSources(a, b *messageSpec, hint string) string {
 }
 
 // positionIn returns a position in the file of m, for reportAlso.
-func positionIn(m *messageSpec, note string, pos schema.Pos) *schema.Place {
-	return &schema.Place{Path: m.file.Path, Pos: pos, Note: note}
+func positionIn(m *messageSpec, note string, pos schema.Pos) *schema.Related {
+	return &schema.Related{Path: m.file.Path, Pos: pos, Note: note}
 }

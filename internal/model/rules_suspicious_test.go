@@ -28,14 +28,14 @@ func TestFileNames(t *testing.T) {
 	}
 	for _, test := range tests {
 		text := fmt.Sprintf(`{"type": %s, "name": %q, "validVersions": "0", "flexibleVersions": "none", "fields": []}`, test.kind, test.message)
-		file, findings := schema.Parse(test.file, test.file, []byte(text))
-		if len(findings) > 0 {
-			t.Fatal(findings)
+		file, diagnostics := schema.Parse(test.file, test.file, []byte(text))
+		if len(diagnostics) > 0 {
+			t.Fatal(diagnostics)
 		}
-		_, findings = Build([]*schema.File{file}, Options{Partial: true})
-		warns := slices.ContainsFunc(findings, func(f schema.Finding) bool { return f.Rule == "file-name" && f.Warning })
-		if warns != test.warns || schema.HasErrors(findings) {
-			t.Errorf("%s in %s: %v", test.message, test.file, findings)
+		_, diagnostics = Build([]*schema.File{file}, Options{Partial: true})
+		warns := slices.ContainsFunc(diagnostics, func(d schema.Diagnostic) bool { return d.Rule == "file-name" && d.Warning })
+		if warns != test.warns || schema.HasErrors(diagnostics) {
+			t.Errorf("%s in %s: %v", test.message, test.file, diagnostics)
 		}
 	}
 }

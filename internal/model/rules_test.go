@@ -55,9 +55,9 @@ func parseSet(t *testing.T, files []txtar.File) []*schema.File {
 	t.Helper()
 	var parsed []*schema.File
 	for _, file := range files {
-		p, findings := schema.Parse(file.Name, path.Base(file.Name), file.Data)
-		if p == nil || len(findings) > 0 {
-			t.Fatalf("invalid test schema: %v", findings)
+		p, diagnostics := schema.Parse(file.Name, path.Base(file.Name), file.Data)
+		if p == nil || len(diagnostics) > 0 {
+			t.Fatalf("invalid test schema: %v", diagnostics)
 		}
 		parsed = append(parsed, p)
 	}
@@ -68,9 +68,9 @@ func parseSet(t *testing.T, files []txtar.File) []*schema.File {
 func TestRules(t *testing.T) {
 	for name, files := range faultySets(t) {
 		t.Run(name, func(t *testing.T) {
-			set, findings := Build(parseSet(t, files), Options{})
-			if (set == nil) != schema.HasErrors(findings) {
-				t.Errorf("set is %v with diagnostics %v", set, findings)
+			set, diagnostics := Build(parseSet(t, files), Options{})
+			if (set == nil) != schema.HasErrors(diagnostics) {
+				t.Errorf("set is %v with diagnostics %v", set, diagnostics)
 			}
 			for _, file := range files {
 				for number, line := range strings.Split(string(file.Data), "\n") {
@@ -81,14 +81,14 @@ func TestRules(t *testing.T) {
 							break
 						}
 						group := func(i int) string { return rest[at[2*i]:at[2*i+1]] }
-						findings = dropExpected(t, findings, file.Name, number+1, line, group)
+						diagnostics = dropExpected(t, diagnostics, file.Name, number+1, line, group)
 						rest = rest[at[9]:]
 					}
 				}
 			}
-			for _, f := range findings {
-				if f.Rule != "file-name" { // the file names describe the test cases
-					t.Errorf("unexpected diagnostic: %v", f)
+			for _, d := range diagnostics {
+				if d.Rule != "file-name" { // the file names describe the test cases
+					t.Errorf("unexpected diagnostic: %v", d)
 				}
 			}
 		})
@@ -97,22 +97,22 @@ func TestRules(t *testing.T) {
 
 // dropExpected removes the diagnostic that matches an expectation. group returns
 // the groups of the expectation.
-func dropExpected(t *testing.T, findings []schema.Finding, file string, number int, line string, group func(int) string) []schema.Finding {
+func dropExpected(t *testing.T, diagnostics []schema.Diagnostic, file string, number int, line string, group func(int) string) []schema.Diagnostic {
 	t.Helper()
 	message := regexp.MustCompile(group(2))
-	for i, f := range findings {
-		if f.Path != file || f.Pos.Line != number || f.Rule != group(3) || f.Warning != (group(1) == "WARNING") {
+	for i, d := range diagnostics {
+		if d.Path != file || d.Pos.Line != number || d.Rule != group(3) || d.Warning != (group(1) == "WARNING") {
 			continue
 		}
-		text := strings.TrimSuffix(f.String(), " ["+f.Rule+"]")
-		text = strings.TrimPrefix(text, fmt.Sprintf("%s:%s: ", f.Path, f.Pos))
-		if !message.MatchString(text) || !strings.HasPrefix(line[f.Pos.Col-1:], group(4)) {
+		text := strings.TrimSuffix(d.String(), " ["+d.Rule+"]")
+		text = strings.TrimPrefix(text, fmt.Sprintf("%s:%s: ", d.Path, d.Pos))
+		if !message.MatchString(text) || !strings.HasPrefix(line[d.Pos.Col-1:], group(4)) {
 			continue
 		}
-		return slices.Delete(slices.Clone(findings), i, i+1)
+		return slices.Delete(slices.Clone(diagnostics), i, i+1)
 	}
 	t.Errorf("%s:%d: missing diagnostic: %s %q [%s] at %s", file, number, group(1), group(2), group(3), group(4))
-	return findings
+	return diagnostics
 }
 
 // Each rule must have a unique ID, a sentence, an example, and a test case if
@@ -120,9 +120,9 @@ func dropExpected(t *testing.T, findings []schema.Finding, file string, number i
 func TestRuleTable(t *testing.T) {
 	tested, warns := map[string]bool{}, map[string]bool{}
 	for _, files := range faultySets(t) {
-		_, findings := Build(parseSet(t, files), Options{})
-		for _, f := range findings {
-			tested[f.Rule], warns[f.Rule] = true, f.Warning
+		_, diagnostics := Build(parseSet(t, files), Options{})
+		for _, d := range diagnostics {
+			tested[d.Rule], warns[d.Rule] = true, d.Warning
 		}
 	}
 	ids := map[string]bool{}
@@ -171,7 +171,7 @@ func TestUnknownKeysAsWarnings(t *testing.T) {
 }`)}, {Name: "LampResponse.json", Data: []byte(`{
   "apiKey": 911, "type": "response", "name": "LampResponse", "validVersions": "0-2", "flexibleVersions": "1+", "fields": []
 }`)}})
-	set, findings := Build(files, Options{Accept: Accept{Level: AcceptAll}})
+	set, diagnostics := Build(files, Options{Accept: Accept{Level: AcceptAll}})
 	want := []string{
 		`LampRequest.json:2:61: warning: message LampRequest: unknown listener "edgeGateway"; known are zkBroker, broker and controller [unknown-listener]`,
 		`LampRequest.json:3:53: warning: message LampRequest: unknown key "stewards" [unknown-key]`,
@@ -179,8 +179,8 @@ func TestUnknownKeysAsWarnings(t *testing.T) {
 		`LampRequest.json:4:101: warning: field Lamp: unknown entityType "lampId"; known are brokerId, groupId, producerId, topicName and transactionalId [unknown-entity]`,
 	}
 	var got []string
-	for _, f := range findings {
-		got = append(got, f.String())
+	for _, d := range diagnostics {
+		got = append(got, d.String())
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("diagnostics differ (-want +got):\n%s", diff)
@@ -188,8 +188,8 @@ func TestUnknownKeysAsWarnings(t *testing.T) {
 	if set == nil || set.Messages[0].Name != "LampRequest" || set.Messages[0].Body.Fields[0].EntityType != "lampId" {
 		t.Error("want a set that contains the unknown values")
 	}
-	if set, findings := Build(files, Options{}); set != nil || len(findings) != 4 || !schema.HasErrors(findings) {
-		t.Errorf("without the option got set %v, diagnostics %v", set, findings)
+	if set, diagnostics := Build(files, Options{}); set != nil || len(diagnostics) != 4 || !schema.HasErrors(diagnostics) {
+		t.Errorf("without the option got set %v, diagnostics %v", set, diagnostics)
 	}
 }
 
@@ -198,9 +198,9 @@ func TestUnknownKeysAsWarnings(t *testing.T) {
 func TestMisspeltKeyAccepted(t *testing.T) {
 	files := parse(t, `{ "type": "data", "name": "A", "validVersions": "0", "flexibleVersions": "none",
   "fields": [ { "Name": "A", "type": "int8", "versions": "0+" } ] }`)
-	set, findings := Build(files, Options{Accept: Accept{Level: AcceptAll}})
-	missing := func(f schema.Finding) bool { return f.Rule == "name-required" && !f.Warning }
-	if set != nil || !slices.ContainsFunc(findings, missing) {
-		t.Errorf("got set %v, diagnostics %v", set, findings)
+	set, diagnostics := Build(files, Options{Accept: Accept{Level: AcceptAll}})
+	missing := func(d schema.Diagnostic) bool { return d.Rule == "name-required" && !d.Warning }
+	if set != nil || !slices.ContainsFunc(diagnostics, missing) {
+		t.Errorf("got set %v, diagnostics %v", set, diagnostics)
 	}
 }

@@ -42,7 +42,7 @@ func (p *parser) list(v *Value, closing byte, element func() (*Value, *syntaxErr
 		}
 		c := p.peek()
 		switch {
-		case p.errorCount >= maxMistakes:
+		case p.errorCount >= maxErrors:
 			return p.errorf("too many syntax errors")
 		case c == closing:
 			if comma.IsValid() {
@@ -63,7 +63,7 @@ func (p *parser) list(v *Value, closing byte, element func() (*Value, *syntaxErr
 			return p.errorf("want %s, found %s", wantedIn(closing, last, comma), p.found())
 		case c == ']' || c == '}':
 			err := p.errorf("missing '%c' before %s", closing, p.found())
-			err.also = &Place{Path: p.path, Pos: v.Pos, Note: "opening bracket"}
+			err.also = &Related{Path: p.path, Pos: v.Pos, Note: "opening bracket"}
 			return err
 		case last != nil && !comma.IsValid():
 			err := p.errorf("missing comma before %s", p.found())
@@ -163,8 +163,8 @@ func (p *parser) reportDuplicate(m *Member, first keyUse, same bool) {
 	if !same {
 		message += " with a different value"
 	}
-	p.findings = append(p.findings, Finding{
+	p.diagnostics = append(p.diagnostics, Diagnostic{
 		Path: p.path, Pos: m.KeyPos, Message: message, Rule: RuleRepeatedKey, Warning: same,
-		Also: &Place{Path: p.path, Pos: first.pos, Note: "first used"},
+		Also: &Related{Path: p.path, Pos: first.pos, Note: "first used"},
 	})
 }

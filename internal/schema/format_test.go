@@ -11,9 +11,9 @@ import (
 // beyond its syntax.
 func formatted(t *testing.T, text string) string {
 	t.Helper()
-	file, findings := Parse("Test.json", "Test.json", []byte(text))
+	file, diagnostics := Parse("Test.json", "Test.json", []byte(text))
 	if file == nil {
-		t.Fatal(findings)
+		t.Fatal(diagnostics)
 	}
 	return file.Format()
 }

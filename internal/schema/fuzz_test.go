@@ -35,25 +35,25 @@ func FuzzParse(f *testing.F) {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
-		file, findings := Parse("X.json", "X.json", text)
+		file, diagnostics := Parse("X.json", "X.json", text)
 		if converted, err := charset.UTF8(text); err == nil {
 			text = converted
 		}
 		offsets := lineOffsets(text)
-		for _, finding := range findings {
-			checkPlace(t, text, offsets, finding.Pos)
-			if finding.Also != nil {
-				checkPlace(t, text, offsets, finding.Also.Pos)
+		for _, diagnostic := range diagnostics {
+			checkPos(t, text, offsets, diagnostic.Pos)
+			if diagnostic.Also != nil {
+				checkPos(t, text, offsets, diagnostic.Also.Pos)
 			}
 		}
-		wrong := slices.ContainsFunc(findings, func(f Finding) bool { return f.Rule == RuleSyntax })
+		wrong := slices.ContainsFunc(diagnostics, func(f Diagnostic) bool { return f.Rule == RuleSyntax })
 		if (file == nil) != wrong {
-			t.Fatalf("file %v with diagnostics %v", file, findings)
+			t.Fatalf("file %v with diagnostics %v", file, diagnostics)
 		}
 		if file != nil {
 			checkTree(t, text, offsets, file.Root)
 		}
-		compareWithJSON(t, text, file, findings)
+		compareWithJSON(t, text, file, diagnostics)
 	})
 }
 
@@ -69,8 +69,8 @@ func lineOffsets(text []byte) []int {
 	return offsets
 }
 
-// checkPlace checks that pos is in text, and returns its offset.
-func checkPlace(t *testing.T, text []byte, offsets []int, pos Pos) int {
+// checkPos checks that pos is in text, and returns its offset.
+func checkPos(t *testing.T, text []byte, offsets []int, pos Pos) int {
 	t.Helper()
 	if pos.Line < 1 || len(offsets) < pos.Line || pos.Col < 1 {
 		t.Fatalf("position %s is not in the text, which has %d lines", pos, len(offsets))
@@ -85,7 +85,7 @@ func checkPlace(t *testing.T, text []byte, offsets []int, pos Pos) int {
 func checkTree(t *testing.T, text []byte, offsets []int, v *Value) {
 	t.Helper()
 	starts := [...]string{Null: "n", Bool: "tf", Number: "-0123456789", String: `"`, Array: "[", Object: "{"}
-	first := text[checkPlace(t, text, offsets, v.Pos)]
+	first := text[checkPos(t, text, offsets, v.Pos)]
 	if bytes.IndexByte([]byte(starts[v.Kind]), first) < 0 {
 		t.Fatalf("value of kind %d at %s starts with %q", v.Kind, v.Pos, first)
 	}
@@ -96,7 +96,7 @@ func checkTree(t *testing.T, text []byte, offsets []int, v *Value) {
 		checkTree(t, text, offsets, item)
 	}
 	for _, m := range v.Members {
-		if c := text[checkPlace(t, text, offsets, m.KeyPos)]; c != '"' {
+		if c := text[checkPos(t, text, offsets, m.KeyPos)]; c != '"' {
 			t.Fatalf("key at %s starts with %q", m.KeyPos, c)
 		}
 		checkComments(t, text, offsets, m.Comments)
@@ -107,7 +107,7 @@ func checkTree(t *testing.T, text []byte, offsets []int, v *Value) {
 func checkComments(t *testing.T, text []byte, offsets []int, list []Comment) {
 	t.Helper()
 	for _, c := range list {
-		if first := text[checkPlace(t, text, offsets, c.Pos)]; first != '/' {
+		if first := text[checkPos(t, text, offsets, c.Pos)]; first != '/' {
 			t.Fatalf("comment at %s starts with %q", c.Pos, first)
 		}
 		if len(c.Lines) == 0 {
@@ -119,7 +119,7 @@ func checkComments(t *testing.T, text []byte, offsets []int, list []Comment) {
 // compareWithJSON compares the results of Parse and encoding/json. It skips
 // texts that only one of them accepts: those with comments, and those with
 // invalid UTF-8 or half surrogate pairs, where Parse is stricter.
-func compareWithJSON(t *testing.T, text []byte, file *File, findings []Finding) {
+func compareWithJSON(t *testing.T, text []byte, file *File, diagnostics []Diagnostic) {
 	t.Helper()
 	if file != nil && !bytes.ContainsRune(text, '/') {
 		var want any
@@ -128,17 +128,17 @@ func compareWithJSON(t *testing.T, text []byte, file *File, findings []Finding) 
 		if err := decoder.Decode(&want); err != nil {
 			t.Fatalf("Parse accepts the text, but encoding/json does not: %v", err)
 		}
-		if len(findings) == 0 {
+		if len(diagnostics) == 0 {
 			if diff := cmp.Diff(want, plain(file.Root)); diff != "" {
 				t.Fatalf("tree differs from the result of encoding/json (-want +got):\n%s", diff)
 			}
 		}
 	}
-	if file == nil && findings[0].Rule == RuleSyntax && json.Valid(text) && utf8.Valid(text) {
+	if file == nil && diagnostics[0].Rule == RuleSyntax && json.Valid(text) && utf8.Valid(text) {
 		object := bytes.HasPrefix(bytes.TrimLeft(text, " \t\r\n"), []byte("{"))
 		deep := bytes.Count(text, []byte("{"))+bytes.Count(text, []byte("[")) > maxDepth
 		if object && !deep && !bytes.Contains(text, []byte(`\u`)) {
-			t.Fatalf("encoding/json accepts the text, but Parse does not: %v", findings[0])
+			t.Fatalf("encoding/json accepts the text, but Parse does not: %v", diagnostics[0])
 		}
 	}
 }

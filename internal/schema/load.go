@@ -51,16 +51,16 @@ const maxUnpacked = 8 << 20
 //
 // A file that is in several sources is read once. A file with syntax errors yields
 // only diagnostics. The error is for sources that cannot be read.
-func Load(sources []string, embedded fs.FS) ([]*File, []Finding, error) {
+func Load(sources []string, embedded fs.FS) ([]*File, []Diagnostic, error) {
 	r, err := LoadAll(sources, embedded)
-	return r.Files, r.Findings, err
+	return r.Files, r.Diagnostics, err
 }
 
 // Loaded is the result of [LoadAll].
 type Loaded struct {
-	Files    []*File
-	Unparsed []Unparsed
-	Findings []Finding
+	Files       []*File
+	Unparsed    []Unparsed
+	Diagnostics []Diagnostic
 	// Skipped lists the paths of hidden files in the directories, such as
 	// "._A.json" and ".#A.json". Editors and archivers create them as copies of
 	// other files.
@@ -312,14 +312,14 @@ func (l *loader) countUnpacked(shown string, size int) error {
 
 // parse parses the text of a schema and adds the result to l.
 func (l *loader) parse(shown, name string, text []byte) {
-	file, findings := Parse(shown, name, text)
+	file, diagnostics := Parse(shown, name, text)
 	if file != nil {
 		l.Files = append(l.Files, file)
 	} else {
 		decoded, _ := charset.UTF8(text) // Parse has reported any error
 		l.Unparsed = append(l.Unparsed, Unparsed{shown, name, string(decoded)})
 	}
-	l.Findings = append(l.Findings, findings...)
+	l.Diagnostics = append(l.Diagnostics, diagnostics...)
 }
 
 // readFile reads a file of up to maxFileSize bytes. It does not trust the size

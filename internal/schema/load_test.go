@@ -140,9 +140,9 @@ func TestLoad(t *testing.T) {
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
-			files, findings, err := Load(test.sources, embedded)
-			if err != nil || len(findings) > 0 {
-				t.Fatalf("diagnostics %v, error %v", findings, err)
+			files, diagnostics, err := Load(test.sources, embedded)
+			if err != nil || len(diagnostics) > 0 {
+				t.Fatalf("diagnostics %v, error %v", diagnostics, err)
 			}
 			if diff := cmp.Diff(test.want, paths(files)); diff != "" {
 				t.Errorf("files differ (-want +got):\n%s", diff)
@@ -151,9 +151,9 @@ func TestLoad(t *testing.T) {
 	}
 
 	t.Run("syntax error in an archive", func(t *testing.T) {
-		files, findings, err := Load([]string{"faulty.zip", "s/A.json"}, nil)
-		if err != nil || len(findings) != 1 || findings[0].Path != "faulty.zip!a/A.json" {
-			t.Errorf("diagnostics %v, error %v", findings, err)
+		files, diagnostics, err := Load([]string{"faulty.zip", "s/A.json"}, nil)
+		if err != nil || len(diagnostics) != 1 || diagnostics[0].Path != "faulty.zip!a/A.json" {
+			t.Errorf("diagnostics %v, error %v", diagnostics, err)
 		}
 		if diff := cmp.Diff([]string{"s/A.json"}, paths(files)); diff != "" {
 			t.Errorf("files differ (-want +got):\n%s", diff)
@@ -261,12 +261,12 @@ func TestLoadErrors(t *testing.T) {
 		{"embedded:..", `unknown embedded schemas ".."; available: kafka, metadata, headers`},
 	}
 	for _, test := range tests {
-		files, findings, err := Load([]string{test.source}, embedded)
+		files, diagnostics, err := Load([]string{test.source}, embedded)
 		if err == nil || err.Error() != test.want {
 			t.Errorf("%s: got error  %v\nwant %s", test.source, err, test.want)
 		}
-		if files != nil || findings != nil {
-			t.Errorf("%s: got files %v and diagnostics %v with the error", test.source, files, findings)
+		if files != nil || diagnostics != nil {
+			t.Errorf("%s: got files %v and diagnostics %v with the error", test.source, files, diagnostics)
 		}
 	}
 

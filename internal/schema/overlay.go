@@ -27,13 +27,13 @@ func (l Loaded) Overlay(over Loaded) (Loaded, error) {
 	}
 	files := slices.DeleteFunc(slices.Clone(l.Files), func(f *File) bool { return replaced[f.Path] })
 	unparsed := slices.DeleteFunc(slices.Clone(l.Unparsed), func(f Unparsed) bool { return replaced[f.Path] })
-	diagnostics := slices.DeleteFunc(slices.Clone(l.Findings), func(f Finding) bool { return replaced[f.Path] })
+	diagnostics := slices.DeleteFunc(slices.Clone(l.Diagnostics), func(f Diagnostic) bool { return replaced[f.Path] })
 	return Loaded{
-		Files:    slices.Concat(over.Files, files),
-		Unparsed: slices.Concat(over.Unparsed, unparsed),
-		Findings: SortFindings(slices.Concat(over.Findings, diagnostics)),
-		Skipped:  slices.Concat(l.Skipped, over.Skipped),
-		Notes:    slices.Concat(l.Notes, over.Notes),
+		Files:       slices.Concat(over.Files, files),
+		Unparsed:    slices.Concat(over.Unparsed, unparsed),
+		Diagnostics: SortDiagnostics(slices.Concat(over.Diagnostics, diagnostics)),
+		Skipped:     slices.Concat(l.Skipped, over.Skipped),
+		Notes:       slices.Concat(l.Notes, over.Notes),
 	}, nil
 }
 

@@ -37,16 +37,16 @@ const maxDepth = 200
 //
 // Parse accepts UTF-8, UTF-16 with a byte order mark, and all three kinds of
 // line ends. The File does not alias text.
-func Parse(path, name string, text []byte) (*File, []Finding) {
+func Parse(path, name string, text []byte) (*File, []Diagnostic) {
 	text, err := charset.UTF8(text)
 	if err != nil {
-		return nil, []Finding{{Path: path, Pos: Pos{1, 1}, Message: err.Error(), Rule: RuleSyntax}}
+		return nil, []Diagnostic{{Path: path, Pos: Pos{1, 1}, Message: err.Error(), Rule: RuleSyntax}}
 	}
 	return parse(path, name, text)
 }
 
 // parse parses text in UTF-8.
-func parse(path, name string, text []byte) (*File, []Finding) {
+func parse(path, name string, text []byte) (*File, []Diagnostic) {
 	p := &parser{path: path, text: text, line: 1, keys: map[objectKey]keyUse{}}
 	file, err := p.file()
 	// err is likely a consequence of the previous syntax error, and not reported,
@@ -56,10 +56,10 @@ func parse(path, name string, text []byte) (*File, []Finding) {
 		p.report(err)
 	}
 	if p.errorCount > 0 {
-		return nil, SortFindings(p.findings)
+		return nil, SortDiagnostics(p.diagnostics)
 	}
 	file.Path, file.Name = path, name
-	return file, SortFindings(p.findings)
+	return file, SortDiagnostics(p.diagnostics)
 }
 
 // parser parses text from start to end. Methods report the errors after which
@@ -72,10 +72,10 @@ type parser struct {
 	line      int // line of the next byte, starting at 1
 	lineStart int // offset of the first byte of that line
 
-	depth    int
-	comments []Comment // not yet attached to a node
-	keys     map[objectKey]keyUse
-	findings []Finding
+	depth       int
+	comments    []Comment // not yet attached to a node
+	keys        map[objectKey]keyUse
+	diagnostics []Diagnostic
 
 	errorCount int  // number of syntax errors so far
 	errorLine  int  // line of the latest syntax error, or 0
@@ -83,14 +83,16 @@ type parser struct {
 	notUTF8    bool // invalid UTF-8 was reported
 }
 
-// maxMistakes is the number of syntax errors after which Parse stops.
-const maxMistakes = 50
+// maxErrors is the number of syntax errors after which Parse stops.
+const maxErrors = 50
 
 // report adds a diagnostic for a syntax error.
 func (p *parser) report(err *syntaxError) {
 	p.errorCount++
 	p.errorLine, p.recovered = err.pos.Line, false
-	p.findings = append(p.findings, Finding{Path: p.path, Pos: err.pos, Message: err.message, Rule: RuleSyntax, Also: err.also})
+	p.diagnostics = append(p.diagnostics, Diagnostic{
+		Path: p.path, Pos: err.pos, Message: err.message, Rule: RuleSyntax, Also: err.also,
+	})
 }
 
 // reportUTF8 reports that the next byte is not valid UTF-8. It does so only
@@ -118,7 +120,7 @@ type keyUse struct {
 type syntaxError struct {
 	pos     Pos
 	message string
-	also    *Place // for example the opening bracket
+	also    *Related // for example the opening bracket
 }
 
 func (p *parser) pos() Pos {
@@ -203,7 +205,7 @@ func (p *parser) extraBrackets() *syntaxError {
 			return p.errorf("want the end of the file after the schema, found %s", p.found())
 		}
 		if !reported {
-			p.findings = append(p.findings, Finding{
+			p.diagnostics = append(p.diagnostics, Diagnostic{
 				Path: p.path, Pos: p.pos(), Rule: RuleExtraBracket, Warning: true,
 				Message: fmt.Sprintf("extra '%c' after the end of the schema; remove it", c),
 			})

@@ -39,9 +39,9 @@ func outline(v *Value) string {
 
 func mustParse(t *testing.T, text string) *File {
 	t.Helper()
-	file, findings := Parse("dir/X.json", "X.json", []byte(text))
-	if len(findings) > 0 {
-		t.Fatalf("unexpected diagnostics: %v", findings)
+	file, diagnostics := Parse("dir/X.json", "X.json", []byte(text))
+	if len(diagnostics) > 0 {
+		t.Fatalf("unexpected diagnostics: %v", diagnostics)
 	}
 	return file
 }
@@ -215,19 +215,19 @@ func TestParseSyntaxErrors(t *testing.T) {
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
-			file, findings := Parse("X.json", "X.json", slices.Clip([]byte(test.text)))
+			file, diagnostics := Parse("X.json", "X.json", slices.Clip([]byte(test.text)))
 			if file != nil {
 				t.Error("got a file, want none for a syntax error")
 			}
-			if len(findings) != 1 {
-				t.Fatalf("got %d diagnostics, want one: %v", len(findings), findings)
+			if len(diagnostics) != 1 {
+				t.Fatalf("got %d diagnostics, want one: %v", len(diagnostics), diagnostics)
 			}
-			f := findings[0]
-			if got := f.Pos.String() + ": " + f.Message; got != test.want {
+			d := diagnostics[0]
+			if got := d.Pos.String() + ": " + d.Message; got != test.want {
 				t.Errorf("got  %s\nwant %s", got, test.want)
 			}
-			if f.Rule != RuleSyntax || f.Warning || f.Path != "X.json" {
-				t.Errorf("diagnostic is %+v", f)
+			if d.Rule != RuleSyntax || d.Warning || d.Path != "X.json" {
+				t.Errorf("diagnostic is %+v", d)
 			}
 		})
 	}
@@ -243,25 +243,25 @@ func TestParseDepth(t *testing.T) {
 		return `{"a": ` + strings.Repeat("[", depth-1) + strings.Repeat("]", depth-1) + "}"
 	}
 	mustParse(t, nested(200))
-	_, findings := Parse("X.json", "X.json", []byte(nested(201)))
-	if len(findings) != 1 || findings[0].Message != "nested more than 200 levels deep" || findings[0].Pos != (Pos{1, 206}) {
-		t.Errorf("got %v", findings)
+	_, diagnostics := Parse("X.json", "X.json", []byte(nested(201)))
+	if len(diagnostics) != 1 || diagnostics[0].Message != "nested more than 200 levels deep" || diagnostics[0].Pos != (Pos{1, 206}) {
+		t.Errorf("got %v", diagnostics)
 	}
-	_, findings = Parse("X.json", "X.json", []byte(strings.Repeat(`{"a":`, 1_000_000)))
-	if len(findings) != 1 {
-		t.Errorf("got %d diagnostics for a million nested objects, want one", len(findings))
+	_, diagnostics = Parse("X.json", "X.json", []byte(strings.Repeat(`{"a":`, 1_000_000)))
+	if len(diagnostics) != 1 {
+		t.Errorf("got %d diagnostics for a million nested objects, want one", len(diagnostics))
 	}
 }
 
 func TestParseRepeatedKeys(t *testing.T) {
 	t.Run("different values", func(t *testing.T) {
-		file, findings := Parse("X.json", "X.json", []byte("{\n  \"a\": 1,\n  \"b\": { \"a\": 1 },\n  \"a\": 2\n}"))
-		want := []Finding{{
+		file, diagnostics := Parse("X.json", "X.json", []byte("{\n  \"a\": 1,\n  \"b\": { \"a\": 1 },\n  \"a\": 2\n}"))
+		want := []Diagnostic{{
 			Path: "X.json", Pos: Pos{4, 3}, Rule: RuleRepeatedKey,
 			Message: `duplicate key "a" with a different value`,
-			Also:    &Place{"X.json", Pos{2, 3}, "first used"},
+			Also:    &Related{"X.json", Pos{2, 3}, "first used"},
 		}}
-		if diff := cmp.Diff(want, findings); diff != "" {
+		if diff := cmp.Diff(want, diagnostics); diff != "" {
 			t.Errorf("diagnostics differ (-want +got):\n%s", diff)
 		}
 		if file == nil || file.Root.Member("a").Value.Text != "1" {
@@ -269,10 +269,10 @@ func TestParseRepeatedKeys(t *testing.T) {
 		}
 	})
 	t.Run("same value", func(t *testing.T) {
-		file, findings := Parse("X.json", "X.json", []byte(`{"a": [1, 2], "a": [1, 2], "\u0061": [1, 2]}`))
+		file, diagnostics := Parse("X.json", "X.json", []byte(`{"a": [1, 2], "a": [1, 2], "\u0061": [1, 2]}`))
 		var got []string
-		for _, f := range findings {
-			got = append(got, f.String())
+		for _, d := range diagnostics {
+			got = append(got, d.String())
 		}
 		want := []string{
 			`X.json:1:15: warning: duplicate key "a" (first used at 1:2) [json-repeated-key]`,
@@ -286,9 +286,9 @@ func TestParseRepeatedKeys(t *testing.T) {
 		}
 	})
 	t.Run("before a syntax error", func(t *testing.T) {
-		_, findings := Parse("X.json", "X.json", []byte(`{"a": 1, "a": 2 ]`))
-		if len(findings) != 2 || findings[0].Rule != RuleRepeatedKey || findings[1].Rule != RuleSyntax {
-			t.Errorf("got %v", findings)
+		_, diagnostics := Parse("X.json", "X.json", []byte(`{"a": 1, "a": 2 ]`))
+		if len(diagnostics) != 2 || diagnostics[0].Rule != RuleRepeatedKey || diagnostics[1].Rule != RuleSyntax {
+			t.Errorf("got %v", diagnostics)
 		}
 	})
 }
@@ -296,27 +296,27 @@ func TestParseRepeatedKeys(t *testing.T) {
 // Extra brackets at the end must be a warning: the schemas of Kafka 2.8.2 have
 // one. Kafka stops reading at the end of the object.
 func TestParseExtraBracket(t *testing.T) {
-	file, findings := Parse("X.json", "X.json", []byte("{\n  \"a\": [1]\n} // end\n] }\n"))
-	want := []Finding{{
+	file, diagnostics := Parse("X.json", "X.json", []byte("{\n  \"a\": [1]\n} // end\n] }\n"))
+	want := []Diagnostic{{
 		Path: "X.json", Pos: Pos{4, 1}, Rule: RuleExtraBracket, Warning: true,
 		Message: "extra ']' after the end of the schema; remove it",
 	}}
-	if diff := cmp.Diff(want, findings); diff != "" {
+	if diff := cmp.Diff(want, diagnostics); diff != "" {
 		t.Errorf("diagnostics differ (-want +got):\n%s", diff)
 	}
 	if file == nil || file.Root.Member("a") == nil {
 		t.Error("got no file, want one")
 	}
-	file, findings = Parse("X.json", "X.json", []byte("{} ] {}"))
-	if file != nil || len(findings) != 2 || findings[1].Message != "want the end of the file after the schema, found '{'" {
-		t.Errorf("a second object must be an error: got file %v, diagnostics %v", file, findings)
+	file, diagnostics = Parse("X.json", "X.json", []byte("{} ] {}"))
+	if file != nil || len(diagnostics) != 2 || diagnostics[1].Message != "want the end of the file after the schema, found '{'" {
+		t.Errorf("a second object must be an error: got file %v, diagnostics %v", file, diagnostics)
 	}
 }
 
 func TestParseMissingBracketShowsOpeningBracket(t *testing.T) {
-	_, findings := Parse("X.json", "X.json", []byte("{\n  \"a\": [\n    1\n}"))
+	_, diagnostics := Parse("X.json", "X.json", []byte("{\n  \"a\": [\n    1\n}"))
 	want := `X.json:4:1: missing ']' before '}' (opening bracket at 2:8) [json-syntax]`
-	if len(findings) != 1 || findings[0].String() != want {
-		t.Errorf("got %v, want %s", findings, want)
+	if len(diagnostics) != 1 || diagnostics[0].String() != want {
+		t.Errorf("got %v, want %s", diagnostics, want)
 	}
 }

@@ -47,9 +47,9 @@ func TestLoadRevision(t *testing.T) {
 		{[]string{"v1:s/B.json", "v1:s/B.json"}, []string{"v1:s/B.json"}},
 		{[]string{"x:s"}, []string{"x:s/C.json"}}, // an existing directory takes precedence
 	} {
-		files, findings, err := Load(test.sources, nil)
-		if err != nil || len(findings) > 0 {
-			t.Errorf("%v: diagnostics %v, error %v", test.sources, findings, err)
+		files, diagnostics, err := Load(test.sources, nil)
+		if err != nil || len(diagnostics) > 0 {
+			t.Errorf("%v: diagnostics %v, error %v", test.sources, diagnostics, err)
 		}
 		if diff := cmp.Diff(test.want, paths(files)); diff != "" {
 			t.Errorf("%v: files differ (-want +got):\n%s", test.sources, diff)

@@ -120,8 +120,8 @@ func TestLoadDownloads(t *testing.T) {
 	} {
 		got, err := LoadAll([]string{test.source}, nil)
 		want := []string{test.wantDir + "/A.json"}
-		if err != nil || len(got.Findings) > 0 || !slices.Equal(paths(got.Files), want) {
-			t.Errorf("LoadAll(%s) = %v, %v, %v, want %v", test.source, paths(got.Files), got.Findings, err, want)
+		if err != nil || len(got.Diagnostics) > 0 || !slices.Equal(paths(got.Files), want) {
+			t.Errorf("LoadAll(%s) = %v, %v, %v, want %v", test.source, paths(got.Files), got.Diagnostics, err, want)
 		}
 		if len(got.Notes) != test.wantNotes {
 			t.Errorf("LoadAll(%s) has notes %q, want %d", test.source, got.Notes, test.wantNotes)
@@ -182,7 +182,7 @@ func FuzzTarball(f *testing.F) {
 			return
 		}
 		l := &loader{seen: map[string]bool{}}
-		if err := l.archiveEntry(files, "", origin{packed: true}); err == nil && len(l.Files)+len(l.Findings) == 0 {
+		if err := l.archiveEntry(files, "", origin{packed: true}); err == nil && len(l.Files)+len(l.Diagnostics) == 0 {
 			t.Error("no schema, diagnostic or error")
 		}
 	})

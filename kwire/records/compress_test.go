@@ -348,7 +348,7 @@ func TestZstdSize(t *testing.T) {
 		{sized + sized, 6, true},
 		{skipped + sized, 3, true},
 		{sized + streamed, 5, false},
-		{sized + "damage", 3, true},
+		{sized + "excess", 3, true},
 	} {
 		if size, exact, err := zstdSize([]byte(c.src)); size != c.size || exact != c.exact || err != nil {
 			t.Errorf("%q: got size %d, exact %v, %v, want %d, %v", c.src, size, exact, err, c.size, c.exact)

@@ -35,7 +35,7 @@ func TestDocumented(t *testing.T) {
 
 // The layouts must match those written by hand for a small schema.
 func TestDescribe(t *testing.T) {
-	file, findings := schema.Parse("ThingRequest.json", "ThingRequest.json", []byte(`{
+	file, diagnostics := schema.Parse("ThingRequest.json", "ThingRequest.json", []byte(`{
   "apiKey": 1007, "type": "request", "listeners": ["broker"], "name": "ThingRequest",
   "validVersions": "0-1", "flexibleVersions": "1+",
   "fields": [
@@ -46,12 +46,12 @@ func TestDescribe(t *testing.T) {
     { "name": "Early", "type": "bool", "versions": "1+", "taggedVersions": "1+", "tag": 0 }
   ]
 }`))
-	if schema.HasErrors(findings) {
-		t.Fatal(findings)
+	if schema.HasErrors(diagnostics) {
+		t.Fatal(diagnostics)
 	}
-	set, findings := model.Build([]*schema.File{file}, model.Options{})
-	if schema.HasErrors(findings) {
-		t.Fatal(findings)
+	set, diagnostics := model.Build([]*schema.File{file}, model.Options{})
+	if schema.HasErrors(diagnostics) {
+		t.Fatal(diagnostics)
 	}
 	want := []*Layout{
 		{Version: 0, HeaderVersion: 1, Fields: []*Part{
@@ -78,14 +78,14 @@ func TestDescribe(t *testing.T) {
 // Empty lists must be [] in JSON and not null, so that programs can always
 // iterate over them.
 func TestNoNull(t *testing.T) {
-	file, findings := schema.Parse("Empty.json", "Empty.json", []byte(
+	file, diagnostics := schema.Parse("Empty.json", "Empty.json", []byte(
 		`{ "type": "data", "name": "Empty", "validVersions": "0", "flexibleVersions": "none", "fields": [] }`))
-	if schema.HasErrors(findings) {
-		t.Fatal(findings)
+	if schema.HasErrors(diagnostics) {
+		t.Fatal(diagnostics)
 	}
-	set, findings := model.Build([]*schema.File{file}, model.Options{})
-	if schema.HasErrors(findings) {
-		t.Fatal(findings)
+	set, diagnostics := model.Build([]*schema.File{file}, model.Options{})
+	if schema.HasErrors(diagnostics) {
+		t.Fatal(diagnostics)
 	}
 	for _, set := range []*model.Set{set, {}} {
 		if text, err := json.Marshal(Describe(set, "")); err != nil || strings.Contains(string(text), "null") {

@@ -75,28 +75,28 @@ func (l *listing) join(label string) string {
 func (r *Report) broken() []string {
 	var all listing
 	for _, v := range r.Verdicts {
-		for _, f := range v.Findings {
-			name := goName(f)
-			was, is, typesDiffer := r.typesDiffer(f)
+		for _, d := range v.Differences {
+			name := goName(d)
+			was, is, typesDiffer := r.typesDiffer(d)
 			switch {
-			case f.RemovesMessage():
-				if f.Partner != "" {
-					name += " and " + gogen.StructName(f.Partner, "")
+			case d.RemovesMessage():
+				if d.Partner != "" {
+					name += " and " + gogen.StructName(d.Partner, "")
 				}
 				all.add("Removed with all their types", name)
-			case f.Kind == compare.FieldRemoved:
-				all.add("Removed", oldGoName(f))
-			case f.Kind == upgrade.GoRemoved:
+			case d.Kind == compare.FieldRemoved:
+				all.add("Removed", oldGoName(d))
+			case d.Kind == upgrade.GoRemoved:
 				all.add("Removed", name)
-			case f.Kind == compare.Name && f.Class != compare.Words && f.Field == "":
-				all.add("Renamed with all their types and keys", gogen.StructName(f.Old.Value, "")+" to "+name)
-			case f.Kind == compare.Name && f.Class != compare.Words:
-				all.add("Renamed", oldGoName(f)+" to "+lastName(name))
-			case f.Kind == compare.StructName && f.Class != compare.Words:
-				all.add("Renamed", gogen.StructName(f.OldMessage, f.Old.Value)+" to "+gogen.StructName(f.Message, f.New.Value))
-			case f.Kind == upgrade.GoType:
-				all.add("Changed", name+" "+signatures(f.New.Value, f.Old.Value))
-			case f.Kind == upgrade.GoComparable:
+			case d.Kind == compare.Name && d.Class != compare.Words && d.Field == "":
+				all.add("Renamed with all their types and keys", gogen.StructName(d.Old.Value, "")+" to "+name)
+			case d.Kind == compare.Name && d.Class != compare.Words:
+				all.add("Renamed", oldGoName(d)+" to "+lastName(name))
+			case d.Kind == compare.StructName && d.Class != compare.Words:
+				all.add("Renamed", gogen.StructName(d.OldMessage, d.Old.Value)+" to "+gogen.StructName(d.Message, d.New.Value))
+			case d.Kind == upgrade.GoType:
+				all.add("Changed", name+" "+signatures(d.New.Value, d.Old.Value))
+			case d.Kind == upgrade.GoComparable:
 				all.add("Can no longer be compared with ==", name)
 			case typesDiffer:
 				all.add("Changed", fmt.Sprintf("%s is %s, was %s", name, is, was))
@@ -107,12 +107,12 @@ func (r *Report) broken() []string {
 }
 
 // oldGoName returns the name that a field had in the old code.
-func oldGoName(f compare.Finding) string {
-	field := lastName(f.Field)
-	if f.Kind == compare.Name {
-		field = f.Old.Value
+func oldGoName(d compare.Difference) string {
+	field := lastName(d.Field)
+	if d.Kind == compare.Name {
+		field = d.Old.Value
 	}
-	return gogen.StructName(f.OldMessage, f.OldStruct) + "." + gogen.FieldName(field)
+	return gogen.StructName(d.OldMessage, d.OldStruct) + "." + gogen.FieldName(field)
 }
 
 // signatures describes a change of a type. For functions whose results are unchanged, it
@@ -131,18 +131,18 @@ func signatures(is, was string) string {
 func (r *Report) meaning() []string {
 	var lost, defaults, others listing // labeled by the effect
 	for _, v := range r.Verdicts {
-		for _, f := range v.Findings {
+		for _, d := range v.Differences {
 			switch {
-			case f.Lost != nil:
-				lost.add(r.Explain(f), goName(f))
-			case r.changesMeaning(f):
-				name := goName(f)
+			case d.Lost != nil:
+				lost.add(r.Explain(d), goName(d))
+			case r.changesMeaning(d):
+				name := goName(d)
 				if name == "" {
-					name = f.Message
+					name = d.Message
 				}
-				others.add(r.Explain(f), name)
-			case f.GoDefault != "":
-				defaults.add("new, with a non-zero default; "+defaultAdvice(f), goName(f))
+				others.add(r.Explain(d), name)
+			case d.GoDefault != "":
+				defaults.add("new, with a non-zero default; "+defaultAdvice(d), goName(d))
 			}
 		}
 	}
@@ -156,35 +156,35 @@ func (r *Report) meaning() []string {
 }
 
 // changesMeaning reports whether code compiles as before, but behaves differently.
-func (r *Report) changesMeaning(f compare.Finding) bool {
-	if f.Class != compare.Source || f.Where() != "" {
+func (r *Report) changesMeaning(d compare.Difference) bool {
+	if d.Class != compare.Source || d.Where() != "" {
 		return false
 	}
-	switch f.Kind {
+	switch d.Kind {
 	case compare.ValidVersions:
-		return isRedescribed(r.both(f.Message))
+		return isRedescribed(r.both(d.Message))
 	case compare.FieldAdded:
-		return f.Former != ""
+		return d.Former != ""
 	case compare.NullableVersions:
-		_, _, typesDiffer := r.typesDiffer(f)
+		_, _, typesDiffer := r.typesDiffer(d)
 		return !typesDiffer
 	}
-	return f.Kind == compare.Default || f.Kind == compare.Ignorable || f.Kind == upgrade.Arguments
+	return d.Kind == compare.Default || d.Kind == compare.Ignorable || d.Kind == upgrade.Arguments
 }
 
 // news lists new messages, versions, methods and functions.
 func (r *Report) news() []string {
 	var messages, functions listing
 	for _, v := range r.Verdicts {
-		for _, f := range v.Findings {
+		for _, d := range v.Differences {
 			switch {
-			case f.Kind == compare.MessageAdded || f.Kind == compare.ValidVersions || f.Kind == compare.LatestUnstable:
-				r.addVersions(&messages, f)
-			case f.Kind != upgrade.GoAdded || isImplied(f, v.Findings):
-			case f.Field != "":
-				functions.add("Methods", lastName(f.Field))
-			case f.API == upgrade.WholePackage:
-				functions.add("Functions", f.Message)
+			case d.Kind == compare.MessageAdded || d.Kind == compare.ValidVersions || d.Kind == compare.LatestUnstable:
+				r.addVersions(&messages, d)
+			case d.Kind != upgrade.GoAdded || isImplied(d, v.Differences):
+			case d.Field != "":
+				functions.add("Methods", lastName(d.Field))
+			case d.API == upgrade.WholePackage:
+				functions.add("Functions", d.Message)
 			default:
 				functions.add("Functions", "constructors of structs")
 			}
@@ -195,8 +195,8 @@ func (r *Report) news() []string {
 
 // addVersions adds the new versions of a message to the list. A response has the
 // versions of its request.
-func (r *Report) addVersions(all *listing, f compare.Finding) {
-	old, m := r.both(f.Message)
+func (r *Report) addVersions(all *listing, d compare.Difference) {
+	old, m := r.both(d.Message)
 	if m == nil || m.Valid.Empty() || isRedescribed(old, m) || r.followsRequest(newSet, m) {
 		return
 	}
@@ -204,7 +204,7 @@ func (r *Report) addVersions(all *listing, f compare.Finding) {
 		all.add("Messages", m.APIName()+unstableNote(m))
 		return
 	}
-	if f.Kind == compare.LatestUnstable {
+	if d.Kind == compare.LatestUnstable {
 		if !m.Unstable && old.Valid.Contains(m.Valid.High) {
 			all.add("Stable now", fmt.Sprintf("%s %d", m.APIName(), m.Valid.High))
 		}

@@ -28,15 +28,15 @@ func packageOf(t *testing.T, schemas ...string) *upgrade.Package {
 	t.Helper()
 	var files []*schema.File
 	for i, text := range schemas {
-		file, findings := schema.Parse(fmt.Sprint(i, ".json"), fmt.Sprint(i, ".json"), []byte(text))
-		if schema.HasErrors(findings) {
-			t.Fatal(findings)
+		file, diagnostics := schema.Parse(fmt.Sprint(i, ".json"), fmt.Sprint(i, ".json"), []byte(text))
+		if schema.HasErrors(diagnostics) {
+			t.Fatal(diagnostics)
 		}
 		files = append(files, file)
 	}
-	set, findings := model.Build(files, model.Options{Partial: true})
-	if schema.HasErrors(findings) {
-		t.Fatal(findings)
+	set, diagnostics := model.Build(files, model.Options{Partial: true})
+	if schema.HasErrors(diagnostics) {
+		t.Fatal(diagnostics)
 	}
 	return upgrade.Declared(set)
 }
@@ -150,10 +150,10 @@ func TestGroups(t *testing.T) {
 // A method or constructor that a newer kgen adds to many structs must be listed once.
 func TestNewMethods(t *testing.T) {
 	pkg := packageOf(t, request("Ping", 901, "0", `"fields": []`), request("Pong", 902, "0", `"fields": []`))
-	var findings []compare.Finding
+	var diffs []compare.Difference
 	add := func(api, message, field, typ string) {
-		findings = append(findings, compare.Finding{Kind: upgrade.GoAdded, Class: compare.Added, Versions: model.None,
-			API: api, Message: message, Field: field, New: &compare.Place{Path: "x.go", Value: typ}})
+		diffs = append(diffs, compare.Difference{Kind: upgrade.GoAdded, Class: compare.Added, Versions: model.None,
+			API: api, Message: message, Field: field, New: &compare.Location{Path: "x.go", Value: typ}})
 	}
 	for _, api := range []string{"Ping", "Pong"} {
 		add(api, api+"Request", "Reset", "func()")
@@ -161,7 +161,7 @@ func TestNewMethods(t *testing.T) {
 		add(api, "New"+api+"RequestItem", "", "func() *"+api+"RequestItem")
 	}
 	add(upgrade.WholePackage, "Keys", "", "func() []Key")
-	r := New("", pkg, pkg, findings)
+	r := New("", pkg, pkg, diffs)
 	if d := cmp.Diff([]string{"Methods: Reset", "Functions: constructors of structs, Keys"}, r.Answers()[3].Lines); d != "" {
 		t.Errorf("what is new (-want +got):\n%s", d)
 	}

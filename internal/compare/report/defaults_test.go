@@ -37,8 +37,8 @@ func TestNewFieldWithDefault(t *testing.T) {
 	} {
 		from := packageOf(t, fmt.Sprintf(lamp, "0", ""))
 		to := packageOf(t, fmt.Sprintf(lamp, "0-1", `{"name": "extra", "versions": "1+", "type": `+test.typ+`}`))
-		findings := upgrade.Compare(from, to)
-		r := New("", from, to, findings)
+		diffs := upgrade.Compare(from, to)
+		r := New("", from, to, diffs)
 		want := ""
 		if test.value != "" {
 			want = "Lamp.Extra: new, with a non-zero default; add Extra: " + test.value + " to struct literals"
@@ -46,7 +46,7 @@ func TestNewFieldWithDefault(t *testing.T) {
 		if got := strings.Join(r.meaning(), "\n"); got != want {
 			t.Errorf("type %s: got %q, want %q", test.typ, got, want)
 		}
-		level, why := upgrade.Advise(findings)
+		level, why := upgrade.Advise(diffs)
 		if r.Verdicts[0].Class != compare.Added || level != upgrade.Minor || strings.Contains(why, "literals") != (want != "") {
 			t.Errorf("type %s: got class %s and advice %s (%s)", test.typ, r.Verdicts[0].Class, level, why)
 		}

@@ -21,10 +21,10 @@ type Group struct {
 
 // A Detail is a difference. Several messages can have the same one.
 type Detail struct {
-	Class   compare.Class
-	Subject string // such as "FetchRequest.Topics"
-	Text    string
-	Place   string
+	Class    compare.Class
+	Subject  string // such as "FetchRequest.Topics"
+	Text     string
+	Location string
 }
 
 // common is the name of the group for differences that several APIs have in common.
@@ -37,11 +37,11 @@ func (r *Report) Groups() []Group {
 	last := Group{Name: common}
 	for _, v := range r.Verdicts {
 		g := Group{Name: v.Name, Class: v.Class}
-		for _, f := range v.Findings {
-			if isImplied(f, v.Findings) {
+		for _, f := range v.Differences {
+			if isImplied(f, v.Differences) {
 				continue
 			}
-			d := Detail{f.Class, f.Subject(), r.describe(f), r.place(f)}
+			d := Detail{f.Class, f.Subject(), r.describe(f), r.location(f)}
 			if f.Partner != "" {
 				d.Subject += " and " + f.Partner
 			}
@@ -75,33 +75,33 @@ func (r *Report) Groups() []Group {
 func (g *Group) escape() {
 	g.Name = printable.Line(g.Name)
 	for i, d := range g.Details {
-		g.Details[i] = Detail{d.Class, printable.Line(d.Subject), printable.Line(d.Text), printable.Line(d.Place)}
+		g.Details[i] = Detail{d.Class, printable.Line(d.Subject), printable.Line(d.Text), printable.Line(d.Location)}
 	}
 }
 
-// isImplied reports whether another finding makes f redundant in a human-readable report.
-func isImplied(f compare.Finding, all []compare.Finding) bool {
+// isImplied reports whether another difference makes d redundant in a human-readable report.
+func isImplied(d compare.Difference, all []compare.Difference) bool {
 	switch {
-	case f.Kind == upgrade.GoAdded:
-		return lastName(f.Field) == "UnknownTags" // it follows from the flexible versions
-	case f.Kind == compare.Ignorable && f.Class == compare.Added:
-		return slices.ContainsFunc(all, func(o compare.Finding) bool {
-			return o.Lost != nil && o.Message == f.Message && o.Field == f.Field
+	case d.Kind == upgrade.GoAdded:
+		return lastName(d.Field) == "UnknownTags" // it follows from the flexible versions
+	case d.Kind == compare.Ignorable && d.Class == compare.Added:
+		return slices.ContainsFunc(all, func(o compare.Difference) bool {
+			return o.Lost != nil && o.Message == d.Message && o.Field == d.Field
 		})
 	}
 	return false
 }
 
-// place returns the position of a difference. It returns an empty string for additions to
+// location returns the position of a difference. It returns an empty string for additions to
 // files that are not written yet.
-func (r *Report) place(f compare.Finding) string {
+func (r *Report) location(d compare.Difference) string {
 	switch {
 	case !r.Planned:
-		return f.Place().String()
-	case f.Old == nil:
+		return d.Location().String()
+	case d.Old == nil:
 		return ""
 	}
-	return strings.TrimPrefix(f.Old.String(), upgrade.Former)
+	return strings.TrimPrefix(d.Old.String(), upgrade.Former)
 }
 
 // sharedTexts returns the number of APIs for each sharedText.
@@ -109,8 +109,8 @@ func (r *Report) sharedTexts() map[string]int {
 	apis := map[string]int{}
 	for _, v := range r.Verdicts {
 		texts := map[string]bool{}
-		for _, f := range v.Findings {
-			texts[r.sharedText(f)] = true
+		for _, d := range v.Differences {
+			texts[r.sharedText(d)] = true
 		}
 		for text := range texts {
 			apis[text]++
@@ -123,14 +123,14 @@ func (r *Report) sharedTexts() map[string]int {
 // sharedText describes a difference that many APIs can have in common: a change of a
 // message without effect on bytes and code, or a method or constructor that a newer
 // kgen generates. It returns an empty string for other differences.
-func (r *Report) sharedText(f compare.Finding) string {
+func (r *Report) sharedText(d compare.Difference) string {
 	switch {
-	case f.Class == compare.Words && f.Field == "":
-		return r.describe(f)
-	case f.Kind != upgrade.GoAdded:
-	case f.Field != "":
-		return "new in Go: " + lastName(f.Field) + strings.TrimPrefix(f.New.Value, "func")
-	case f.API != upgrade.WholePackage:
+	case d.Class == compare.Words && d.Field == "":
+		return r.describe(d)
+	case d.Kind != upgrade.GoAdded:
+	case d.Field != "":
+		return "new in Go: " + lastName(d.Field) + strings.TrimPrefix(d.New.Value, "func")
+	case d.API != upgrade.WholePackage:
 		return "new in Go: constructors of structs"
 	}
 	return ""
@@ -150,39 +150,39 @@ func (g *Group) add(d Detail) {
 }
 
 // affectedGo returns the Go name of a field in the old code, with its types if they
-// differ. It returns an empty string if the subject of the finding is that name, or if
+// differ. It returns an empty string if the subject of the difference is that name, or if
 // nothing changes for Go code.
-func (r *Report) affectedGo(f compare.Finding) string {
-	if f.Field == "" || !f.Class.AtLeast(compare.Source) {
+func (r *Report) affectedGo(d compare.Difference) string {
+	if d.Field == "" || !d.Class.AtLeast(compare.Source) {
 		return ""
 	}
-	name := goName(f)
-	if f.Kind == compare.FieldRemoved || f.Kind == compare.Name {
-		name = oldGoName(f)
+	name := goName(d)
+	if d.Kind == compare.FieldRemoved || d.Kind == compare.Name {
+		name = oldGoName(d)
 	}
-	if was, is, differ := r.typesDiffer(f); differ {
+	if was, is, differ := r.typesDiffer(d); differ {
 		return fmt.Sprintf("%s is %s, was %s", name, is, was)
 	}
-	if f.Kind == compare.StructName {
-		return gogen.StructName(f.Message, f.New.Value) + ", was " + gogen.StructName(f.OldMessage, f.Old.Value)
+	if d.Kind == compare.StructName {
+		return gogen.StructName(d.Message, d.New.Value) + ", was " + gogen.StructName(d.OldMessage, d.Old.Value)
 	}
-	if name == f.Subject() {
+	if name == d.Subject() {
 		return ""
 	}
 	return name
 }
 
-// describe explains a finding, with its effect on bytes and Go code.
-func (r *Report) describe(f compare.Finding) string {
-	text := r.Explain(f)
-	if where := f.Where(); where != "" {
+// describe explains a difference, with its effect on bytes and Go code.
+func (r *Report) describe(d compare.Difference) string {
+	text := r.Explain(d)
+	if where := d.Where(); where != "" {
 		text += ", changes the bytes of " + where
 	}
-	if name := r.affectedGo(f); name != "" {
+	if name := r.affectedGo(d); name != "" {
 		text += "; in Go: " + name
 	}
-	if len(f.Others) > 0 {
-		text += "; also " + strings.Join(f.Others, ", ")
+	if len(d.Others) > 0 {
+		text += "; also " + strings.Join(d.Others, ", ")
 	}
 	return text
 }

@@ -12,32 +12,32 @@ import (
 	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
-// Explain describes a finding in plain language, such as "versions 0-3 are gone".
-func (r *Report) Explain(f compare.Finding) string {
+// Explain describes a difference in plain language, such as "versions 0-3 are gone".
+func (r *Report) Explain(d compare.Difference) string {
 	was, is := "", ""
-	if f.Old != nil {
-		was = f.Old.Value
+	if d.Old != nil {
+		was = d.Old.Value
 	}
-	if f.New != nil {
-		is = f.New.Value
+	if d.New != nil {
+		is = d.New.Value
 	}
-	switch f.Kind {
+	switch d.Kind {
 	case compare.MessageAdded, compare.FieldAdded:
 		text := fmt.Sprintf("new (%s)", is)
-		if f.Former != "" {
-			text = fmt.Sprintf("is another field now (%s); the former %s is called %s", is, lastName(f.Field), f.Former)
+		if d.Former != "" {
+			text = fmt.Sprintf("is another field now (%s); the former %s is called %s", is, lastName(d.Field), d.Former)
 		}
-		if f.GoDefault != "" {
-			text += "; " + defaultAdvice(f)
+		if d.GoDefault != "" {
+			text += "; " + defaultAdvice(d)
 		}
 		return text
 	case compare.MessageRemoved, compare.FieldRemoved:
 		return fmt.Sprintf("gone (%s)", was)
 	case compare.ValidVersions:
 		text := explainValid(was, is)
-		if old, current := r.both(f.Message); isRedescribed(old, current) {
+		if old, current := r.both(d.Message); isRedescribed(old, current) {
 			return fmt.Sprintf("the same record, but encode version %s instead of %s", is, was)
-		} else if current != nil && current.Type == model.Header && f.Class == compare.Words {
+		} else if current != nil && current.Type == model.Header && d.Class == compare.Words {
 			text += ", without effect on any message"
 		}
 		return text
@@ -47,16 +47,16 @@ func (r *Report) Explain(f compare.Finding) string {
 		}
 		return "the latest version is stable"
 	case compare.Name:
-		if f.Class == compare.Words {
+		if d.Class == compare.Words {
 			break // the Go name is the same
 		}
 		return "renamed, was " + was
 	case compare.Versions:
-		if f.Lost != nil {
-			return r.explainLoss(f)
+		if d.Lost != nil {
+			return r.explainLoss(d)
 		}
 	case compare.Ignorable:
-		if f.Class == compare.Words {
+		if d.Class == compare.Words {
 			break // all versions have the field
 		}
 		if is == "true" {
@@ -81,12 +81,12 @@ func (r *Report) Explain(f compare.Finding) string {
 	case upgrade.GoComparable:
 		return "== no longer compiles"
 	}
-	return f.Text()
+	return d.Text()
 }
 
 // defaultAdvice says how to keep the meaning of a literal whose struct has gained a field.
-func defaultAdvice(f compare.Finding) string {
-	return fmt.Sprintf("add %s: %s to struct literals", gogen.FieldName(f.NewField.Name), f.GoDefault)
+func defaultAdvice(d compare.Difference) string {
+	return fmt.Sprintf("add %s: %s to struct literals", gogen.FieldName(d.NewField.Name), d.GoDefault)
 }
 
 // isRedescribed reports whether new schemas describe the key of a coordinator record in
@@ -162,10 +162,10 @@ func explainListeners(was, is string) string {
 
 // explainLoss describes a field that the latest version does not have, and what
 // to write instead.
-func (r *Report) explainLoss(f compare.Finding) string {
-	since := fmt.Sprintf("from version %d on", f.Lost.From)
-	instead := anyOfFields(f.Lost.Instead)
-	m := r.message(newSet, f.Message)
+func (r *Report) explainLoss(d compare.Difference) string {
+	since := fmt.Sprintf("from version %d on", d.Lost.From)
+	instead := anyOfFields(d.Lost.Instead)
+	m := r.message(newSet, d.Message)
 	if m != nil && m.Type == model.Response {
 		if instead == "" {
 			return "empty " + since
@@ -173,16 +173,16 @@ func (r *Report) explainLoss(f compare.Finding) string {
 		return fmt.Sprintf("empty %s; read %s instead", since, instead)
 	}
 	text, also := "not encoded "+since, "too"
-	if !f.Lost.Omitted {
+	if !d.Lost.Omitted {
 		text, also = "Encode returns an error "+since, "instead"
 	}
 	var ways []string
 	if instead != "" {
 		ways = append(ways, "set "+instead+" "+also)
 	}
-	if m != nil && m.Valid.Low < f.Lost.From {
-		keep := model.Versions{Low: m.Valid.Low, High: f.Lost.From - 1}
-		ways = append(ways, fmt.Sprintf("keep to version %d with -versions %s=%s", keep.High, f.API, keep))
+	if m != nil && m.Valid.Low < d.Lost.From {
+		keep := model.Versions{Low: m.Valid.Low, High: d.Lost.From - 1}
+		ways = append(ways, fmt.Sprintf("keep to version %d with -versions %s=%s", keep.High, d.API, keep))
 	}
 	if len(ways) == 0 {
 		return text
@@ -210,7 +210,7 @@ func (r *Report) message(set int, name string) *model.Message {
 	return find(r.sets[set], func(m *model.Message) bool { return m.Name == name })
 }
 
-// both returns a message of both sets, given the name that findings use. It is nil
+// both returns a message of both sets, given the name that differences use. It is nil
 // in a set that does not have it. The old set can have it with another name.
 func (r *Report) both(name string) (old, current *model.Message) {
 	old, current = r.message(oldSet, name), r.message(newSet, name)

@@ -27,13 +27,13 @@ type jsonDifference struct {
 	Explanation string `json:"explanation"`
 	// MissingFrom is the first version without a field that the latest version no
 	// longer has, and Instead lists the fields that this version has instead.
-	MissingFrom int16          `json:"missingFrom,omitempty"`
-	Instead     []string       `json:"instead,omitempty"`
-	Old         *jsonDiffPlace `json:"old,omitempty"`
-	New         *jsonDiffPlace `json:"new,omitempty"`
+	MissingFrom int16         `json:"missingFrom,omitempty"`
+	Instead     []string      `json:"instead,omitempty"`
+	Old         *jsonLocation `json:"old,omitempty"`
+	New         *jsonLocation `json:"new,omitempty"`
 }
 
-type jsonDiffPlace struct {
+type jsonLocation struct {
 	Path  string `json:"path"`
 	Line  int    `json:"line"`
 	Col   int    `json:"col"` // in bytes, from 1
@@ -53,11 +53,11 @@ type jsonAdvice struct {
 	Why     string `json:"why"`
 }
 
-func newJSONDiffPlace(p *compare.Place) *jsonDiffPlace {
+func newJSONLocation(p *compare.Location) *jsonLocation {
 	if p == nil {
 		return nil
 	}
-	return &jsonDiffPlace{p.Path, p.Pos.Line, p.Pos.Col, p.Value}
+	return &jsonLocation{p.Path, p.Pos.Line, p.Pos.Col, p.Value}
 }
 
 func (r *Report) json(w io.Writer) error {
@@ -68,10 +68,11 @@ func (r *Report) json(w io.Writer) error {
 			return err
 		}
 	}
-	for _, f := range r.findings {
+	for _, f := range r.diffs {
 		d := jsonDifference{
 			Package: r.Package, Class: f.Class, Kind: f.Kind, API: f.API, Message: f.Message, Partner: f.Partner, Field: f.Field, Others: f.Others,
-			Go: goName(f), Text: f.Text(), Explanation: r.Explain(f), Unstable: f.Unstable, Old: newJSONDiffPlace(f.Old), New: newJSONDiffPlace(f.New),
+			Go: goName(f), Text: f.Text(), Explanation: r.Explain(f), Unstable: f.Unstable,
+			Old: newJSONLocation(f.Old), New: newJSONLocation(f.New),
 		}
 		if was, is, differ := r.typesDiffer(f); differ {
 			d.GoTypes = &jsonGoTypes{was, is}

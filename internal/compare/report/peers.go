@@ -16,16 +16,16 @@ import (
 func (r *Report) peers() []string {
 	var lost lostPeers
 	for _, v := range r.Verdicts {
-		changed := map[bool]map[string]model.Versions{true: {}, false: {}} // by Finding.Unstable and message
-		for _, f := range v.Findings {
-			if f.Class == compare.Wire || f.Unstable {
-				known, found := changed[f.Unstable][f.Message]
+		changed := map[bool]map[string]model.Versions{true: {}, false: {}} // by Difference.Unstable and message
+		for _, d := range v.Differences {
+			if d.Class == compare.Wire || d.Unstable {
+				known, found := changed[d.Unstable][d.Message]
 				if !found {
 					known = model.None
 				}
-				changed[f.Unstable][f.Message] = known.Hull(f.Versions)
+				changed[d.Unstable][d.Message] = known.Hull(d.Versions)
 			}
-			r.addLostVersions(&lost, f)
+			r.addLostVersions(&lost, d)
 		}
 		for _, unstable := range []bool{false, true} {
 			for _, message := range slices.Sorted(maps.Keys(changed[unstable])) {
@@ -51,14 +51,14 @@ type lostPeers struct {
 	unneeded listing // nobody
 }
 
-// addLostVersions adds the message of f to the list if it lost versions.
-func (r *Report) addLostVersions(lost *lostPeers, f compare.Finding) {
-	changesVersions := f.Kind == compare.ValidVersions || f.Kind == compare.MessageRemoved
-	isBreaking := f.Class == compare.Drops || f.Class == compare.Source
+// addLostVersions adds the message of d to the list if it lost versions.
+func (r *Report) addLostVersions(lost *lostPeers, d compare.Difference) {
+	changesVersions := d.Kind == compare.ValidVersions || d.Kind == compare.MessageRemoved
+	isBreaking := d.Class == compare.Drops || d.Class == compare.Source
 	if !changesVersions || !isBreaking {
 		return
 	}
-	old, current := r.both(f.Message)
+	old, current := r.both(d.Message)
 	if old == nil || isRedescribed(old, current) || r.followsRequest(oldSet, old) {
 		return
 	}

@@ -34,14 +34,14 @@ type Report struct {
 	// refer to the files on disk.
 	Planned bool
 
-	sets     [2]*model.Set        // the old and the new one
-	goTypes  [2]map[string]string // see upgrade.Package.Types
-	findings []compare.Finding    // in the order of the messages
+	sets    [2]*model.Set        // the old and the new one
+	goTypes [2]map[string]string // see upgrade.Package.Types
+	diffs   []compare.Difference // in the order of the messages
 }
 
 // New returns the report on the differences between two packages.
-func New(title string, from, to *upgrade.Package, findings []compare.Finding) *Report {
-	return &Report{Title: printable.Line(title), Verdicts: compare.Verdicts(findings), findings: findings,
+func New(title string, from, to *upgrade.Package, diffs []compare.Difference) *Report {
+	return &Report{Title: printable.Line(title), Verdicts: compare.Verdicts(diffs), diffs: diffs,
 		sets: [2]*model.Set{from.Set, to.Set}, goTypes: [2]map[string]string{from.Types, to.Types}}
 }
 
@@ -110,32 +110,32 @@ func (r *Report) Advice() string {
 	return text
 }
 
-// typesDiffer returns the old and the new Go type of a field, if the finding changes
+// typesDiffer returns the old and the new Go type of a field, if the difference changes
 // it.
-func (r *Report) typesDiffer(f compare.Finding) (was, is string, differ bool) {
-	if f.Field == "" || !upgrade.ShapesGoType(f.Kind) {
+func (r *Report) typesDiffer(d compare.Difference) (was, is string, differ bool) {
+	if d.Field == "" || !upgrade.ShapesGoType(d.Kind) {
 		return "", "", false
 	}
-	was, is = r.goTypes[oldSet][oldGoName(f)], r.goTypes[newSet][goName(f)]
+	was, is = r.goTypes[oldSet][oldGoName(d)], r.goTypes[newSet][goName(d)]
 	return was, is, was != "" && is != "" && was != is
 }
 
-// goName returns the Go name that a finding is about, or an empty string if the
+// goName returns the Go name that a difference is about, or an empty string if the
 // difference has no effect on Go code.
-func goName(f compare.Finding) string {
-	added := f.Kind == compare.FieldAdded || f.Kind == compare.MessageAdded || f.Kind == upgrade.GoAdded
-	if f.Class == compare.Words || (f.Class == compare.Added && !added) || f.Kind == upgrade.Arguments {
+func goName(d compare.Difference) string {
+	added := d.Kind == compare.FieldAdded || d.Kind == compare.MessageAdded || d.Kind == upgrade.GoAdded
+	if d.Class == compare.Words || (d.Class == compare.Added && !added) || d.Kind == upgrade.Arguments {
 		return ""
 	}
-	if f.Field == "" {
-		return gogen.StructName(f.Message, "")
+	if d.Field == "" {
+		return gogen.StructName(d.Message, "")
 	}
-	if f.Struct == "" {
+	if d.Struct == "" {
 		return ""
 	}
-	name := lastName(f.Field)
-	if f.Kind != upgrade.GoAdded && f.Kind != upgrade.GoRemoved && f.Kind != upgrade.GoType { // the others have Go names already
+	name := lastName(d.Field)
+	if d.Kind != upgrade.GoAdded && d.Kind != upgrade.GoRemoved && d.Kind != upgrade.GoType { // the others have Go names already
 		name = gogen.FieldName(name)
 	}
-	return gogen.StructName(f.Message, f.Struct) + "." + name
+	return gogen.StructName(d.Message, d.Struct) + "." + name
 }

@@ -18,13 +18,13 @@ import (
 func setOf(t *testing.T, fields string) *model.Set {
 	t.Helper()
 	text := `{"type": "data", "name": "Note", "validVersions": "0", "flexibleVersions": "none", "fields": [` + fields + `]}`
-	file, findings := schema.Parse("Note.json", "Note.json", []byte(text))
-	if len(findings) > 0 {
-		t.Fatal(findings)
+	file, diagnostics := schema.Parse("Note.json", "Note.json", []byte(text))
+	if len(diagnostics) > 0 {
+		t.Fatal(diagnostics)
 	}
-	set, findings := model.Build([]*schema.File{file}, model.Options{})
-	if schema.HasErrors(findings) {
-		t.Fatal(findings)
+	set, diagnostics := model.Build([]*schema.File{file}, model.Options{})
+	if schema.HasErrors(diagnostics) {
+		t.Fatal(diagnostics)
 	}
 	return set
 }

@@ -36,8 +36,8 @@ func (r *Report) text(w io.Writer) error {
 		fmt.Fprintf(&b, "\n%s\n", g.Name)
 		for _, d := range g.Details {
 			fmt.Fprintf(&b, "\t%s: %s: %s", d.Class, d.Subject, d.Text)
-			if d.Place != "" {
-				fmt.Fprintf(&b, " (%s)", d.Place)
+			if d.Location != "" {
+				fmt.Fprintf(&b, " (%s)", d.Location)
 			}
 			b.WriteByte('\n')
 		}

@@ -16,11 +16,11 @@ const (
 )
 
 // Advise returns the version bump for a module that publishes the package, and the reason.
-func Advise(findings []compare.Finding) (level Level, why string) {
+func Advise(diffs []compare.Difference) (level Level, why string) {
 	worst := compare.Words
-	for _, f := range findings {
-		if f.Class.AtLeast(worst) {
-			worst = f.Class
+	for _, d := range diffs {
+		if d.Class.AtLeast(worst) {
+			worst = d.Class
 		}
 	}
 	switch worst {
@@ -31,7 +31,7 @@ func Advise(findings []compare.Finding) (level Level, why string) {
 	case compare.Source:
 		return Major, "code that uses the package may no longer compile, or may behave differently"
 	case compare.Added:
-		if slices.ContainsFunc(findings, func(f compare.Finding) bool { return f.GoDefault != "" }) {
+		if slices.ContainsFunc(diffs, func(d compare.Difference) bool { return d.GoDefault != "" }) {
 			return Minor, "there are only additions, but struct literals must set the new fields with non-zero defaults"
 		}
 		return Minor, "there are additions, but no other changes"

@@ -26,25 +26,25 @@ const (
 // Former starts the paths of files as they were before an upgrade.
 const Former = "former "
 
-// WholePackage is the API in findings that do not belong to a message.
+// WholePackage is the API in differences that do not belong to a message.
 const WholePackage = "the package"
 
 // Compare returns the differences between an old and a new version of a
-// generated package. They consist of the findings of package compare about the
+// generated package. They consist of the differences of package compare about the
 // messages, and other changes to the Go API, such as a Find method that was
 // removed.
-func Compare(from, to *Package) []compare.Finding {
-	findings := compare.Sets(from.Set, to.Set)
-	for i, f := range findings {
-		if f.Kind == compare.StructName && sameGoName(f) {
-			findings[i].Class = compare.Words
+func Compare(from, to *Package) []compare.Difference {
+	diffs := compare.Sets(from.Set, to.Set)
+	for i, d := range diffs {
+		if d.Kind == compare.StructName && sameGoName(d) {
+			diffs[i].Class = compare.Words
 		}
-		if f.NewField != nil {
-			name := gogen.StructName(f.Message, f.Struct) + "." + gogen.FieldName(f.NewField.Name)
-			findings[i].GoDefault = goDefault(f.NewField, to.Types[name])
+		if d.NewField != nil {
+			name := gogen.StructName(d.Message, d.Struct) + "." + gogen.FieldName(d.NewField.Name)
+			diffs[i].GoDefault = goDefault(d.NewField, to.Types[name])
 		}
 	}
-	covered := coveredChanges(findings)
+	covered := coveredChanges(diffs)
 	names := map[string]bool{}
 	for _, pkg := range []*Package{from, to} {
 		for name := range pkg.decls {
@@ -57,7 +57,7 @@ func Compare(from, to *Package) []compare.Finding {
 		old, inOld := from.decls[name]
 		current, inNew := to.decls[name]
 		typ, member, isMember := strings.Cut(name, ".")
-		f := compare.Finding{API: WholePackage, Message: name, Versions: model.None}
+		d := compare.Difference{API: WholePackage, Message: name, Versions: model.None}
 		if isMember {
 			if _, both := from.decls[typ]; !both {
 				continue // the type itself was added or removed
@@ -65,48 +65,48 @@ func Compare(from, to *Package) []compare.Finding {
 			if _, both := to.decls[typ]; !both {
 				continue
 			}
-			f.Message = typ
-			f.Field = member
+			d.Message = typ
+			d.Field = member
 			if owner, found := owners[typ]; found {
-				f.API, f.Message, f.Struct = owner.message.APIName(), owner.message.Name, owner.name
-				f.Field = owner.path + member
+				d.API, d.Message, d.Struct = owner.message.APIName(), owner.message.Name, owner.name
+				d.Field = owner.path + member
 			}
 		} else if inOld != inNew && impliedByMessage(name, owners, from, to) {
 			continue
 		} else if owner, found := owners[strings.TrimPrefix(name, "New")]; found { // a type or its constructor
-			f.API = owner.message.APIName()
+			d.API = owner.message.APIName()
 		}
 		switch {
 		case inOld && !inNew:
-			f.Kind, f.Class = GoRemoved, compare.Source
+			d.Kind, d.Class = GoRemoved, compare.Source
 		case !inOld:
-			f.Kind, f.Class = GoAdded, compare.Added
+			d.Kind, d.Class = GoAdded, compare.Added
 		case old.text != current.text:
-			f.Kind, f.Class = GoType, compare.Source
+			d.Kind, d.Class = GoType, compare.Source
 		case !isMember && from.comparable(name) && !to.comparable(name):
-			f.Kind, f.Class = GoComparable, compare.Source
+			d.Kind, d.Class = GoComparable, compare.Source
 			old.text, current.text = "true", "false"
 		default:
 			continue
 		}
 		if inOld {
-			f.Old = old.asPlace()
+			d.Old = old.asLocation()
 		}
 		if inNew {
-			f.New = current.asPlace()
+			d.New = current.asLocation()
 		}
-		if !covered[goChange{name, f.Kind}] {
-			findings = append(findings, f)
+		if !covered[goChange{name, d.Kind}] {
+			diffs = append(diffs, d)
 		}
 	}
-	return findings
+	return diffs
 }
 
 // sameGoName reports whether a struct with another name has the same Go name, apart
 // from the name of the message, which Go names start with.
-func sameGoName(f compare.Finding) bool {
-	was := strings.TrimPrefix(gogen.StructName(f.OldMessage, f.Old.Value), gogen.StructName(f.OldMessage, ""))
-	is := strings.TrimPrefix(gogen.StructName(f.Message, f.New.Value), gogen.StructName(f.Message, ""))
+func sameGoName(d compare.Difference) bool {
+	was := strings.TrimPrefix(gogen.StructName(d.OldMessage, d.Old.Value), gogen.StructName(d.OldMessage, ""))
+	is := strings.TrimPrefix(gogen.StructName(d.Message, d.New.Value), gogen.StructName(d.Message, ""))
 	return was == is
 }
 
@@ -139,21 +139,21 @@ func (p *Package) comparable(name string) bool {
 	})
 }
 
-// ArgumentsFinding returns a finding about changed arguments of kgen, which are
+// ArgumentsDifference describes a change in kgen's arguments, which are
 // stored in the given registry.go.
-func ArgumentsFinding(was, is, registry string) compare.Finding {
-	at := func(path, value string) *compare.Place {
-		return &compare.Place{Path: path, Pos: schema.Pos{Line: 1, Col: 1}, Value: value}
+func ArgumentsDifference(was, is, registry string) compare.Difference {
+	at := func(path, value string) *compare.Location {
+		return &compare.Location{Path: path, Pos: schema.Pos{Line: 1, Col: 1}, Value: value}
 	}
-	return compare.Finding{Kind: Arguments, Class: compare.Words, API: WholePackage, Message: registry, Versions: model.None,
+	return compare.Difference{Kind: Arguments, Class: compare.Words, API: WholePackage, Message: registry, Versions: model.None,
 		Old: at(Former+registry, was), New: at(registry, is)}
 }
 
-// asPlace returns the declaration in the form that findings use.
-func (d decl) asPlace() *compare.Place {
-	place := d.place
-	place.Value = d.text
-	return &place
+// asLocation returns the position and text of the declaration.
+func (d decl) asLocation() *compare.Location {
+	location := d.location
+	location.Value = d.text
+	return &location
 }
 
 // An owner is the struct that a Go type was generated from.
@@ -207,33 +207,33 @@ func ShapesGoType(kind compare.Kind) bool {
 	return false
 }
 
-// coveredChanges returns the changes to Go names that the findings already
-// imply, so that they need no findings of their own.
-func coveredChanges(findings []compare.Finding) map[goChange]bool {
+// coveredChanges returns the changes to Go names that the differences already
+// imply, so that they are not reported twice.
+func coveredChanges(diffs []compare.Difference) map[goChange]bool {
 	all := map[goChange]bool{}
-	for _, f := range findings {
-		if f.Field == "" {
-			if f.Kind == compare.APIKey {
-				all[goChange{"Key" + f.API, GoType}] = true
+	for _, d := range diffs {
+		if d.Field == "" {
+			if d.Kind == compare.APIKey {
+				all[goChange{"Key" + d.API, GoType}] = true
 			}
 			continue
 		}
-		if f.Kind == compare.StructName {
-			all[goChange{gogen.StructName(f.OldMessage, f.Old.Value), GoRemoved}] = true
+		if d.Kind == compare.StructName {
+			all[goChange{gogen.StructName(d.OldMessage, d.Old.Value), GoRemoved}] = true
 		}
-		typ := gogen.StructName(f.Message, f.Struct)
+		typ := gogen.StructName(d.Message, d.Struct)
 		member := func(name string) string { return typ + "." + gogen.FieldName(name) }
-		name := member(f.Field[strings.LastIndexByte(f.Field, '.')+1:])
+		name := member(d.Field[strings.LastIndexByte(d.Field, '.')+1:])
 		switch {
-		case f.Kind == compare.FieldAdded:
+		case d.Kind == compare.FieldAdded:
 			all[goChange{name, GoAdded}] = true
 			all[goChange{name, GoType}] = true // another field can have had the name
-		case f.Kind == compare.FieldRemoved:
+		case d.Kind == compare.FieldRemoved:
 			all[goChange{name, GoRemoved}] = true
-		case f.Kind == compare.Name:
-			all[goChange{member(f.Old.Value), GoRemoved}] = true
+		case d.Kind == compare.Name:
+			all[goChange{member(d.Old.Value), GoRemoved}] = true
 			all[goChange{name, GoAdded}] = true
-		case ShapesGoType(f.Kind):
+		case ShapesGoType(d.Kind):
 			all[goChange{name, GoType}] = true
 		}
 	}

@@ -30,7 +30,7 @@ const pongSchema = `{ "apiKey": 901, "type": "response", "name": "PingResponse",
   { "name": "Text", "type": "string", "versions": "0+" }
 ] }`
 
-// TestCompare changes a schema and checks the findings about the generated
+// TestCompare changes a schema and checks the differences in the generated
 // code.
 func TestCompare(t *testing.T) {
 	tests := []struct {
@@ -105,11 +105,11 @@ func TestCompare(t *testing.T) {
 			continue
 		}
 		current := read(t, generate(t, build(t, strings.Replace(pingSchema, test.old, test.new, 1), pongSchema)))
-		findings := Compare(former, current)
-		if d := cmp.Diff(test.want, texts(findings)); d != "" {
+		diffs := Compare(former, current)
+		if d := cmp.Diff(test.want, texts(diffs)); d != "" {
 			t.Errorf("%q to %q (-want +got):\n%s", test.old, test.new, d)
 		}
-		if level, why := Advise(findings); level != test.level || why == "" {
+		if level, why := Advise(diffs); level != test.level || why == "" {
 			t.Errorf("%q to %q: got advice %s with reason %q, want %s", test.old, test.new, level, why, test.level)
 		}
 	}
@@ -146,12 +146,12 @@ func TestComparable(t *testing.T) {
 			t.Errorf("%q not found in the schema", test.old)
 		}
 		current := build(t, text)
-		for how, findings := range map[string][]compare.Finding{
+		for how, diffs := range map[string][]compare.Difference{
 			"read":     Compare(read(t, generate(t, former)), read(t, generate(t, current))),
 			"declared": Compare(Declared(former), Declared(current)),
 		} {
-			findings = slices.DeleteFunc(findings, func(f compare.Finding) bool { return f.Kind != GoComparable })
-			if d := cmp.Diff(test.want, texts(findings)); d != "" {
+			diffs = slices.DeleteFunc(diffs, func(f compare.Difference) bool { return f.Kind != GoComparable })
+			if d := cmp.Diff(test.want, texts(diffs)); d != "" {
 				t.Errorf("%q to %q, %s (-want +got):\n%s", test.old, test.new, how, d)
 			}
 		}
@@ -165,9 +165,9 @@ func TestDeclared(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	set, findings := model.Build(loaded.Files, model.Options{})
+	set, diagnostics := model.Build(loaded.Files, model.Options{})
 	if set == nil {
-		t.Fatal(findings)
+		t.Fatal(diagnostics)
 	}
 	generated, declared := read(t, generate(t, set)), Declared(set)
 	want := map[string]string{}
@@ -191,11 +191,11 @@ func TestDeclared(t *testing.T) {
 	}
 }
 
-// texts returns the class, kind, subject and text of each finding.
-func texts(findings []compare.Finding) []string {
+// texts returns the class, kind, subject and text of each difference.
+func texts(diffs []compare.Difference) []string {
 	var texts []string
-	for _, f := range findings {
-		texts = append(texts, string(f.Class)+" "+string(f.Kind)+" "+f.Subject()+": "+f.Text())
+	for _, d := range diffs {
+		texts = append(texts, string(d.Class)+" "+string(d.Kind)+" "+d.Subject()+": "+d.Text())
 	}
 	return texts
 }
@@ -206,7 +206,7 @@ func TestCompareMessages(t *testing.T) {
 	fewer := read(t, generate(t, build(t, lampSchema)))
 	want := []string{"drops message-removed PingRequest: message removed: request with key 901, versions 0-2"}
 	removed := Compare(both, fewer)
-	removed = slices.DeleteFunc(removed, func(f compare.Finding) bool { return f.API == WholePackage })
+	removed = slices.DeleteFunc(removed, func(f compare.Difference) bool { return f.API == WholePackage })
 	if d := cmp.Diff(want, texts(removed)); d != "" {
 		t.Errorf("(-want +got):\n%s", d)
 	}

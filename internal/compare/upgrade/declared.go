@@ -23,7 +23,7 @@ func Declared(set *model.Set) *Package {
 			if d.Struct == m.Body && d.Field == nil {
 				pos = m.Pos
 			}
-			p.decls[d.Name] = decl{d.Type, compare.Place{Path: m.Path, Pos: pos}}
+			p.decls[d.Name] = decl{d.Type, compare.Location{Path: m.Path, Pos: pos}}
 			if d.Type != "type" {
 				p.Types[d.Name] = d.Type
 			}

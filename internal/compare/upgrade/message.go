@@ -112,9 +112,9 @@ func (r *reader) complete(m *model.Message, pos token.Pos) error {
 		if !found {
 			return r.editedError(pos, "there is no type "+goName)
 		}
-		s.Pos = declared.place.Pos
+		s.Pos = declared.location.Pos
 		if s == m.Body {
-			m.Path, m.Pos = declared.place.Path, s.Pos
+			m.Path, m.Pos = declared.location.Path, s.Pos
 		}
 		for _, f := range s.Fields {
 			name := gogen.FieldName(f.Name)
@@ -122,7 +122,7 @@ func (r *reader) complete(m *model.Message, pos token.Pos) error {
 			if !found {
 				return r.editedError(pos, fmt.Sprintf("type %s has no field %s", goName, name))
 			}
-			f.Pos = declared.place.Pos
+			f.Pos = declared.location.Pos
 			var err error
 			f.Default, err = defaultOf(f, r.defaults[goName][name])
 			if err != nil {

@@ -35,9 +35,9 @@ func TestReadBack(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		set, findings := model.Build(loaded.Files, model.Options{})
+		set, diagnostics := model.Build(loaded.Files, model.Options{})
 		if set == nil {
-			t.Fatal(findings)
+			t.Fatal(diagnostics)
 		}
 		got := read(t, generate(t, set)).Set
 		if d := cmp.Diff(linesOf(set), linesOf(got)); d != "" {
@@ -89,9 +89,9 @@ func linesOf(set *model.Set) []string {
 
 func generate(t *testing.T, set *model.Set) []output.File {
 	t.Helper()
-	generated, findings, err := gogen.Generate(set, gogen.Options{Package: "p"})
-	if err != nil || len(findings) > 0 {
-		t.Fatal(err, findings)
+	generated, diffs, err := gogen.Generate(set, gogen.Options{Package: "p"})
+	if err != nil || len(diffs) > 0 {
+		t.Fatal(err, diffs)
 	}
 	files := make([]output.File, len(generated))
 	for i, f := range generated {
@@ -144,15 +144,15 @@ func build(t *testing.T, texts ...string) *model.Set {
 	for _, text := range texts {
 		_, name, _ := strings.Cut(text, `"name": "`)
 		name, _, _ = strings.Cut(name, `"`)
-		file, findings := schema.Parse(name+".json", name+".json", []byte(text))
-		if len(findings) > 0 {
-			t.Fatal(findings)
+		file, diagnostics := schema.Parse(name+".json", name+".json", []byte(text))
+		if len(diagnostics) > 0 {
+			t.Fatal(diagnostics)
 		}
 		files = append(files, file)
 	}
-	set, findings := model.Build(files, model.Options{})
+	set, diagnostics := model.Build(files, model.Options{})
 	if set == nil {
-		t.Fatal(findings)
+		t.Fatal(diagnostics)
 	}
 	return set
 }

@@ -32,17 +32,17 @@ func load(fsys fs.FS, names []string, withHistory bool) (*Catalog, error) {
 	}
 	c := &Catalog{}
 	for _, name := range names {
-		files, findings, err := schema.Load([]string{schema.EmbeddedPrefix + name}, fsys)
+		files, diagnostics, err := schema.Load([]string{schema.EmbeddedPrefix + name}, fsys)
 		if err != nil {
 			return nil, err
 		}
 		if withHistory {
-			findings = append(findings, history.Restore(files)...)
+			diagnostics = append(diagnostics, history.Restore(files)...)
 		}
 		set, more := model.Build(files, model.Options{})
-		findings = append(findings, more...)
-		if schema.HasErrors(findings) {
-			return nil, fmt.Errorf("%s: %v", name, findings)
+		diagnostics = append(diagnostics, more...)
+		if schema.HasErrors(diagnostics) {
+			return nil, fmt.Errorf("%s: %v", name, diagnostics)
 		}
 		c.Sets = append(c.Sets, Set{Name: name, Set: set, Files: files})
 	}

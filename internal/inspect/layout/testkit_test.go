@@ -64,13 +64,13 @@ func loadDir(t testing.TB, dir string) *layout.Catalog {
 
 func load(t testing.TB, name, source string) layout.Set {
 	t.Helper()
-	files, findings, err := schema.Load([]string{source}, schemas.FS())
+	files, diagnostics, err := schema.Load([]string{source}, schemas.FS())
 	if err != nil {
 		t.Fatal(err)
 	}
 	set, more := model.Build(files, model.Options{})
-	if schema.HasErrors(findings) || schema.HasErrors(more) {
-		t.Fatalf("%s: %v %v", source, findings, more)
+	if schema.HasErrors(diagnostics) || schema.HasErrors(more) {
+		t.Fatalf("%s: %v %v", source, diagnostics, more)
 	}
 	return layout.Set{Name: name, Set: set, Files: files}
 }

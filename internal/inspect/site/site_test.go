@@ -144,13 +144,13 @@ func TestHostileTexts(t *testing.T) {
 	const text = `{"type": "data", "name": "Evil", "validVersions": "0", "flexibleVersions": "none",
 		// </pre><script>alert(1)</script>
 		"fields": [{"name": "F", "type": "string", "versions": "0+", "default": "<&>", "about": "<img src=x onerror=alert(2)>\"'"}]}`
-	file, findings := schema.Parse("Evil.json", "Evil.json", []byte(text))
+	file, diagnostics := schema.Parse("Evil.json", "Evil.json", []byte(text))
 	if file == nil {
-		t.Fatal(findings)
+		t.Fatal(diagnostics)
 	}
-	set, findings := model.Build([]*schema.File{file}, model.Options{})
+	set, diagnostics := model.Build([]*schema.File{file}, model.Options{})
 	if set == nil {
-		t.Fatal(findings)
+		t.Fatal(diagnostics)
 	}
 	catalog := &layout.Catalog{Sets: []layout.Set{{Name: "<b>evil</b>", Set: set, Files: []*schema.File{file}}}}
 	for name, content := range wholeSite(t, catalog) {

@@ -19,8 +19,8 @@ const rule = "history"
 
 // Restore adds the dropped versions to files, in place. It skips schemas that already
 // have them, and returns a warning for each schema that differs too much from Kafka 4's.
-func Restore(files []*schema.File) []schema.Finding {
-	var warnings []schema.Finding
+func Restore(files []*schema.File) []schema.Diagnostic {
+	var warnings []schema.Diagnostic
 	for _, file := range files {
 		if err := restore(file.Root); err != nil {
 			warnings = append(warnings, warning(file, err))
@@ -30,8 +30,8 @@ func Restore(files []*schema.File) []schema.Finding {
 }
 
 // CheckOverlay returns a warning for each overlay file that removes the versions again.
-func CheckOverlay(files []*schema.File) []schema.Finding {
-	var warnings []schema.Finding
+func CheckOverlay(files []*schema.File) []schema.Diagnostic {
+	var warnings []schema.Diagnostic
 	for _, file := range files {
 		if _, valid, lacks := lacksHistory(file.Root); lacks {
 			err := fmt.Errorf("overlays are used as they are, and this one starts at version %d", valid.Low)
@@ -47,8 +47,8 @@ func Has(name string, version int16) bool {
 	return found && version >= 0 && version <= api.lastDropped
 }
 
-func warning(file *schema.File, reason error) schema.Finding {
-	return schema.Finding{
+func warning(file *schema.File, reason error) schema.Diagnostic {
+	return schema.Diagnostic{
 		Path:    file.Path,
 		Pos:     file.Root.Member("validVersions").Value.Pos,
 		Message: fmt.Sprintf("-history does not apply to %s: %v", text(file.Root, "name"), reason),

@@ -11,8 +11,8 @@ import (
 )
 
 // Omissions returns a warning for each API or version that s asks for but that [Set] cannot provide.
-func Omissions(set *model.Set, s Selection) []schema.Finding {
-	var warnings []schema.Finding
+func Omissions(set *model.Set, s Selection) []schema.Diagnostic {
+	var warnings []schema.Diagnostic
 	reported := map[string]bool{} // a request and its response usually share one warning
 	for _, m := range set.Messages {
 		text := s.omission(set, m)
@@ -20,7 +20,7 @@ func Omissions(set *model.Set, s Selection) []schema.Finding {
 			continue
 		}
 		reported[text] = true
-		warning := schema.Finding{Path: m.Path, Pos: m.Pos, Message: text, Rule: model.SelectionRule, Warning: true}
+		warning := schema.Diagnostic{Path: m.Path, Pos: m.Pos, Message: text, Rule: model.SelectionRule, Warning: true}
 		warnings = append(warnings, warning)
 	}
 	return warnings

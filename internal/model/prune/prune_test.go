@@ -16,13 +16,13 @@ import (
 // kafka returns the embedded schemas of the client protocol.
 func kafka(t *testing.T) *model.Set {
 	t.Helper()
-	files, findings, err := schema.Load([]string{schema.EmbeddedPrefix + "kafka"}, schemas.FS())
-	if err != nil || schema.HasErrors(findings) {
-		t.Fatal(err, findings)
+	files, diagnostics, err := schema.Load([]string{schema.EmbeddedPrefix + "kafka"}, schemas.FS())
+	if err != nil || schema.HasErrors(diagnostics) {
+		t.Fatal(err, diagnostics)
 	}
-	set, findings := model.Build(files, model.Options{})
-	if schema.HasErrors(findings) {
-		t.Fatal(findings)
+	set, diagnostics := model.Build(files, model.Options{})
+	if schema.HasErrors(diagnostics) {
+		t.Fatal(diagnostics)
 	}
 	return set
 }

@@ -17,13 +17,13 @@ import (
 // parse returns the message that a schema describes.
 func parse(t testing.TB, text string) *model.Message {
 	t.Helper()
-	file, findings := schema.Parse("Test.json", "Test.json", []byte(text))
+	file, diagnostics := schema.Parse("Test.json", "Test.json", []byte(text))
 	if file == nil {
-		t.Fatal(findings)
+		t.Fatal(diagnostics)
 	}
-	set, findings := model.Build([]*schema.File{file}, model.Options{})
+	set, diagnostics := model.Build([]*schema.File{file}, model.Options{})
 	if set == nil {
-		t.Fatal(findings)
+		t.Fatal(diagnostics)
 	}
 	return set.Messages[0]
 }

@@ -41,14 +41,14 @@ type Frames struct {
 
 // Load reads and builds the schemas of a package.
 func Load(source string, opts model.Options) ([]*schema.File, *model.Set, error) {
-	files, findings, err := schema.Load([]string{source}, schemas.FS())
+	files, diagnostics, err := schema.Load([]string{source}, schemas.FS())
 	if err != nil {
 		return nil, nil, err
 	}
 	set, more := model.Build(files, opts)
-	findings = append(findings, more...)
-	if schema.HasErrors(findings) {
-		return nil, nil, fmt.Errorf("schemas in %s: %v", source, findings)
+	diagnostics = append(diagnostics, more...)
+	if schema.HasErrors(diagnostics) {
+		return nil, nil, fmt.Errorf("schemas in %s: %v", source, diagnostics)
 	}
 	return files, set, nil
 }

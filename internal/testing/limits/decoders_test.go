@@ -130,12 +130,12 @@ var decoders = []decoder{
 		"`kgen`, schemas", "an error in every field",
 		text(`{"name": "A", "type": "data", "validVersions": "0", "flexibleVersions": "0+", "fields": [`, "{},", "{}]}"),
 		func(b []byte) error {
-			file, findings := schema.Parse("A.json", "A.json", b)
+			file, diagnostics := schema.Parse("A.json", "A.json", b)
 			if file == nil {
-				return errors.New(findings[0].Message)
+				return errors.New(diagnostics[0].Message)
 			}
-			_, findings = model.Build([]*schema.File{file}, model.Options{})
-			return unless(len(findings) > 1<<16, fmt.Errorf("there are only %d findings", len(findings)))
+			_, diagnostics = model.Build([]*schema.File{file}, model.Options{})
+			return unless(len(diagnostics) > 1<<16, fmt.Errorf("there are only %d diagnostics", len(diagnostics)))
 		}, 0,
 	},
 }

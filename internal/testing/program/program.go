@@ -74,12 +74,12 @@ func (m *Module) Add(name, schemas string, opts model.Options) error {
 	if err != nil {
 		return err
 	}
-	sources, findings, err := gogen.Generate(set, gogen.Options{Package: name})
+	sources, diagnostics, err := gogen.Generate(set, gogen.Options{Package: name})
 	if err != nil {
 		return err
 	}
-	if len(findings) > 0 {
-		return fmt.Errorf("Go names of %s: %v", schemas, findings)
+	if len(diagnostics) > 0 {
+		return fmt.Errorf("Go names of %s: %v", schemas, diagnostics)
 	}
 	dir := filepath.Join(m.Dir, name)
 	if err := os.Mkdir(dir, 0o755); err != nil {

@@ -25,13 +25,13 @@ const text = `{"type": "data", "name": "A", "validVersions": "0-2", "flexibleVer
 // fields must sometimes be missing or null. The same seed must produce the same
 // value.
 func TestMessage(t *testing.T) {
-	file, findings := schema.Parse("A.json", "A.json", []byte(text))
-	if len(findings) > 0 {
-		t.Fatal(findings)
+	file, diagnostics := schema.Parse("A.json", "A.json", []byte(text))
+	if len(diagnostics) > 0 {
+		t.Fatal(diagnostics)
 	}
-	set, findings := model.Build([]*schema.File{file}, model.Options{})
-	if len(findings) > 0 {
-		t.Fatal(findings)
+	set, diagnostics := model.Build([]*schema.File{file}, model.Options{})
+	if len(diagnostics) > 0 {
+		t.Fatal(diagnostics)
 	}
 	m := set.Messages[0]
 	seen := map[string]bool{}

@@ -10,17 +10,17 @@ import (
 )
 
 // build parses and checks one schema.
-func build(t *testing.T, s Schema) (*model.Message, []schema.Finding) {
+func build(t *testing.T, s Schema) (*model.Message, []schema.Diagnostic) {
 	t.Helper()
-	file, findings := schema.Parse(s.Name+".json", s.Name+".json", s.Text)
+	file, diagnostics := schema.Parse(s.Name+".json", s.Name+".json", s.Text)
 	if file == nil {
-		return nil, findings
+		return nil, diagnostics
 	}
 	set, more := model.Build([]*schema.File{file}, model.Options{})
 	if set == nil {
-		return nil, append(findings, more...)
+		return nil, append(diagnostics, more...)
 	}
-	return set.Messages[0], append(findings, more...)
+	return set.Messages[0], append(diagnostics, more...)
 }
 
 // New must generate valid schemas, and always the same one for a seed and
@@ -31,8 +31,8 @@ func TestNew(t *testing.T) {
 		if again := New(DefaultSeed, number); !bytes.Equal(s.Text, again.Text) {
 			t.Fatalf("two schemas for one seed:\n%s\n%s", s.Text, again.Text)
 		}
-		if m, findings := build(t, s); m == nil {
-			t.Errorf("%v\n%s", findings, s.Text)
+		if m, diagnostics := build(t, s); m == nil {
+			t.Errorf("%v\n%s", diagnostics, s.Text)
 		}
 	}
 }
@@ -109,9 +109,9 @@ func TestAllFeatures(t *testing.T) {
 	types := map[model.MessageType]bool{}
 	fields := 0
 	for number := range 300 {
-		m, findings := build(t, New(DefaultSeed, number))
+		m, diagnostics := build(t, New(DefaultSeed, number))
 		if m == nil {
-			t.Fatal(findings)
+			t.Fatal(diagnostics)
 		}
 		types[m.Type] = true
 		for _, s := range append(m.Structs, m.Body) {
@@ -145,10 +145,10 @@ func TestBroken(t *testing.T) {
 			t.Fatalf("two schemas for one seed:\n%s\n%s", s.Text, again.Text)
 		}
 		taken[s.Breaks] = true
-		if m, findings := build(t, s); m == nil {
+		if m, diagnostics := build(t, s); m == nil {
 			invalid++
 		} else if s.Breaks == "array of arrays" {
-			t.Errorf("%v\n%s", findings, s.Text)
+			t.Errorf("%v\n%s", diagnostics, s.Text)
 		}
 	}
 	for _, b := range breaks {

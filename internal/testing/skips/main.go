@@ -141,8 +141,8 @@ func reason(output string) string {
 		}
 		if strings.HasPrefix(line, "    ") {
 			_, text, isLog := strings.Cut(strings.TrimSpace(line), ".go:")
-			_, text, hasPlace := strings.Cut(text, ": ")
-			if isLog && hasPlace {
+			_, text, hasPosition := strings.Cut(text, ": ")
+			if isLog && hasPosition {
 				reason = text
 			}
 		}

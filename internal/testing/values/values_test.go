@@ -199,13 +199,13 @@ func misfit(t *testing.T) *model.Message {
 
 func build(t *testing.T, text string) *model.Message {
 	t.Helper()
-	file, findings := schema.Parse("Misfit.json", "Misfit.json", []byte(text))
-	if len(findings) > 0 {
-		t.Fatal(findings)
+	file, diagnostics := schema.Parse("Misfit.json", "Misfit.json", []byte(text))
+	if len(diagnostics) > 0 {
+		t.Fatal(diagnostics)
 	}
-	set, findings := model.Build([]*schema.File{file}, model.Options{})
-	if schema.HasErrors(findings) {
-		t.Fatal(findings)
+	set, diagnostics := model.Build([]*schema.File{file}, model.Options{})
+	if schema.HasErrors(diagnostics) {
+		t.Fatal(diagnostics)
 	}
 	return set.Messages[0]
 }

@@ -136,21 +136,21 @@ func TestAttackFinds(t *testing.T) {
 	}
 }
 
-// places must find all lengths, counts and markers in a body.
-func TestPlaces(t *testing.T) {
+// prefixes must find all lengths, counts and markers in a body.
+func TestPrefixes(t *testing.T) {
 	tests := []struct {
 		message string
 		version int16
 		body    string
-		want    []place
+		want    []prefix
 	}{
 		{
 			"HeartbeatRequest", 3, "000167 00000001 00016d ffff",
-			[]place{{classicString, 0, 2, false, false}, {classicString, 7, 2, false, false}, {classicString, 10, 2, true, false}},
+			[]prefix{{classicString, 0, 2, false, false}, {classicString, 7, 2, false, false}, {classicString, 10, 2, true, false}},
 		},
 		{
 			"DescribeTopicPartitionsRequest", 0, "02 0261 00 000007d0 01 0274 00000001 00 00",
-			[]place{
+			[]prefix{
 				{compactLen, 0, 1, false, false}, {compactLen, 1, 1, false, false}, {tagCount, 3, 1, false, false},
 				{marker, 8, 1, true, false}, {compactLen, 9, 1, false, false}, {tagCount, 15, 1, false, false}, {tagCount, 16, 1, false, false},
 			},
@@ -158,7 +158,7 @@ func TestPlaces(t *testing.T) {
 		{
 			// The last tagged field is unknown. Its tag and its size need two bytes each.
 			"ApiVersionsResponse", 3, "0000 01 00000000 02 0008 02 0266 0000 0000 00 c801 8000",
-			[]place{
+			[]prefix{
 				{compactLen, 2, 1, false, false}, {tagCount, 7, 1, false, false}, {tagSize, 9, 1, false, false},
 				{compactLen, 10, 1, false, true}, {compactLen, 11, 1, false, true}, {tagCount, 17, 1, false, true},
 				{tagSize, 20, 2, false, false},
@@ -171,9 +171,9 @@ func TestPlaces(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got, length := places(c.models[test.message], test.version, body)
-		if diff := cmp.Diff(test.want, got, cmp.AllowUnexported(place{})); diff != "" || length != len(body) {
-			t.Errorf("%s: got length %d, want %d; places (-want +got):\n%s", test.message, length, len(body), diff)
+		got, length := prefixes(c.models[test.message], test.version, body)
+		if diff := cmp.Diff(test.want, got, cmp.AllowUnexported(prefix{})); diff != "" || length != len(body) {
+			t.Errorf("%s: got length %d, want %d; prefixes (-want +got):\n%s", test.message, length, len(body), diff)
 		}
 	}
 }

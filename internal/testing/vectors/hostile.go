@@ -31,7 +31,7 @@ func (h *hostile) problem(format string, args ...any) {
 func (h *hostile) attack(v *Vector, m *model.Message) []string {
 	h.problems = nil
 	h.truncate(v)
-	found, length := places(m, v.Version, v.Hex)
+	found, length := prefixes(m, v.Version, v.Hex)
 	if length != len(v.Hex) {
 		h.problem("the body has %d bytes, but the schema needs %d", len(v.Hex), length)
 	}
@@ -84,7 +84,7 @@ var nulls = map[form]string{classicString: "ffff", classicLen: "ffffffff", compa
 
 // corrupt replaces each length, count and marker by invalid values. Strict
 // decoding must return an error for each of them.
-func (h *hostile) corrupt(v *Vector, found []place) {
+func (h *hostile) corrupt(v *Vector, found []prefix) {
 	for _, p := range found {
 		for _, c := range corruptions[p.form] {
 			h.decodeCorrupted(v, p, c)
@@ -95,7 +95,7 @@ func (h *hostile) corrupt(v *Vector, found []place) {
 	}
 }
 
-func (h *hostile) decodeCorrupted(v *Vector, p place, c corruption) {
+func (h *hostile) decodeCorrupted(v *Vector, p prefix, c corruption) {
 	written, err := hex.DecodeString(c.bytes)
 	if err != nil {
 		panic(err) // a bug in the table above
@@ -127,7 +127,7 @@ func (h *hostile) overwrite(v *Vector) {
 
 // flood replaces the count of every array by a large one and appends repeated
 // bytes. This finds elements that need little input but much memory.
-func (h *hostile) flood(v *Vector, found []place) {
+func (h *hostile) flood(v *Vector, found []prefix) {
 	const filler = 4 << 10
 	for _, p := range found {
 		if p.form != classicLen && p.form != compactLen {

@@ -2,15 +2,15 @@ package base
 
 import (
 	"github.com/kgen-go/kgen/internal/compare/report"
-	"github.com/kgen-go/kgen/internal/model/findings"
+	"github.com/kgen-go/kgen/internal/model/diagfmt"
 )
 
 // The values of -format and -report.
 const (
-	FormatText     = findings.Text
-	FormatJSON     = findings.JSON
-	FormatGitHub   = findings.GitHub
-	FormatSARIF    = findings.SARIF
+	FormatText     = diagfmt.Text
+	FormatJSON     = diagfmt.JSON
+	FormatGitHub   = diagfmt.GitHub
+	FormatSARIF    = diagfmt.SARIF
 	FormatMarkdown = report.Markdown
 	FormatHTML     = report.HTML
 	FormatHex      = "hex"

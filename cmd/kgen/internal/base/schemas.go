@@ -73,7 +73,7 @@ func CheckAccept(words List) error {
 // ReadSet reads the schemas of sources and checks them as one set. It returns the
 // diagnostics of all files. If one is an error, the set has only the messages without
 // errors. The error is for a source that cannot be read.
-func ReadSet(opts ReadOptions) (*model.Set, []*schema.File, []schema.Finding, error) {
+func ReadSet(opts ReadOptions) (*model.Set, []*schema.File, []schema.Diagnostic, error) {
 	accept, err := model.ParseAccept(opts.Accept)
 	if err != nil {
 		return nil, nil, nil, fmt.Errorf("-accept: %w", err)
@@ -96,10 +96,10 @@ func ReadSet(opts ReadOptions) (*model.Set, []*schema.File, []schema.Finding, er
 		Accept:   accept,
 		Only:     opts.Only,
 		Unparsed: loaded.Unparsed,
-		Partial:  schema.HasErrors(loaded.Findings),
+		Partial:  schema.HasErrors(loaded.Diagnostics),
 	}
-	set, findings := model.BuildSound(loaded.Files, loaded.Findings, build)
-	return set, loaded.Files, findings, nil
+	set, diagnostics := model.BuildSound(loaded.Files, loaded.Diagnostics, build)
+	return set, loaded.Files, diagnostics, nil
 }
 
 // load parses the sources, then applies the history and the overlays.
@@ -109,7 +109,7 @@ func (opts ReadOptions) load() (schema.Loaded, error) {
 		return loaded, err
 	}
 	if opts.History {
-		loaded.Findings = append(loaded.Findings, history.Restore(loaded.Files)...)
+		loaded.Diagnostics = append(loaded.Diagnostics, history.Restore(loaded.Files)...)
 	}
 	if len(opts.Overlay) == 0 {
 		return loaded, nil
@@ -119,7 +119,7 @@ func (opts ReadOptions) load() (schema.Loaded, error) {
 		return loaded, err
 	}
 	if opts.History {
-		over.Findings = append(over.Findings, history.CheckOverlay(over.Files)...)
+		over.Diagnostics = append(over.Diagnostics, history.CheckOverlay(over.Files)...)
 	}
 	return loaded.Overlay(over)
 }

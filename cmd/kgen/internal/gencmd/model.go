@@ -7,7 +7,7 @@ import (
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/codegen/templatedata"
-	"github.com/kgen-go/kgen/internal/model/findings"
+	"github.com/kgen-go/kgen/internal/model/diagfmt"
 	"github.com/kgen-go/kgen/internal/model/prune"
 	"github.com/kgen-go/kgen/internal/schema"
 )
@@ -64,7 +64,7 @@ func (opts *modelOptions) Run(std base.Stdio) error {
 	if err != nil {
 		return base.Usagef("%w", err)
 	}
-	if err := findings.Print(std.Err, omissions, base.FormatText); err != nil {
+	if err := diagfmt.Print(std.Err, omissions, base.FormatText); err != nil {
 		return err
 	}
 	encoder := json.NewEncoder(std.Out)

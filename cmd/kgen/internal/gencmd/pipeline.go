@@ -17,7 +17,7 @@ import (
 	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/codegen/usertemplate"
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/model/findings"
+	"github.com/kgen-go/kgen/internal/model/diagfmt"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/internal/text/charset"
 	"github.com/kgen-go/kgen/internal/text/phrase"
@@ -42,7 +42,7 @@ func generateFiles(opts *generateOptions, std base.Stdio) ([]output.File, error)
 		return nil, err
 	}
 	if schema.HasErrors(found) {
-		found = schema.SortFindings(append(found, gogen.CheckNames(set)...))
+		found = schema.SortDiagnostics(append(found, gogen.CheckNames(set)...))
 		return nil, failWith(std.Err, found, opts.format)
 	}
 	cfg, err := opts.config(goPackage)
@@ -56,7 +56,7 @@ func generateFiles(opts *generateOptions, std base.Stdio) ([]output.File, error)
 	if err != nil {
 		return nil, err
 	}
-	found = schema.SortFindings(append(found, diagnostics...))
+	found = schema.SortDiagnostics(append(found, diagnostics...))
 	if schema.HasErrors(found) {
 		return nil, failWith(std.Err, found, opts.format)
 	}
@@ -133,20 +133,20 @@ func readLicense(path string) (string, error) {
 }
 
 // printWarnings prints the warnings that the user can act on and has not seen yet.
-func (opts *generateOptions) printWarnings(w io.Writer, warnings []schema.Finding) error {
+func (opts *generateOptions) printWarnings(w io.Writer, warnings []schema.Diagnostic) error {
 	seenWhenGenerated := opts.forPackage && !opts.verbose
-	warnings = slices.DeleteFunc(warnings, func(f schema.Finding) bool {
-		if f.Rule == model.SelectionRule {
+	warnings = slices.DeleteFunc(warnings, func(d schema.Diagnostic) bool {
+		if d.Rule == model.SelectionRule {
 			return false // new schemas can drop what the flags ask for
 		}
-		return seenWhenGenerated || strings.HasPrefix(f.Path, schema.EmbeddedPrefix)
+		return seenWhenGenerated || strings.HasPrefix(d.Path, schema.EmbeddedPrefix)
 	})
-	return findings.Print(w, warnings, opts.format)
+	return diagfmt.Print(w, warnings, opts.format)
 }
 
 // failWith prints diagnostics, at least one of which is an error, and a summary.
-func failWith(w io.Writer, found []schema.Finding, format string) error {
-	if err := findings.Print(w, found, format); err != nil {
+func failWith(w io.Writer, found []schema.Diagnostic, format string) error {
+	if err := diagfmt.Print(w, found, format); err != nil {
 		return err
 	}
 	if format != base.FormatJSON { // keep the output valid JSON Lines

@@ -12,7 +12,7 @@ import (
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/gotool/directive"
-	"github.com/kgen-go/kgen/internal/model/findings"
+	"github.com/kgen-go/kgen/internal/model/diagfmt"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/internal/text/phrase"
 )
@@ -88,14 +88,14 @@ func reportCheck(plan *output.Plan, opts *generateOptions, std base.Stdio) error
 // annotate prints commands that make GitHub show each file that is out of date.
 func annotate(plan *output.Plan, advice string, w io.Writer) error {
 	dir, _ := shortPath(plan.Dir)
-	var stale []schema.Finding
+	var stale []schema.Diagnostic
 	for _, c := range plan.Changes {
 		if c.Action != output.Keep {
 			message := checkWords[c.Action] + ": " + advice
-			stale = append(stale, schema.Finding{Path: path.Join(dir, c.Name), Message: message})
+			stale = append(stale, schema.Diagnostic{Path: path.Join(dir, c.Name), Message: message})
 		}
 	}
-	return findings.Print(w, stale, findings.GitHub)
+	return diagfmt.Print(w, stale, diagfmt.GitHub)
 }
 
 // remedy returns what to do after -check has found a difference.

@@ -35,19 +35,19 @@ func reportUpgrade(plan *output.Plan, form string, written bool, std base.Stdio)
 	if err != nil {
 		return fmt.Errorf("internal error: %w", err)
 	}
-	findings := upgrade.Compare(former, current)
+	diffs := upgrade.Compare(former, current)
 	if f, differ := argumentsDiffer(plan, dir); differ {
-		findings = append(findings, f)
+		diffs = append(diffs, f)
 	}
-	level, why := upgrade.Advise(findings)
-	r := report.New("What changes in "+dir, former, current, findings)
+	level, why := upgrade.Advise(diffs)
+	r := report.New("What changes in "+dir, former, current, diffs)
 	r.Package, r.Level, r.Why, r.Planned = dir, string(level), why, !written
 	return r.Write(std.Out, form)
 }
 
 // argumentsDiffer compares the arguments in the old and the new registry. It returns
 // false if the old one has none.
-func argumentsDiffer(plan *output.Plan, dir string) (compare.Finding, bool) {
+func argumentsDiffer(plan *output.Plan, dir string) (compare.Difference, bool) {
 	find := func(files []output.File) (text string, opts *generateOptions, found bool) {
 		arguments, found, err := codegen.StampedArguments(registryOf(files))
 		if err != nil || !found {
@@ -62,14 +62,14 @@ func argumentsDiffer(plan *output.Plan, dir string) (compare.Finding, bool) {
 	was, old, wasFound := find(plan.Before())
 	is, opts, isFound := find(plan.After())
 	if !wasFound || !isFound || was == is {
-		return compare.Finding{}, false
+		return compare.Difference{}, false
 	}
-	f := upgrade.ArgumentsFinding(was, is, path.Join(dir, codegen.RegistryFile))
+	d := upgrade.ArgumentsDifference(was, is, path.Join(dir, codegen.RegistryFile))
 	losesSide := opts.prune.side != old.prune.side && opts.prune.side != ""
 	changesRuntime := opts.standalone != old.standalone
 	changesEncode := opts.omitAbsent != old.omitAbsent
 	if losesSide || changesRuntime || changesEncode {
-		f.Class = compare.Source
+		d.Class = compare.Source
 	}
-	return f, true
+	return d, true
 }

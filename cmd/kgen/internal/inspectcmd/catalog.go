@@ -12,7 +12,7 @@ import (
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/model/findings"
+	"github.com/kgen-go/kgen/internal/model/diagfmt"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/schemas"
 )
@@ -98,7 +98,7 @@ func loadSet(opts base.ReadOptions, std base.Stdio) (layout.Set, error) {
 		return layout.Set{}, err
 	}
 	if schema.HasErrors(found) {
-		if err := findings.Print(std.Err, found, base.FormatText); err != nil {
+		if err := diagfmt.Print(std.Err, found, base.FormatText); err != nil {
 			return layout.Set{}, err
 		}
 		return layout.Set{}, fmt.Errorf("%s: the schemas have errors", source)

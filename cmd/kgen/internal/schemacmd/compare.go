@@ -12,7 +12,7 @@ import (
 	"github.com/kgen-go/kgen/internal/compare/report"
 	"github.com/kgen-go/kgen/internal/compare/upgrade"
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/model/findings"
+	"github.com/kgen-go/kgen/internal/model/diagfmt"
 	"github.com/kgen-go/kgen/internal/model/prune"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/internal/text/phrase"
@@ -149,7 +149,7 @@ func (opts *compareOptions) load(i int, stderr io.Writer) (*model.Set, error) {
 		return nil, err
 	}
 	if schema.HasErrors(found) {
-		if err := findings.Print(stderr, found, base.FormatText); err != nil {
+		if err := diagfmt.Print(stderr, found, base.FormatText); err != nil {
 			return nil, err
 		}
 		return nil, fmt.Errorf("%s: the schemas have errors; nothing compared", opts.sources[i])

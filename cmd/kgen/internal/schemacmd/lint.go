@@ -9,7 +9,7 @@ import (
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/model/findings"
+	"github.com/kgen-go/kgen/internal/model/diagfmt"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/internal/text/phrase"
 )
@@ -66,7 +66,7 @@ func (opts *lintOptions) Run(std base.Stdio) error {
 	if opts.rules {
 		return printRules(std.Out)
 	}
-	var all []schema.Finding
+	var all []schema.Diagnostic
 	for _, source := range opts.sources {
 		found, err := opts.lint(source, std)
 		if err != nil {
@@ -74,7 +74,7 @@ func (opts *lintOptions) Run(std base.Stdio) error {
 		}
 		all = append(all, found...)
 	}
-	if err := findings.Print(std.Out, schema.SortFindings(all), opts.format); err != nil {
+	if err := diagfmt.Print(std.Out, schema.SortDiagnostics(all), opts.format); err != nil {
 		return err
 	}
 	if schema.HasErrors(all) {
@@ -84,7 +84,7 @@ func (opts *lintOptions) Run(std base.Stdio) error {
 }
 
 // lint checks one set.
-func (opts *lintOptions) lint(source string, std base.Stdio) ([]schema.Finding, error) {
+func (opts *lintOptions) lint(source string, std base.Stdio) ([]schema.Diagnostic, error) {
 	read := opts.read
 	read.Sources = nil
 	read.Notes = std.Err

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/model/findings"
+	"github.com/kgen-go/kgen/internal/model/diagfmt"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/internal/vet"
 )
@@ -82,11 +82,11 @@ func (opts *options) Run(std base.Stdio) error {
 	if err != nil {
 		return err
 	}
-	var list []schema.Finding
+	var list []schema.Diagnostic
 	for _, d := range diagnostics {
-		list = append(list, asFinding(d, dir))
+		list = append(list, asDiagnostic(d, dir))
 	}
-	if err := findings.PrintWithRules(std.Out, list, opts.format, vet.Rules()); err != nil {
+	if err := diagfmt.PrintWithRules(std.Out, list, opts.format, vet.Rules()); err != nil {
 		return err
 	}
 	if len(list) > 0 {
@@ -103,7 +103,7 @@ func (opts *options) check(dir string, stderr io.Writer) ([]vet.Diagnostic, erro
 	}
 	fixed, err := vet.Fix(diagnostics)
 	for _, d := range fixed {
-		fmt.Fprintln(stderr, "fixed", asFinding(d, dir))
+		fmt.Fprintln(stderr, "fixed", asDiagnostic(d, dir))
 	}
 	if err != nil || len(fixed) == 0 {
 		return diagnostics, err
@@ -111,14 +111,14 @@ func (opts *options) check(dir string, stderr io.Writer) ([]vet.Diagnostic, erro
 	return vet.Check(dir, opts.patterns, opts.tests) // the fixes have moved lines
 }
 
-// asFinding converts d for printing. Paths outside dir stay absolute, because under
+// asDiagnostic converts d for printing. Paths outside dir stay absolute, because under
 // "go -C" a relative path would not resolve from the user's shell.
-func asFinding(d vet.Diagnostic, dir string) schema.Finding {
+func asDiagnostic(d vet.Diagnostic, dir string) schema.Diagnostic {
 	path := d.Pos.Filename
 	if relative, err := filepath.Rel(dir, path); err == nil && filepath.IsLocal(relative) {
 		path = relative
 	}
-	return schema.Finding{
+	return schema.Diagnostic{
 		Path:    filepath.ToSlash(path),
 		Pos:     schema.Pos{Line: d.Pos.Line, Col: d.Pos.Column},
 		Rule:    d.Rule,

@@ -1,5 +1,5 @@
-// Package findings prints diagnostics as text, JSON, GitHub annotations or SARIF.
-package findings
+// Package diagfmt prints diagnostics as text, JSON, GitHub annotations or SARIF.
+package diagfmt
 
 import (
 	"encoding/json"
@@ -21,26 +21,26 @@ const (
 )
 
 // Print prints diagnostics in the given format.
-func Print(w io.Writer, findings []schema.Finding, format string) error {
-	return PrintWithRules(w, findings, format, model.Rules())
+func Print(w io.Writer, diagnostics []schema.Diagnostic, format string) error {
+	return PrintWithRules(w, diagnostics, format, model.Rules())
 }
 
 // PrintWithRules is like [Print] but takes the rules to list in a SARIF log.
-func PrintWithRules(w io.Writer, findings []schema.Finding, format string, rules []model.Rule) error {
+func PrintWithRules(w io.Writer, diagnostics []schema.Diagnostic, format string, rules []model.Rule) error {
 	if format == SARIF {
-		return printSARIF(w, findings, rules)
+		return printSARIF(w, diagnostics, rules)
 	}
-	for _, f := range findings {
-		line := f.String()
+	for _, d := range diagnostics {
+		line := d.String()
 		switch format {
 		case JSON:
-			text, err := json.Marshal(newJSONFinding(f))
+			text, err := json.Marshal(newJSONDiagnostic(d))
 			if err != nil {
 				return err
 			}
 			line = string(text)
 		case GitHub:
-			line = gitHubCommand(f)
+			line = gitHubCommand(d)
 		}
 		if _, err := fmt.Fprintln(w, line); err != nil {
 			return err
@@ -49,8 +49,8 @@ func PrintWithRules(w io.Writer, findings []schema.Finding, format string, rules
 	return nil
 }
 
-// jsonFinding is a diagnostic as a line of JSON. Scripts rely on its keys.
-type jsonFinding struct {
+// jsonDiagnostic is a diagnostic as a line of JSON. Scripts rely on its keys.
+type jsonDiagnostic struct {
 	Path    string        `json:"path"`
 	Line    int           `json:"line"`
 	Col     int           `json:"col"` // in bytes, from 1
@@ -67,10 +67,10 @@ type jsonPosition struct {
 	Note string `json:"note"`
 }
 
-func newJSONFinding(f schema.Finding) jsonFinding {
-	pos := orFileStart(f.Pos)
-	j := jsonFinding{f.Path, pos.Line, pos.Col, f.Rule, f.Message, f.Warning, nil}
-	if a := f.Also; a != nil {
+func newJSONDiagnostic(d schema.Diagnostic) jsonDiagnostic {
+	pos := orFileStart(d.Pos)
+	j := jsonDiagnostic{d.Path, pos.Line, pos.Col, d.Rule, d.Message, d.Warning, nil}
+	if a := d.Also; a != nil {
 		pos := orFileStart(a.Pos)
 		j.Also = &jsonPosition{a.Path, pos.Line, pos.Col, a.Note}
 	}
@@ -93,19 +93,19 @@ var (
 
 // gitHubCommand returns the command that makes GitHub Actions show a diagnostic at its
 // line.
-func gitHubCommand(f schema.Finding) string {
+func gitHubCommand(d schema.Diagnostic) string {
 	level := "error"
-	if f.Warning {
+	if d.Warning {
 		level = "warning"
 	}
-	text := f.Message
-	if a := f.Also; a != nil {
+	text := d.Message
+	if a := d.Also; a != nil {
 		text += fmt.Sprintf(" (%s at %s:%s)", a.Note, a.Path, orFileStart(a.Pos))
 	}
-	if f.Rule != "" {
-		text += " [" + f.Rule + "]"
+	if d.Rule != "" {
+		text += " [" + d.Rule + "]"
 	}
-	pos := orFileStart(f.Pos)
-	return fmt.Sprintf("::%s file=%s,line=%d,col=%d::%s", level, printable.Line(gitHubValue.Replace(f.Path)),
+	pos := orFileStart(d.Pos)
+	return fmt.Sprintf("::%s file=%s,line=%d,col=%d::%s", level, printable.Line(gitHubValue.Replace(d.Path)),
 		pos.Line, pos.Col, printable.Line(gitHubText.Replace(text)))
 }

@@ -19,17 +19,17 @@ const (
 	tagMarker                 // uvarint before a nullable struct in a tag
 )
 
-// place is the position of a length, a count or a marker in a body.
-type place struct {
+// prefix is the position of a length, a count or a marker in a body.
+type prefix struct {
 	form          form
 	offset, width int
 	nullable      bool
 	inTag         bool
 }
 
-// places returns all places in a valid body, and the length of the body. It
+// prefixes returns all prefixes in a valid body, and the length of the body. It
 // uses only the schema, and no code of the generated decoders.
-func places(m *model.Message, version int16, body []byte) (found []place, length int) {
+func prefixes(m *model.Message, version int16, body []byte) (found []prefix, length int) {
 	w := walker{body: body, version: version, flexible: m.Flexible.Contains(version)}
 	w.structure(m.Body)
 	return w.found, w.at
@@ -41,7 +41,7 @@ type walker struct {
 	version  int16
 	flexible bool
 	inTag    bool
-	found    []place
+	found    []prefix
 }
 
 func (w *walker) structure(s *model.Struct) {
@@ -137,6 +137,6 @@ func (w *walker) uvarint(f form, nullable bool) int {
 }
 
 func (w *walker) add(f form, width int, nullable bool) {
-	w.found = append(w.found, place{f, w.at, width, nullable, w.inTag})
+	w.found = append(w.found, prefix{f, w.at, width, nullable, w.inTag})
 	w.at += width
 }

@@ -45,8 +45,8 @@ const (
 	EntityType       Kind = "entity-type"
 )
 
-// Finding is a difference between two sets.
-type Finding struct {
+// A Difference is one change between two sets.
+type Difference struct {
 	Kind  Kind
 	Class Class
 	// Versions is the range from the first to the last version whose encoding
@@ -87,7 +87,7 @@ type Finding struct {
 	GoDefault string
 	// Old and New are the positions and values in both sets. Old is nil if
 	// something was added, and New is nil if it was removed.
-	Old, New *Place
+	Old, New *Location
 }
 
 // Loss describes what happens to a field that the latest version does not have.
@@ -97,43 +97,43 @@ type Loss struct {
 	Instead []string // fields of the same struct that exist since version From
 }
 
-// Place is a position in a schema and the value of the compared property.
-type Place struct {
+// Location is a position in a schema and the value of the compared property.
+type Location struct {
 	Path  string
 	Pos   schema.Pos
 	Value string
 }
 
-func (p *Place) String() string { return p.Path + ":" + p.Pos.String() }
+func (p *Location) String() string { return p.Path + ":" + p.Pos.String() }
 
 // RemovesMessage reports whether the message was deleted or lost all its versions.
-func (f Finding) RemovesMessage() bool {
-	return f.Kind == MessageRemoved || (f.Kind == ValidVersions && f.New.Value == model.None.String())
+func (d Difference) RemovesMessage() bool {
+	return d.Kind == MessageRemoved || (d.Kind == ValidVersions && d.New.Value == model.None.String())
 }
 
 // Subject returns the message and field, such as "FetchRequest.Topics".
-func (f Finding) Subject() string {
-	if f.Field == "" {
-		return f.Message
+func (d Difference) Subject() string {
+	if d.Field == "" {
+		return d.Message
 	}
-	return f.Message + "." + f.Field
+	return d.Message + "." + d.Field
 }
 
 // Text describes the difference, such as "nullable versions 2+, was none".
-func (f Finding) Text() string {
-	kind := strings.ReplaceAll(string(f.Kind), "-", " ")
+func (d Difference) Text() string {
+	kind := strings.ReplaceAll(string(d.Kind), "-", " ")
 	kind = strings.ReplaceAll(kind, "go ", "Go ") // for the kinds of package upgrade
 	switch {
-	case f.Old == nil:
-		return fmt.Sprintf("%s: %s", kind, f.New.Value)
-	case f.New == nil:
-		return fmt.Sprintf("%s: %s", kind, f.Old.Value)
+	case d.Old == nil:
+		return fmt.Sprintf("%s: %s", kind, d.New.Value)
+	case d.New == nil:
+		return fmt.Sprintf("%s: %s", kind, d.Old.Value)
 	}
-	text := kind + " " + f.New.Value
-	if f.New.Value != f.Old.Value {
-		text += ", was " + f.Old.Value
+	text := kind + " " + d.New.Value
+	if d.New.Value != d.Old.Value {
+		text += ", was " + d.Old.Value
 	}
-	if f.Lost != nil {
+	if d.Lost != nil {
 		text += "; not in the latest version"
 	}
 	return text
@@ -141,43 +141,43 @@ func (f Finding) Text() string {
 
 // Where returns the versions whose encoding changed, such as "versions 2-4", or
 // "" if there are none.
-func (f Finding) Where() string {
+func (d Difference) Where() string {
 	switch {
-	case f.Versions.Empty():
+	case d.Versions.Empty():
 		return ""
-	case f.Unstable:
-		return fmt.Sprintf("unstable version %s", f.Versions)
-	case f.Versions.Low == f.Versions.High:
-		return fmt.Sprintf("version %d", f.Versions.Low)
+	case d.Unstable:
+		return fmt.Sprintf("unstable version %s", d.Versions)
+	case d.Versions.Low == d.Versions.High:
+		return fmt.Sprintf("version %d", d.Versions.Low)
 	}
-	return "versions " + f.Versions.String()
+	return "versions " + d.Versions.String()
 }
 
-// Place returns the position in the new set, or in the old one if something was
+// Location returns the position in the new set, or in the old one if something was
 // removed.
-func (f Finding) Place() *Place {
-	if f.New != nil {
-		return f.New
+func (d Difference) Location() *Location {
+	if d.New != nil {
+		return d.New
 	}
-	return f.Old
+	return d.Old
 }
 
-// String returns the finding as one line:
+// String returns the difference as one line:
 //
 //	class: message.field: text, changes the bytes of versions (path:line:col) [kind]
-func (f Finding) String() string {
+func (d Difference) String() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s: %s", f.Class, f.Subject())
-	if f.Partner != "" {
-		fmt.Fprintf(&b, " and %s", f.Partner)
+	fmt.Fprintf(&b, "%s: %s", d.Class, d.Subject())
+	if d.Partner != "" {
+		fmt.Fprintf(&b, " and %s", d.Partner)
 	}
-	fmt.Fprintf(&b, ": %s", f.Text())
-	if where := f.Where(); where != "" {
+	fmt.Fprintf(&b, ": %s", d.Text())
+	if where := d.Where(); where != "" {
 		fmt.Fprintf(&b, ", changes the bytes of %s", where)
 	}
-	if len(f.Others) > 0 {
-		fmt.Fprintf(&b, "; also %s", strings.Join(f.Others, ", "))
+	if len(d.Others) > 0 {
+		fmt.Fprintf(&b, "; also %s", strings.Join(d.Others, ", "))
 	}
-	fmt.Fprintf(&b, " (%s) [%s]", f.Place(), f.Kind)
+	fmt.Fprintf(&b, " (%s) [%s]", d.Location(), d.Kind)
 	return b.String()
 }

@@ -1,4 +1,4 @@
-package findings
+package diagfmt
 
 import (
 	"encoding/json"
@@ -58,21 +58,21 @@ type (
 	}
 )
 
-func printSARIF(w io.Writer, findings []schema.Finding, rules []model.Rule) error {
+func printSARIF(w io.Writer, diagnostics []schema.Diagnostic, rules []model.Rule) error {
 	run := sarifRun{Results: []sarifResult{}}
 	run.Tool.Driver = sarifDriver{Name: "kgen", InformationURI: "https://github.com/kgen-go/kgen"}
 	for _, rule := range rules {
 		run.Tool.Driver.Rules = append(run.Tool.Driver.Rules, sarifRule{rule.ID, sarifText{rule.Purpose}})
 	}
-	for _, f := range findings {
+	for _, d := range diagnostics {
 		result := sarifResult{
-			RuleID: f.Rule, Level: "error", Message: sarifText{f.Message},
-			Locations: []sarifLocation{newSARIFLocation(f.Path, f.Pos, "")},
+			RuleID: d.Rule, Level: "error", Message: sarifText{d.Message},
+			Locations: []sarifLocation{newSARIFLocation(d.Path, d.Pos, "")},
 		}
-		if f.Warning {
+		if d.Warning {
 			result.Level = "warning"
 		}
-		if a := f.Also; a != nil {
+		if a := d.Also; a != nil {
 			result.RelatedLocations = []sarifLocation{newSARIFLocation(a.Path, a.Pos, a.Note)}
 		}
 		run.Results = append(run.Results, result)

@@ -9,19 +9,19 @@ import (
 	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
-// Finding is an error or a warning about a schema.
-type Finding struct {
+// Diagnostic is an error or a warning about a schema.
+type Diagnostic struct {
 	Path    string
 	Pos     Pos
 	Message string
 	Rule    string // ID of the rule, such as "tag-unique"; it never changes
 	// Also is a second position that helps to understand the message, or nil.
-	Also    *Place
+	Also    *Related
 	Warning bool // the schema can still be used
 }
 
-// Place is a position in a file and a note about it, such as "first used".
-type Place struct {
+// Related is the secondary position of a diagnostic, with a note such as "first used".
+type Related struct {
 	Path string
 	Pos  Pos
 	Note string
@@ -32,32 +32,32 @@ type Place struct {
 //	path:line:col: message (note at line:col) [rule]
 //
 // Control characters are escaped, because a terminal would execute them.
-func (f Finding) String() string {
+func (d Diagnostic) String() string {
 	var b strings.Builder
-	pos := f.Pos
+	pos := d.Pos
 	if !pos.IsValid() {
 		pos = Pos{1, 1}
 	}
-	fmt.Fprintf(&b, "%s:%s: ", f.Path, pos)
-	if f.Warning {
+	fmt.Fprintf(&b, "%s:%s: ", d.Path, pos)
+	if d.Warning {
 		b.WriteString("warning: ")
 	}
-	b.WriteString(f.Message)
-	if a := f.Also; a != nil {
-		if a.Path == f.Path {
+	b.WriteString(d.Message)
+	if a := d.Also; a != nil {
+		if a.Path == d.Path {
 			fmt.Fprintf(&b, " (%s at %s)", a.Note, a.Pos)
 		} else {
 			fmt.Fprintf(&b, " (%s at %s:%s)", a.Note, a.Path, a.Pos)
 		}
 	}
-	fmt.Fprintf(&b, " [%s]", f.Rule)
+	fmt.Fprintf(&b, " [%s]", d.Rule)
 	return printable.Line(b.String())
 }
 
-// SortFindings sorts by path, position, message and rule, and removes
+// SortDiagnostics sorts by path, position, message and rule, and removes
 // duplicates.
-func SortFindings(list []Finding) []Finding {
-	slices.SortStableFunc(list, func(a, b Finding) int {
+func SortDiagnostics(list []Diagnostic) []Diagnostic {
+	slices.SortStableFunc(list, func(a, b Diagnostic) int {
 		return cmp.Or(
 			strings.Compare(a.Path, b.Path),
 			cmp.Compare(a.Pos.Line, b.Pos.Line),
@@ -66,12 +66,12 @@ func SortFindings(list []Finding) []Finding {
 			strings.Compare(a.Rule, b.Rule),
 		)
 	})
-	return slices.CompactFunc(list, func(a, b Finding) bool {
+	return slices.CompactFunc(list, func(a, b Diagnostic) bool {
 		return a.Path == b.Path && a.Pos == b.Pos && a.Message == b.Message && a.Rule == b.Rule
 	})
 }
 
 // HasErrors reports whether list contains an error, not only warnings.
-func HasErrors(list []Finding) bool {
-	return slices.ContainsFunc(list, func(f Finding) bool { return !f.Warning })
+func HasErrors(list []Diagnostic) bool {
+	return slices.ContainsFunc(list, func(d Diagnostic) bool { return !d.Warning })
 }

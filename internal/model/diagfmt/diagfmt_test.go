@@ -1,4 +1,4 @@
-package findings
+package diagfmt
 
 import (
 	"strings"
@@ -9,10 +9,10 @@ import (
 )
 
 func TestPrint(t *testing.T) {
-	findings := []schema.Finding{
+	diagnostics := []schema.Diagnostic{
 		{Path: "a,b/100%: x.json", Pos: schema.Pos{Line: 3, Col: 14}, Message: "\"A\"\nis 50% wrong, or: not", Rule: "name-word"},
 		{Path: "x.json", Pos: schema.Pos{Line: 9, Col: 2}, Message: "tag 1 again", Rule: "tag-unique",
-			Also: &schema.Place{Path: "y.json", Pos: schema.Pos{Line: 7, Col: 5}, Note: "first used"}},
+			Also: &schema.Related{Path: "y.json", Pos: schema.Pos{Line: 7, Col: 5}, Note: "first used"}},
 		{Path: "y.json", Message: "no response", Rule: "pair", Warning: true},
 	}
 	// GitHub's runner decodes the escapes of %, CR and LF, and in values those of
@@ -29,7 +29,7 @@ func TestPrint(t *testing.T) {
 	}
 	for format, want := range tests {
 		var got strings.Builder
-		if err := Print(&got, findings, format); err != nil {
+		if err := Print(&got, diagnostics, format); err != nil {
 			t.Fatal(err)
 		}
 		if d := cmp.Diff(want, got.String()); d != "" {

@@ -55,16 +55,16 @@ var validSet = map[string]string{
 	"MarkValue.json":    `{ "apiKey": 1, "type": "coordinator-value", "name": "MarkValue", "validVersions": "0", "flexibleVersions": "0+", "fields": [] }`,
 }
 
-// error is an error that the author of a schema can make. It replaces old by
+// A badEdit is an error that the author of a schema can make. It replaces old with
 // new in a file, which must cause a single diagnostic of the given rule. The
 // diagnostic must be at the text at, and its message must contain words. If rule
 // is empty, there must be no diagnostic, because the new text is valid too.
-type mistake struct {
+type badEdit struct {
 	file, old, new  string
 	rule, at, words string
 }
 
-var mistakes = []mistake{
+var badEdits = []badEdit{
 	{"AskRequest", `"mapKey"`, `"mapkey"`, "unknown-key", `"mapkey"`, "did you mean mapKey?"},
 	{"AskRequest", `"flexibleVersions"`, `"flexibleVersion"`, "unknown-key", `"flexibleVersion"`, "did you mean flexibleVersions?"},
 	{"AskRequest", `"int16", "versions": "3+"`, `"int16"`, "field-versions", `"Acks"`, "neither versions nor taggedVersions"},
@@ -190,11 +190,11 @@ var mistakes = []mistake{
 
 const tellRequest = `{ "apiKey": 901, "type": "request", "listeners": ["broker"], "name": "TellRequest", "validVersions": "0", "flexibleVersions": "none", "fields": [] }`
 
-func TestMistakes(t *testing.T) {
-	if findings := lintTexts(validSet); len(findings) > 0 {
-		t.Fatalf("the valid set has diagnostics: %v", findings)
+func TestCommonErrors(t *testing.T) {
+	if diagnostics := lintTexts(validSet); len(diagnostics) > 0 {
+		t.Fatalf("the valid set has diagnostics: %v", diagnostics)
 	}
-	for _, m := range mistakes {
+	for _, m := range badEdits {
 		file := m.file + ".json"
 		if strings.Count(validSet[file], m.old) == 0 {
 			t.Errorf("%s has no %q", file, m.old)
@@ -202,39 +202,39 @@ func TestMistakes(t *testing.T) {
 		}
 		texts := maps.Clone(validSet)
 		texts[file] = strings.Replace(validSet[file], m.old, m.new, 1)
-		findings := lintTexts(texts)
+		diagnostics := lintTexts(texts)
 		if m.rule == "" {
-			if len(findings) > 0 {
-				t.Errorf("%s: %q is valid, but got %v", file, m.new, findings)
+			if len(diagnostics) > 0 {
+				t.Errorf("%s: %q is valid, but got %v", file, m.new, diagnostics)
 			}
 			continue
 		}
-		if len(findings) != 1 {
-			t.Errorf("%s: %q causes %d diagnostics, want 1: %v", file, m.new, len(findings), findings)
+		if len(diagnostics) != 1 {
+			t.Errorf("%s: %q causes %d diagnostics, want 1: %v", file, m.new, len(diagnostics), diagnostics)
 			continue
 		}
-		f := findings[0]
-		if f.Rule != m.rule || !strings.Contains(f.Message, m.words) {
-			t.Errorf("%s: %q causes %v, want [%s] with %q", file, m.new, f, m.rule, m.words)
+		d := diagnostics[0]
+		if d.Rule != m.rule || !strings.Contains(d.Message, m.words) {
+			t.Errorf("%s: %q causes %v, want [%s] with %q", file, m.new, d, m.rule, m.words)
 		}
-		lines := strings.Split(strings.ReplaceAll(texts[f.Path], "\r\n", "\n"), "\n")
-		if line := lines[f.Pos.Line-1]; !strings.HasPrefix(line[f.Pos.Col-1:], m.at) {
-			t.Errorf("%s: %q: diagnostic is at %s, %q, want %q", file, m.new, f.Pos, line[f.Pos.Col-1:], m.at)
+		lines := strings.Split(strings.ReplaceAll(texts[d.Path], "\r\n", "\n"), "\n")
+		if line := lines[d.Pos.Line-1]; !strings.HasPrefix(line[d.Pos.Col-1:], m.at) {
+			t.Errorf("%s: %q: diagnostic is at %s, %q, want %q", file, m.new, d.Pos, line[d.Pos.Col-1:], m.at)
 		}
 	}
 }
 
 // lintTexts checks a set of schemas. The keys of texts are file names.
-func lintTexts(texts map[string]string) []schema.Finding {
+func lintTexts(texts map[string]string) []schema.Diagnostic {
 	var files []*schema.File
-	var findings []schema.Finding
+	var diagnostics []schema.Diagnostic
 	for _, name := range slices.Sorted(maps.Keys(texts)) {
 		file, found := schema.Parse(name, name, []byte(texts[name]))
 		if file != nil {
 			files = append(files, file)
 		}
-		findings = append(findings, found...)
+		diagnostics = append(diagnostics, found...)
 	}
-	_, all := BuildSound(files, findings, Options{Partial: len(files) < len(texts)})
+	_, all := BuildSound(files, diagnostics, Options{Partial: len(files) < len(texts)})
 	return all
 }

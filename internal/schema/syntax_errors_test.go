@@ -90,12 +90,12 @@ func TestParseSeveralErrors(t *testing.T) {
 		{"line end in a string", "{\"a\": \"x\\\n\", \"b\": 1}", []string{`1:9: unknown escape sequence in a string: JSON has \" \\ \/ \b \f \n \r \t and \u with four hex digits`}},
 	}
 	for _, test := range tests {
-		file, findings := Parse("X.json", "X.json", []byte(test.text))
+		file, diagnostics := Parse("X.json", "X.json", []byte(test.text))
 		if file != nil {
 			t.Errorf("%s: got a file", test.name)
 		}
 		var got []string
-		for _, f := range findings {
+		for _, f := range diagnostics {
 			got = append(got, f.Pos.String()+": "+f.Message)
 		}
 		if d := cmp.Diff(test.want, got); d != "" {
@@ -119,9 +119,9 @@ func TestParseSingleTypo(t *testing.T) {
 			return
 		}
 		typos++
-		_, findings := Parse(name, name, slices.Concat(text[:at], by, text[end:]))
-		if n := len(slices.DeleteFunc(findings, func(f Finding) bool { return f.Warning })); n > 1 {
-			t.Errorf("%s: %s at byte %d causes %d diagnostics, want 1: %v", name, change, at, n, findings)
+		_, diagnostics := Parse(name, name, slices.Concat(text[:at], by, text[end:]))
+		if n := len(slices.DeleteFunc(diagnostics, func(d Diagnostic) bool { return d.Warning })); n > 1 {
+			t.Errorf("%s: %s at byte %d causes %d diagnostics, want 1: %v", name, change, at, n, diagnostics)
 		}
 	}
 	for _, name := range names {
@@ -144,10 +144,10 @@ func TestParseSingleTypo(t *testing.T) {
 	t.Logf("%d typos", typos)
 }
 
-// Parse must stop after maxMistakes syntax errors.
+// Parse must stop after maxErrors syntax errors.
 func TestParseManyErrors(t *testing.T) {
-	_, findings := Parse("X.json", "X.json", []byte(`{"a": [`+strings.Repeat(",", 1_000_000)+"]}"))
-	if len(findings) != maxMistakes {
-		t.Errorf("got %d diagnostics, want %d", len(findings), maxMistakes)
+	_, diagnostics := Parse("X.json", "X.json", []byte(`{"a": [`+strings.Repeat(",", 1_000_000)+"]}"))
+	if len(diagnostics) != maxErrors {
+		t.Errorf("got %d diagnostics, want %d", len(diagnostics), maxErrors)
 	}
 }
