@@ -57,7 +57,7 @@ func TestCopyLarge(t *testing.T) {
 	}
 	r.Reset(bytes.NewReader(frame))
 	err := endpoints.Copy(io.Discard, r, f.Message, f.Version, func(e *endpoint) { e.Host += "longer" })
-	if err == nil || !strings.Contains(err.Error(), "the size of the frame has been sent") {
+	if err == nil || !strings.Contains(err.Error(), "the frame size was already sent") {
 		t.Errorf("got error %v", err)
 	}
 	r.Reset(bytes.NewReader(frame[:1000]))

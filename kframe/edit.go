@@ -130,8 +130,8 @@ func (c *cursor) grow(depth, n int) {
 }
 
 var (
-	errAround   = errors.New("the field belongs to a struct around the selected one, so it cannot be changed here")
-	errSize     = errors.New("the size of the frame has been sent, so the length of the field must stay the same")
+	errAround   = errors.New("the field belongs to an enclosing struct, so it cannot be changed here")
+	errSize     = errors.New("the frame size was already sent, so the field's length cannot change")
 	errNotArray = errors.New("the value is not in an array, so it cannot be removed")
 )
 

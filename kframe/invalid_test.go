@@ -143,7 +143,7 @@ func TestUnsigned(t *testing.T) {
 		t.Errorf("got %x, %v, want %x", got, err, want)
 	}
 	for _, port := range []int32{-1, 65_536} {
-		if _, _, err := ports.Replace(nil, f, func(p *int32) { *p = port }); err == nil || !strings.Contains(err.Error(), "too large or too small") {
+		if _, _, err := ports.Replace(nil, f, func(p *int32) { *p = port }); err == nil || !strings.Contains(err.Error(), "out of range") {
 			t.Errorf("port %d: got error %v", port, err)
 		}
 	}

@@ -148,7 +148,7 @@ func (r *rule) find(m *kreflect.Message, columns []column) (*place, error) {
 			return other.field == s.field && other.column.isIndex == s.column.isIndex
 		})
 		if isDuplicate {
-			return nil, fmt.Errorf("two fields of T are for %s", s.field.GoName)
+			return nil, fmt.Errorf("two fields of T map to %s", s.field.GoName)
 		}
 		if err := s.setForm(r.isValue); err != nil {
 			return nil, err

@@ -86,7 +86,7 @@ func (s *source) equal(a, b unsafe.Pointer) bool {
 	return (x == nil) == (y == nil) && bytes.Equal(x, y)
 }
 
-var errOverflow = errors.New("the value is too large or too small for the field")
+var errOverflow = errors.New("the value is out of range for the field")
 
 // append appends the value of a row as the version encodes it. The value without its
 // length is encoded[content:]. If it is null, content is -1.

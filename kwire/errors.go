@@ -43,7 +43,7 @@ var (
 	ErrTagOrder = errors.New("tagged fields out of order")
 	// ErrTagSize means that a tagged field is larger or smaller than its size
 	// says. This is only an error in strict mode.
-	ErrTagSize = errors.New("wrong size of tagged field")
+	ErrTagSize = errors.New("wrong tagged field size")
 	// ErrTagsNotInVersion means that UnknownTags is not empty, but the version
 	// being encoded is not flexible. The remedies are the same as for
 	// ErrFieldNotInVersion.
@@ -59,7 +59,7 @@ var (
 	// ErrOtherSide means that the package was generated only for clients or
 	// only for servers, and that this side does not encode or decode the
 	// message.
-	ErrOtherSide = errors.New("not generated: the package was made with -side")
+	ErrOtherSide = errors.New("not generated: excluded by -side")
 )
 
 // An Error describes what is wrong with a message, and where.

@@ -352,6 +352,9 @@
 //	kgen compare -breaking wire main:schemas schemas               in CI
 //	kgen compare -overlay fork embedded:kafka embedded:kafka       what a fork changes
 //
+// If the sets are equivalent, compare prints "no differences" to standard error, and
+// its text or JSON output is empty.
+//
 // The exit code is 1 if any difference is at least as severe as the -breaking
 // class, and 2 if the sets cannot be compared.
 //
@@ -569,7 +572,7 @@
 //	    downgrade the schema errors in LIST to warnings: a level (releases,
 //	    none or all) and rule IDs (default releases)
 //	-format json
-//	    the format of the output (default json)
+//	    output format (default json)
 //	-history
 //	    add the versions that Kafka 4 dropped from APIs that still exist,
 //	    such as Produce 0-2 and Fetch 0-3
@@ -783,8 +786,10 @@
 //	kgen -check -report text -schemas kafka-clients-4.5.0.jar ./...
 //	go tool kgen -update -report markdown ./... >changes.md
 //
-// With -check, nothing is written and the list of files goes to standard error. Each
-// package that changes gets a report. If its old files were edited and cannot be
+// With -check, nothing is written, the list of files goes to standard error, and the
+// positions in a text report refer to the files on disk.
+//
+// Each package that changes gets a report. If its old files were edited and cannot be
 // compared, kgen says so and continues. In JSON, the first line has the package, the
 // level and the reason, and the remaining lines are those of compare.
 //
@@ -805,7 +810,8 @@
 // never calls yours. Any other name that both declare is reported with both positions.
 //
 // An invalid schema, a full disk or an interrupt leaves the directory unchanged. Files
-// that differ only in line endings or a byte order mark are not rewritten.
+// that differ only in line endings or a byte order mark are not rewritten. Concurrent
+// runs that write to the same directory wait for each other.
 //
 // The output depends only on the schemas, the flags, the package name and the helpers
 // that you declare. The flags are recorded in registry.go. Paths outside the repository

@@ -83,8 +83,10 @@ drops and source, minor for added, and patch for changes to function bodies or c
 	kgen -check -report text -schemas kafka-clients-4.5.0.jar ./...
 	go tool kgen -update -report markdown ./... >changes.md
 
-With -check, nothing is written and the list of files goes to standard error. Each
-package that changes gets a report. If its old files were edited and cannot be
+With -check, nothing is written, the list of files goes to standard error, and the
+positions in a text report refer to the files on disk.
+
+Each package that changes gets a report. If its old files were edited and cannot be
 compared, kgen says so and continues. In JSON, the first line has the package, the
 level and the reason, and the remaining lines are those of compare.
 `,
@@ -108,7 +110,8 @@ nested struct whose defaults are all zero, kgen omits its version. Generated cod
 never calls yours. Any other name that both declare is reported with both positions.
 
 An invalid schema, a full disk or an interrupt leaves the directory unchanged. Files
-that differ only in line endings or a byte order mark are not rewritten.
+that differ only in line endings or a byte order mark are not rewritten. Concurrent
+runs that write to the same directory wait for each other.
 
 The output depends only on the schemas, the flags, the package name and the helpers
 that you declare. The flags are recorded in registry.go. Paths outside the repository

@@ -147,7 +147,7 @@ Copy the facts from Kafka's schemas, but write all descriptions in your own word
 
 ### Errors from kgen's rules
 
-- [ ] ` + "`Extra.json`: field A: unknown entityType \"rackId\"; known are brokerId, groupId, producerId, topicName and transactionalId; to accept it, pass -accept unknown-entity [unknown-entity]" + `
+- [ ] ` + "`Extra.json`: field A: unknown entityType \"rackId\"; want brokerId, groupId, producerId, topicName or transactionalId; to accept it, pass -accept unknown-entity [unknown-entity]" + `
 ` + tables
 	if d := cmp.Diff(strings.Split(wantList, "\n"), strings.Split(list, "\n")); d != "" {
 		t.Errorf("list (-want +got):\n%s", d)

@@ -40,7 +40,7 @@ func allow(files []*schema.File, diagnostics []schema.Diagnostic) []schema.Diagn
 			case !known:
 				problem = fmt.Sprintf("unknown rule %q", a.rule)
 			case a.reason == "":
-				problem = fmt.Sprintf("missing reason after %s: write why it is allowed here", a.rule)
+				problem = fmt.Sprintf("missing reason after %s: explain why it is allowed here", a.rule)
 			case !rule.Warning && rule.Accepted == Never:
 				problem = fmt.Sprintf("%s cannot be allowed, because a schema that violates it has no defined meaning", a.rule)
 			case i < 0:

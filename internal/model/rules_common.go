@@ -75,7 +75,7 @@ func checkCommonUnique(c *checker, m *messageSpec) {
 func checkCommonRedeclared(c *checker, m *messageSpec) {
 	for _, f := range m.fields {
 		if f.target != nil && f.inline != nil && f.target != f.inline {
-			c.reportAlso(f.fieldsPos, c.here("declared", f.target.name.pos), "%s declares %s, which is a common struct already", f, f.target)
+			c.reportAlso(f.fieldsPos, c.here("declared", f.target.name.pos), "%s declares %s, which is already a common struct", f, f.target)
 		}
 	}
 }

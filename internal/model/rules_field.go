@@ -156,7 +156,7 @@ func checkArrayElement(c *checker, f *fieldSpec) {
 	switch element = strings.TrimSpace(element); {
 	case !isArray:
 	case element == "":
-		c.report(f.typeText.pos, "%s: an array needs the type of its elements, such as []int32", f)
+		c.report(f.typeText.pos, "%s: an array needs an element type, such as []int32", f)
 	case strings.HasPrefix(element, "[]"):
 		c.report(f.typeText.pos, "%s: arrays of arrays are not supported", f)
 	}

@@ -43,7 +43,7 @@ func fileRules() []Rule {
 		},
 		{
 			ID: "api-key-range", message: checkAPIKeyRange,
-			Purpose: "An apiKey must fit into 16 bits.",
+			Purpose: "An apiKey must fit in 16 bits.",
 		},
 		{
 			ID: "unknown-listener", Accepted: OnDemand, message: checkListenerWords,
@@ -130,7 +130,7 @@ func checkMessageType(c *checker, m *messageSpec) {
 
 func checkAPIKeyRange(c *checker, m *messageSpec) {
 	if k := m.apiKey; !fitsInt16(k.value) {
-		c.report(k.pos, "%s: apiKey %d does not fit into 16 bits", m, k.value)
+		c.report(k.pos, "%s: apiKey %d does not fit in 16 bits", m, k.value)
 	}
 }
 
@@ -157,5 +157,5 @@ func reportUnknownWord(c *checker, o *objectSpec, key string, word text, known [
 		c.report(word.pos, "%s: unknown %s %q, did you mean %s?", o, key, word.value, suggestion)
 		return
 	}
-	c.report(word.pos, "%s: unknown %s %q; known are %s", o, key, word.value, phrase.And(known))
+	c.report(word.pos, "%s: unknown %s %q; want %s", o, key, word.value, phrase.Or(known))
 }

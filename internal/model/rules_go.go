@@ -10,7 +10,7 @@ func goRules() []Rule {
 		},
 		{
 			ID:      "go-file-clash",
-			Purpose: "The messages of a set must have different Go files.",
+			Purpose: "The messages of a set must map to different Go files.",
 		},
 	}
 }

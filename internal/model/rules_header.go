@@ -131,7 +131,7 @@ func checkAPIVersionsHeader(c *checker, m *messageSpec) {
 	}
 	for _, h := range m.sortedHeaders() {
 		if h.header.value != 0 {
-			c.report(h.pos, "%s is the response of ApiVersions, so its header version must be 0, not %d", m, h.header.value)
+			c.report(h.pos, "%s has the API key of ApiVersions, so its header version must be 0, not %d", m, h.header.value)
 		}
 	}
 }

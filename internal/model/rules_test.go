@@ -173,10 +173,10 @@ func TestUnknownKeysAsWarnings(t *testing.T) {
 }`)}})
 	set, diagnostics := Build(files, Options{Accept: Accept{Level: AcceptAll}})
 	want := []string{
-		`LampRequest.json:2:61: warning: message LampRequest: unknown listener "edgeGateway"; known are zkBroker, broker and controller [unknown-listener]`,
+		`LampRequest.json:2:61: warning: message LampRequest: unknown listener "edgeGateway"; want zkBroker, broker or controller [unknown-listener]`,
 		`LampRequest.json:3:53: warning: message LampRequest: unknown key "stewards" [unknown-key]`,
 		`LampRequest.json:4:68: warning: field Lamp: unknown key "sensitive" [unknown-key]`,
-		`LampRequest.json:4:101: warning: field Lamp: unknown entityType "lampId"; known are brokerId, groupId, producerId, topicName and transactionalId [unknown-entity]`,
+		`LampRequest.json:4:101: warning: field Lamp: unknown entityType "lampId"; want brokerId, groupId, producerId, topicName or transactionalId [unknown-entity]`,
 	}
 	var got []string
 	for _, d := range diagnostics {

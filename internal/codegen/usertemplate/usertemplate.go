@@ -72,7 +72,7 @@ func Load(dir string) (*Templates, error) {
 		failures = append(failures, t.each(fsys, sub, func(p, text string) error {
 			name := strings.TrimSuffix(path.Base(p), ".tmpl")
 			if _, known := output.Header(name); !known {
-				return fmt.Errorf("%s: kgen does not know the comment syntax for %s; supported are %s", p, name, strings.Join(output.Endings(), ", "))
+				return fmt.Errorf("%s: kgen does not know the comment syntax for %s; supported extensions: %s", p, name, strings.Join(output.Endings(), ", "))
 			}
 			if sub == "message" && !strings.Contains(name, placeholder) {
 				return fmt.Errorf("%s: the file name must contain %s, because each message gets a file", p, placeholder)

@@ -83,8 +83,8 @@ func TestAnswers(t *testing.T) {
 				response("Ping", 901, "0-2", `{"name": "Name", "type": "string", "versions": "0-1"}`),
 			},
 			[4]string{
-				2: "PingRequest.Name: not encoded from version 2 on; set Id too, or keep to version 1 with -versions Ping=0-1\n" +
-					"PingRequest.Size: Encode returns an error from version 2 on; set Id instead, or keep to version 1 with -versions Ping=0-1\n" +
+				2: "PingRequest.Name: not encoded from version 2 on; set Id too, or stay on version 1 with -versions Ping=0-1\n" +
+					"PingRequest.Size: Encode returns an error from version 2 on; set Id instead, or stay on version 1 with -versions Ping=0-1\n" +
 					"PingResponse.Name: empty from version 2 on",
 				3: "Versions: Ping 2",
 			},
@@ -104,8 +104,8 @@ func TestAnswers(t *testing.T) {
 			[4]string{
 				1: "Renamed with all their types and keys: PingRequest to PokeRequest\nRenamed: PingRequest.Lag to OldLag\n" +
 					"Changed: PokeRequest.Note is kwire.NullString, was string",
-				2: "PokeRequest.OldLag: Encode returns an error from version 1 on; set Lag instead, or keep to version 0 with -versions Poke=0\n" +
-					"PokeRequest.Lag: is another field now (int64, versions 1+); the former Lag is called OldLag",
+				2: "PokeRequest.OldLag: Encode returns an error from version 1 on; set Lag instead, or stay on version 0 with -versions Poke=0\n" +
+					"PokeRequest.Lag: is now a different field (int64, versions 1+); the former Lag is called OldLag",
 				3: "Versions: Poke 1",
 			},
 		},

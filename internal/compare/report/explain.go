@@ -25,7 +25,7 @@ func (r *Report) Explain(d compare.Difference) string {
 	case compare.MessageAdded, compare.FieldAdded:
 		text := fmt.Sprintf("new (%s)", is)
 		if d.Former != "" {
-			text = fmt.Sprintf("is another field now (%s); the former %s is called %s", is, lastName(d.Field), d.Former)
+			text = fmt.Sprintf("is now a different field (%s); the former %s is called %s", is, lastName(d.Field), d.Former)
 		}
 		if d.GoDefault != "" {
 			text += "; " + defaultAdvice(d)
@@ -38,7 +38,7 @@ func (r *Report) Explain(d compare.Difference) string {
 		if old, current := r.both(d.Message); isRedescribed(old, current) {
 			return fmt.Sprintf("the same record, but encode version %s instead of %s", is, was)
 		} else if current != nil && current.Type == model.Header && d.Class == compare.Words {
-			text += ", without effect on any message"
+			text += ", which affects no message"
 		}
 		return text
 	case compare.LatestUnstable:
@@ -69,7 +69,7 @@ func (r *Report) Explain(d compare.Difference) string {
 		}
 	case compare.MapKey:
 		if is == "true" {
-			return "identifies an element of its array now"
+			return "now identifies an element of its array"
 		}
 		return "no longer identifies an element of its array"
 	case compare.Listeners:
@@ -182,7 +182,7 @@ func (r *Report) explainLoss(d compare.Difference) string {
 	}
 	if m != nil && m.Valid.Low < d.Lost.From {
 		keep := model.Versions{Low: m.Valid.Low, High: d.Lost.From - 1}
-		ways = append(ways, fmt.Sprintf("keep to version %d with -versions %s=%s", keep.High, d.API, keep))
+		ways = append(ways, fmt.Sprintf("stay on version %d with -versions %s=%s", keep.High, d.API, keep))
 	}
 	if len(ways) == 0 {
 		return text

@@ -86,14 +86,14 @@ func (r *Report) Summary() string {
 	text := fmt.Sprintf("%d APIs differ", len(apis))
 	switch {
 	case len(r.Verdicts) == 0:
-		return "no difference"
+		return "no differences"
 	case len(apis) == 0:
-		return "no difference with an effect on an API"
+		return "no API is affected"
 	case len(apis) == 1:
 		text = printable.Line(apis[0]) + " differs"
 	}
 	if harmless > 0 {
-		text += fmt.Sprintf(", %d more without effect", harmless)
+		text += fmt.Sprintf(", %d more with only metadata changes", harmless)
 	}
 	return text
 }
@@ -103,11 +103,11 @@ func (r *Report) Advice() string {
 	if r.Package == "" {
 		return ""
 	}
-	text := fmt.Sprintf("advice: a new %s version, as %s", r.Level, r.Why)
+	bump := r.Level
 	if r.Level == string(upgrade.Major) {
-		text += "; below v1 a new minor version"
+		bump += " (minor before v1)"
 	}
-	return text
+	return fmt.Sprintf("recommended bump: %s, because %s", bump, r.Why)
 }
 
 // typesDiffer returns the old and the new Go type of a field, if the difference changes

@@ -31,7 +31,7 @@ func (l *listing) pairs() {
 		}
 		i := strings.IndexAny(text, "=:")
 		if i < 1 {
-			l.problem("line %d: %.40q is not a name with a value", number, text)
+			l.problem("line %d: %.40q is not a key-value pair", number, text)
 			continue
 		}
 		l.line("%s: %s", strings.TrimSpace(text[:i]), strings.TrimSpace(text[i+1:]))

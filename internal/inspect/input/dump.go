@@ -91,7 +91,7 @@ func readRows(lines []dumpLine, base int) ([]byte, error) {
 			more := offsets[min(i+1, len(lines)-1)] - have
 			switch {
 			case i == len(lines)-1 || len(last) == 0 || offsets[i+1] < have || more%uint64(len(last)) != 0:
-				return nil, fmt.Errorf("line %d: the next line must show how often the previous line is repeated", line.number)
+				return nil, fmt.Errorf("line %d: cannot tell how many lines the asterisk stands for", line.number)
 			case more > maxRepeated-repeated:
 				return nil, fmt.Errorf("line %d: %w", line.number, errTooManyRepeats)
 			}

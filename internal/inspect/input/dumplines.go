@@ -18,7 +18,7 @@ func dumpLines(text string) (lines []dumpLine, packets bool, err error) {
 		}
 		if trimmed == "*" && len(lines) > 0 {
 			if lines[len(lines)-1].repeat {
-				return nil, false, fmt.Errorf("line %d: an asterisk follows another one", number)
+				return nil, false, fmt.Errorf("line %d: an asterisk follows another asterisk", number)
 			}
 			lines = append(lines, dumpLine{number: number, repeat: true})
 			continue

@@ -210,7 +210,7 @@ func TestRejected(t *testing.T) {
 		"[00, 0a]":        `"00" is not a decimal number`,
 		"[10, 256]":       `"256" is not a decimal number`,
 		"[-1, 200]":       "bytes are either signed or unsigned",
-		"[1, 2] and more": "do not contain all",
+		"[1, 2] and more": "not enclosed in brackets",
 		"0 0 0 10":        "odd number of digits",
 		"0 00 0 0a":       "a group has", "AAAA47c4": "may be",
 		"00-00-0":                                "want two digits",
@@ -242,7 +242,7 @@ func TestRejected(t *testing.T) {
 		"00000000: 16000000 00000c00 01000000 656d0200  ..............me\n": "words", // xxd -e
 		"*\n0010 00\n":                            "not hex",
 		"0000 00 01\n*\nfffffffffe\n":             "of the dump",
-		"0000 00 01\n*\n0001 02\n":                "how often the previous",
+		"0000 00 01\n*\n0001 02\n":                "how many lines the asterisk",
 		"0000 00\n*\n80000 00\n*\n1000f3 00\n":    "of the dump",
 		"0000  00 01 02\n\n0000  00 01\n":         "second dump",
 		"\t0x0000:  6000\n\t0x0002:  0000\n":      "no IP header",

@@ -88,14 +88,14 @@ func unescape(text string) ([]byte, error) {
 		c := text[i]
 		if c != '\\' {
 			if c == '\n' || c == '\r' {
-				return nil, errors.New("line break within the quotes")
+				return nil, errors.New("newline in string literal")
 			}
 			dst = append(dst, c)
 			continue
 		}
 		i++
 		if i == len(text) {
-			return nil, errors.New("backslash at the end")
+			return nil, errors.New("trailing backslash")
 		}
 		digits, base, bits := "", 16, 8
 		switch c := text[i]; {
@@ -129,7 +129,7 @@ func unescape(text string) ([]byte, error) {
 			switch {
 			case hasHex:
 			case n == utf8.RuneError:
-				return nil, errors.New(`\ufffd replaces bytes that are lost`)
+				return nil, errors.New(`\ufffd is a replacement character; the original bytes are lost`)
 			case n >= 0x80 && n <= 0xff:
 				return nil, fmt.Errorf(`\u%s may be one byte, or two in UTF-8; write each byte with \x`, digits)
 			}

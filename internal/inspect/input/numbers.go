@@ -37,7 +37,7 @@ func unwrap(text string) (string, error) {
 	if len(text) >= 2 && ((text[0] == '[' && text[len(text)-1] == ']') || (text[0] == '{' && text[len(text)-1] == '}')) {
 		return text[1 : len(text)-1], nil
 	}
-	return "", errors.New("the brackets do not contain all of the text")
+	return "", errors.New("the text is not enclosed in brackets")
 }
 
 // readNumbers parses decimal numbers, as most languages print them in brackets.

@@ -88,7 +88,7 @@
   };
   const script = document.createElement("script");
   script.src = "program.js";
-  const failed = (e) => { get("loading").hidden = true; get("problem").textContent = `The decoder cannot be loaded: ${e.message || "program.js is missing"}`; };
+  const failed = (e) => { get("loading").hidden = true; get("problem").textContent = `Cannot load the decoder: ${e.message || "program.js is missing"}`; };
   script.addEventListener("load", () => start().catch(failed));
   script.addEventListener("error", failed);
   document.head.append(script);

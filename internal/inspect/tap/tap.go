@@ -133,7 +133,7 @@ func (t *Tap) portFor(broker string) (int, error) {
 		return 0, net.ErrClosed
 	}
 	if len(t.listeners) >= maxBrokers {
-		return 0, fmt.Errorf("the limit of %d brokers is reached", maxBrokers)
+		return 0, fmt.Errorf("too many brokers (limit %d)", maxBrokers)
 	}
 	wanted := t.listeners[0].Addr().(*net.TCPAddr).Port + len(t.listeners)
 	port, err := t.listen(net.JoinHostPort(t.host, strconv.Itoa(wanted)), broker)

@@ -136,7 +136,7 @@ func (s Selection) check(set *model.Set) error {
 	}
 	if s.Since != "" && !slices.Contains(Releases(), s.Since) {
 		known := Releases()
-		return fmt.Errorf("-since: unknown release %q; known are %s to %s", s.Since, known[0], known[len(known)-1])
+		return fmt.Errorf("-since: unknown release %q; want %s to %s", s.Since, known[0], known[len(known)-1])
 	}
 	return nil
 }

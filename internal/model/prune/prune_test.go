@@ -191,7 +191,7 @@ func TestSetErrors(t *testing.T) {
 		"typo":             {Selection{Names: []string{"Metdata"}}, `"Metdata"; did you mean Metadata?`},
 		"name of versions": {Selection{Versions: map[string]model.Versions{"Fech": {Low: 4, High: 5}}}, `-versions: unknown message or API "Fech"; did you mean Fetch?`},
 		"listener":         {Selection{Listener: "brokers"}, `-listener: unknown listener "brokers"; did you mean broker?`},
-		"release":          {Selection{Since: "2.2"}, `-since: unknown release "2.2"; known are 2.3 to `},
+		"release":          {Selection{Since: "2.2"}, `-since: unknown release "2.2"; want 2.3 to `},
 		"versions of an excluded API": {Selection{Names: []string{"Fetch"}, Versions: map[string]model.Versions{"Produce": {Low: 4, High: 4}}},
 			"-versions: Produce is excluded by -only or -listener"},
 		"no version": {Selection{Versions: map[string]model.Versions{"Fetch": {Low: 0, High: 3}}},

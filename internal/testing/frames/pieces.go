@@ -24,7 +24,7 @@ func (c *Checker) copy(b Body, f field, frame kframe.Frame, problem func(string,
 		for _, size := range []int{16, 40, 4096} {
 			c.Copies++
 			got, err := f.copy(frame, size, change)
-			if err != nil && size < len(frame.Content) && (strings.Contains(err.Error(), "too far apart") || strings.Contains(err.Error(), "has been sent")) {
+			if err != nil && size < len(frame.Content) && (strings.Contains(err.Error(), "too far apart") || strings.Contains(err.Error(), "already sent")) {
 				c.Refused++
 				continue
 			}

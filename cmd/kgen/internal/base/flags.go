@@ -68,7 +68,7 @@ func (l *List) Set(text string) error {
 	for value := range strings.SplitSeq(text, ",") {
 		value = strings.TrimSpace(strings.ReplaceAll(value, comma, ","))
 		if value == "" {
-			return errors.New("the list has an empty name")
+			return errors.New("empty name in list")
 		}
 		*l = append(*l, value)
 	}

@@ -36,7 +36,7 @@ func (opts *modelOptions) AddFlags(flags *flag.FlagSet) {
 	opts.prune.AddFlags(flags)
 	base.OverlayFlag(flags, &opts.read.Overlay, "overlay", "")
 	base.AcceptFlag(flags, &opts.read.Accept)
-	base.ChoiceFlag(flags, &opts.format, "format", base.FormatJSON, "the format of the output", base.FormatJSON)
+	base.ChoiceFlag(flags, &opts.format, "format", base.FormatJSON, "output format", base.FormatJSON)
 }
 
 func (opts *modelOptions) Complete(args []string) error {

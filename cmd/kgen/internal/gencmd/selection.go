@@ -63,7 +63,7 @@ func (v *versionsByName) Set(text string) error {
 			return fmt.Errorf("no versions for %s; to omit it, use -only", name)
 		}
 		if _, given := (*v)[name]; given {
-			return fmt.Errorf("%s is given twice", name)
+			return fmt.Errorf("%s is listed twice", name)
 		}
 		(*v)[name] = versions
 	}

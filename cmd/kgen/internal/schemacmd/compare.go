@@ -43,6 +43,9 @@ a directory in a Git revision, written REVISION:DIR.
 	kgen compare -breaking wire main:schemas schemas               in CI
 	kgen compare -overlay fork embedded:kafka embedded:kafka       what a fork changes
 
+If the sets are equivalent, compare prints "no differences" to standard error, and
+its text or JSON output is empty.
+
 The exit code is 1 if any difference is at least as severe as the -breaking
 class, and 2 if the sets cannot be compared.
 `,

@@ -200,7 +200,7 @@ func explainEntries(out *bytes.Buffer, kind datadir.Kind, q *Question) {
 	}
 	fmt.Fprintf(out, "<pre>%s</pre>\n", html.EscapeString(strings.Join(lines, "\n")))
 	if more > 0 {
-		fmt.Fprintf(out, "<p>%d more lines are not shown; kgen decode -log prints all.</p>\n", more)
+		fmt.Fprintf(out, "<p>%d more lines are not shown; kgen decode -log prints them all.</p>\n", more)
 	}
 }
 
@@ -223,7 +223,7 @@ func explainFile(out *bytes.Buffer, catalog *layout.Catalog, kind datadir.Kind, 
 		return err
 	}
 	if len(data) < len(bytes.TrimRight(q.Data, "\x00")) {
-		summary += fmt.Sprintf("; only the first %d are shown, and kgen decode -log prints all", len(data))
+		summary += fmt.Sprintf("; only the first %d are shown, and kgen decode -log prints them all", len(data))
 	}
 	Example(out, string(kind), summary, catalog.Batches(data, topic, layout.Options{}))
 	return nil
@@ -273,7 +273,7 @@ func explainCapture(out *bytes.Buffer, catalog *layout.Catalog, data []byte) err
 	}
 	out.Write(c.calls.Bytes())
 	if c.more > 0 {
-		fmt.Fprintf(out, "<p>%d more calls are not shown; kgen decode -pcap prints all.</p>\n", c.more)
+		fmt.Fprintf(out, "<p>%d more calls are not shown; kgen decode -pcap prints them all.</p>\n", c.more)
 	}
 	return nil
 }
@@ -284,7 +284,7 @@ func (c *callCollector) Note(text string) error {
 	case len(c.notes) < maxEntries:
 		c.notes = append(c.notes, text)
 	case len(c.notes) == maxEntries:
-		c.notes = append(c.notes, "further problems are not shown; kgen decode -pcap prints all")
+		c.notes = append(c.notes, "further problems are not shown; kgen decode -pcap prints them all")
 	}
 	return nil
 }
