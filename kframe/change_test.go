@@ -151,9 +151,9 @@ func TestReplaceErrors(t *testing.T) {
 	replace := func(change func(*partition)) error { return third(partitions.Replace(nil, f, change)) }
 	for want, err := range map[string]error{
 		"Name: the field belongs to an enclosing struct": replace(func(p *partition) { p.Name = "x" }),
-		"PartitionIndex: the value is out of range":     replace(func(p *partition) { p.Port = 1 << 40 }),
-		"Host: null not allowed":                     third(nulls.Replace(nil, f, func(s *kwire.NullString) { s.Valid, s.Value = false, "" })),
-		"Host: bad length":                           third(hosts.Replace(nil, f, func(s *string) { *s = strings.Repeat("x", kwire.MaxStringLen+1) })),
+		"PartitionIndex: the value is out of range":      replace(func(p *partition) { p.Port = 1 << 40 }),
+		"Host: null not allowed":                         third(nulls.Replace(nil, f, func(s *kwire.NullString) { s.Valid, s.Value = false, "" })),
+		"Host: bad length":                               third(hosts.Replace(nil, f, func(s *string) { *s = strings.Repeat("x", kwire.MaxStringLen+1) })),
 	} {
 		if err == nil || !strings.Contains(err.Error(), "MetadataResponse v12: "+want) {
 			t.Errorf("got error %v, want %q", err, want)

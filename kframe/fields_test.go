@@ -185,7 +185,7 @@ func TestErrors(t *testing.T) {
 		`MetadataResponse: Host has type string, which has no field "Name"`:                                                                                                second(kframe.Fields[int32](m, "Brokers.Host.Name")),
 		`MetadataResponse: ReplicaNodes has type []int32: select it with a path`:                                                                                           second(kframe.Fields[struct{ ReplicaNodes []int32 }](m, "Topics.Partitions")),
 		`MetadataResponse: ClusterAuthorizedOperations comes after Topics in the message, so it cannot be in the same T`:                                                   second(kframe.Fields[struct{ ClusterAuthorizedOperations int32 }](m, "Topics.Partitions")),
-		`MetadataResponse: two fields of T map to NodeId`:                                                                                                                 second(kframe.Fields[twice](m, "Brokers")),
+		`MetadataResponse: two fields of T map to NodeId`:                                                                                                                  second(kframe.Fields[twice](m, "Brokers")),
 		`MetadataResponse: #Topics is not an array in the path`: second(kframe.Fields[struct {
 			I int `kafka:"#Topics"`
 		}](m, "Brokers")),
