@@ -57,7 +57,11 @@ func (r renderer) messageFile(m *model.Message, opts Options) (File, error) {
 	g.needsIsDefault = g.comparedStructs()
 	d := g.data()
 	h := header{Package: opts.Package, From: m.File, Standard: g.standardPackages(d), Codec: true, Codes: g.hasErrorCodes()}
-	return r.goFile(fileName(m.Name), h, "message", d)
+	file, err := r.goFile(fileName(m.Name), h, "message", d)
+	if err != nil || len(opts.Overrides) == 0 {
+		return file, err // the built-in templates already put the codec last
+	}
+	return moveCodecLast(file, d.SlabsType)
 }
 
 // standardPackages returns the packages of the standard library that the code

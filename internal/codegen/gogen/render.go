@@ -36,8 +36,16 @@ func newRenderer(overrides map[string]string) (renderer, error) {
 			return renderer{}, err
 		}
 	}
-	return renderer{own}, checkUsed(own)
+	r := renderer{own}
+	if r.overrides("differs") && !r.overrides("is default") {
+		// The two conditions must remain opposites.
+		template.Must(own.New("is default").Parse(`!({{template "differs" .}})`))
+	}
+	return r, checkUsed(own)
 }
+
+// overrides reports whether the named built-in template has been replaced.
+func (r renderer) overrides(name string) bool { return r.Lookup(name).Tree != parsed.Lookup(name).Tree }
 
 // override adds the definitions in the named file to set.
 func override(set *template.Template, name, text string) error {
