@@ -134,8 +134,7 @@ func (m *ConsumerGroupCurrentMemberAssignmentValue) DecodeWith(src []byte, versi
 // ConsumerGroupCurrentMemberAssignmentValueTopicPartitions with all fields set
 // to their defaults.
 //
-// By default, AssignmentEpochs is an empty array. To send null, which can mean
-// all instead of none, set it to nil.
+// By default, AssignmentEpochs is an empty array. To send null, set it to nil.
 func NewConsumerGroupCurrentMemberAssignmentValueTopicPartitions() *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions {
 	m := new(ConsumerGroupCurrentMemberAssignmentValueTopicPartitions)
 	m.SetDefaults()

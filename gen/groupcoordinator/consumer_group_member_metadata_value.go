@@ -262,7 +262,11 @@ func (m *ConsumerGroupMemberMetadataValue) decode(d *codec.Decoder, b []byte, i 
 	m.RebalanceTimeoutMs, i = d.Int32(b, i, "RebalanceTimeoutMs")
 	i = d.CompactNullString(b, i, &m.ServerAssignor, "ServerAssignor")
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.ClassicMemberMetadata = new(ConsumerGroupMemberMetadataValueClassicMemberMetadata)
+		if m.ClassicMemberMetadata == nil {
+			m.ClassicMemberMetadata = new(ConsumerGroupMemberMetadataValueClassicMemberMetadata)
+		} else {
+			m.ClassicMemberMetadata.SetDefaults()
+		}
 		return i + 1
 	}
 	return m.decodeTags(d, b, i, version, slabs)
@@ -292,7 +296,11 @@ func (m *ConsumerGroupMemberMetadataValue) decodeTags(d *codec.Decoder, b []byte
 		}
 	}
 	if !found[0] {
-		m.ClassicMemberMetadata = new(ConsumerGroupMemberMetadataValueClassicMemberMetadata)
+		if m.ClassicMemberMetadata == nil {
+			m.ClassicMemberMetadata = new(ConsumerGroupMemberMetadataValueClassicMemberMetadata)
+		} else {
+			m.ClassicMemberMetadata.SetDefaults()
+		}
 	}
 	return t.End(d)
 }

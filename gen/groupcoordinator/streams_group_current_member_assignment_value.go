@@ -157,8 +157,7 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) DecodeWith(src []byte, versio
 // StreamsGroupCurrentMemberAssignmentValueTaskIds with all fields set to their
 // defaults.
 //
-// By default, AssignmentEpochs is an empty array. To send null, which can mean
-// all instead of none, set it to nil.
+// By default, AssignmentEpochs is an empty array. To send null, set it to nil.
 func NewStreamsGroupCurrentMemberAssignmentValueTaskIds() *StreamsGroupCurrentMemberAssignmentValueTaskIds {
 	m := new(StreamsGroupCurrentMemberAssignmentValueTaskIds)
 	m.SetDefaults()

@@ -82,8 +82,8 @@ type StreamsGroupMetadataValueLastAssignmentConfig struct {
 // NewStreamsGroupMetadataValue returns a StreamsGroupMetadataValue with all
 // fields set to their defaults.
 //
-// By default, LastAssignmentConfigs is an empty array. To send null, which can
-// mean all instead of none, set it to nil.
+// By default, LastAssignmentConfigs is an empty array. To send null, set it to
+// nil.
 func NewStreamsGroupMetadataValue() *StreamsGroupMetadataValue {
 	m := new(StreamsGroupMetadataValue)
 	m.SetDefaults()

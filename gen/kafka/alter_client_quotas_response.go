@@ -90,7 +90,7 @@ var alterClientQuotasResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  1,
-	HeaderVersions: "\x00\x01", // header v0, then v1 from version 1
+	HeaderVersions: "\x00\x01", // indexed by version: header v0, then v1 from version 1
 }
 
 // Info returns the name, API key and versions of the message.

@@ -41,7 +41,7 @@ type AlterConfigsRequestResource struct {
 	// Kind of resource: 2 topic, 4 broker, 16 client metrics, 32 group. Broker
 	// loggers (8) are rejected; use IncrementalAlterConfigs for them.
 	//
-	// See kenum.ConfigResourceType for the values, key of the element.
+	// See kenum.ConfigResourceType for named values, key of the element.
 	ResourceType int8
 
 	// Name of the resource: of a topic, group or metrics subscription, or a
@@ -92,7 +92,7 @@ var alterConfigsRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
+	HeaderVersions: "\x01\x01\x02", // indexed by version: header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.

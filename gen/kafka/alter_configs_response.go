@@ -57,6 +57,8 @@ type AlterConfigsResponseResourceResponse struct {
 
 	// Kind of resource, as in the request: 2 topic, 4 broker, 16 client
 	// metrics, 32 group.
+	//
+	// See kenum.ConfigResourceType for named values.
 	ResourceType int8
 
 	// Resource name copied from the request.
@@ -76,7 +78,7 @@ var alterConfigsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        2,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
+	HeaderVersions: "\x00\x00\x01", // indexed by version: header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.

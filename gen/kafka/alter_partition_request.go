@@ -144,7 +144,7 @@ var alterPartitionRequestInfo = kwire.Info{
 	Highest:        3,
 	FirstFlexible:  2,
 	Listeners:      "controller",
-	HeaderVersions: "\x02", // header v2
+	HeaderVersions: "\x02", // indexed by version: header v2
 }
 
 // Info returns the name, API key and versions of the message.

@@ -107,7 +107,7 @@ var alterPartitionResponseInfo = kwire.Info{
 	Lowest:         2,
 	Highest:        3,
 	FirstFlexible:  2,
-	HeaderVersions: "\x01", // header v1
+	HeaderVersions: "\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

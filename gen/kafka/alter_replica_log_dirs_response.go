@@ -82,7 +82,7 @@ var alterReplicaLogDirsResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        2,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
+	HeaderVersions: "\x00\x00\x01", // indexed by version: header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.

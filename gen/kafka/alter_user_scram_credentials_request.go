@@ -40,6 +40,8 @@ type AlterUserScramCredentialsRequestScramCredentialDeletion struct {
 	Name string
 
 	// SCRAM mechanism: 1 SCRAM-SHA-256, 2 SCRAM-SHA-512; 0 is unknown.
+	//
+	// See kenum.ScramMechanism for named values.
 	Mechanism int8
 
 	UnknownTags kwire.Tags // not in the schema
@@ -60,7 +62,7 @@ type AlterUserScramCredentialsRequestScramCredentialUpsertion struct {
 
 	// SCRAM mechanism: 1 SCRAM-SHA-256, 2 SCRAM-SHA-512; 0 is unknown.
 	//
-	// See kenum.ScramMechanism for the values.
+	// See kenum.ScramMechanism for named values.
 	Mechanism int8
 
 	// Number of hashing rounds for SaltedPassword; brokers accept 4096 to
@@ -90,7 +92,7 @@ var alterUserScramCredentialsRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x02", // header v2
+	HeaderVersions: "\x02", // indexed by version: header v2
 }
 
 // Info returns the name, API key and versions of the message.

@@ -180,7 +180,7 @@ var apiVersionsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        5,
 	FirstFlexible:  3,
-	HeaderVersions: "\x00", // header v0
+	HeaderVersions: "\x00", // indexed by version: header v0
 }
 
 // Info returns the name, API key and versions of the message.

@@ -137,7 +137,7 @@ var beginQuorumEpochRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  1,
 	Listeners:      "controller",
-	HeaderVersions: "\x01\x02", // header v1, then v2 from version 1
+	HeaderVersions: "\x01\x02", // indexed by version: header v1, then v2 from version 1
 }
 
 // Info returns the name, API key and versions of the message.

@@ -68,7 +68,7 @@ type ConsumerGroupDescribeResponseDescribedGroup struct {
 	// State of the group: Empty, Assigning, Reconciling, Stable or Dead; empty
 	// with an error.
 	//
-	// See kenum.GroupState for the values.
+	// See kenum.GroupState for named values.
 	GroupState string
 
 	// Epoch of the group's members and subscriptions, raised when a change of
@@ -210,7 +210,7 @@ var consumerGroupDescribeResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01", // header v1
+	HeaderVersions: "\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

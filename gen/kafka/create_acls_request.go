@@ -48,7 +48,7 @@ type CreateAclsRequestAclCreation struct {
 	// Kind of resource: 2 topic, 3 group, 4 cluster, 5 transactional ID, 6
 	// delegation token, 7 user.
 	//
-	// See kenum.ResourceType for the values.
+	// See kenum.ResourceType for named values.
 	ResourceType int8
 
 	// Name or prefix of the resources that the ACL covers; * for all names,
@@ -58,7 +58,7 @@ type CreateAclsRequestAclCreation struct {
 	// Meaning of ResourceName: 3 literal, the name itself or * for all; 4
 	// prefixed, all names that begin with it (KIP-290).
 	//
-	// Default 3, see kenum.PatternType for the values.
+	// Default 3, see kenum.PatternType for named values.
 	ResourcePatternType int8
 
 	// Principal that the ACL is about, as type and name, such as User:alice;
@@ -73,12 +73,12 @@ type CreateAclsRequestAclCreation struct {
 	// idempotent write, 13 create tokens, 14 describe tokens, 15 two-phase
 	// commit.
 	//
-	// See kenum.ACLOperation for the values.
+	// See kenum.ACLOperation for named values.
 	Operation int8
 
 	// Effect of the ACL: 2 deny, 3 allow.
 	//
-	// See kenum.ACLPermission for the values.
+	// See kenum.ACLPermission for named values.
 	PermissionType int8
 
 	UnknownTags kwire.Tags // not in the schema
@@ -96,7 +96,7 @@ var createAclsRequestInfo = kwire.Info{
 	Highest:        3,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
+	HeaderVersions: "\x01\x01\x02", // indexed by version: header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -138,6 +138,9 @@ func (m *CreateAclsRequest) DecodeWith(src []byte, version int16, flags kwire.De
 
 // NewCreateAclsRequestAclCreation returns a CreateAclsRequestAclCreation with
 // all fields set to their defaults.
+//
+// The caller must still set ResourceType, Operation and PermissionType: the
+// broker rejects the default 0, which means UNKNOWN.
 func NewCreateAclsRequestAclCreation() *CreateAclsRequestAclCreation {
 	m := new(CreateAclsRequestAclCreation)
 	m.SetDefaults()

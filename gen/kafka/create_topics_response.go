@@ -144,7 +144,7 @@ type CreateTopicsResponseCreatableTopicConfigs struct {
 	// unknown.
 	//
 	// Versions 5+ (omitted in others), default -1, see kenum.ConfigSource for
-	// the values.
+	// named values.
 	ConfigSource int8
 
 	// True for secrets such as passwords, whose value is never returned.
@@ -166,7 +166,7 @@ var createTopicsResponseInfo = kwire.Info{
 	Lowest:         2,
 	Highest:        7,
 	FirstFlexible:  5,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 5
+	HeaderVersions: "\x00\x00\x00\x00\x00\x01", // indexed by version: header v0, then v1 from version 5
 }
 
 // Info returns the name, API key and versions of the message.
@@ -211,8 +211,7 @@ func (m *CreateTopicsResponse) DecodeWith(src []byte, version int16, flags kwire
 // CreateTopicsResponseCreatableTopicResult with all fields set to their
 // defaults.
 //
-// By default, Configs is an empty array. To send null, which can mean all
-// instead of none, set it to nil.
+// By default, Configs is an empty array. To send null, set it to nil.
 func NewCreateTopicsResponseCreatableTopicResult() *CreateTopicsResponseCreatableTopicResult {
 	m := new(CreateTopicsResponseCreatableTopicResult)
 	m.SetDefaults()

@@ -49,7 +49,7 @@ type DeleteAclsRequestFilter struct {
 	// 4 cluster, 5 transactional ID, 6 delegation token, 7 user (version 3+,
 	// KIP-373).
 	//
-	// See kenum.ResourceType for the values.
+	// See kenum.ResourceType for named values.
 	ResourceTypeFilter int8
 
 	// Resource name that the ACLs must have, compared according to
@@ -62,7 +62,7 @@ type DeleteAclsRequestFilter struct {
 	// them. 2 (match) finds every ACL that applies to the named resource, be it
 	// literal, prefixed or * (KIP-290).
 	//
-	// Default 3, see kenum.PatternType for the values.
+	// Default 3, see kenum.PatternType for named values.
 	PatternTypeFilter int8
 
 	// Principal that the ACLs must be about, such as User:alice; null matches
@@ -81,12 +81,12 @@ type DeleteAclsRequestFilter struct {
 	// configs, 11 alter configs, 12 idempotent write, 13 create tokens, 14
 	// describe tokens, 15 two-phase commit.
 	//
-	// See kenum.ACLOperation for the values.
+	// See kenum.ACLOperation for named values.
 	Operation int8
 
 	// Effect that the ACLs must have: 1 either one, 2 deny, 3 allow.
 	//
-	// See kenum.ACLPermission for the values.
+	// See kenum.ACLPermission for named values.
 	PermissionType int8
 
 	UnknownTags kwire.Tags // not in the schema
@@ -104,7 +104,7 @@ var deleteAclsRequestInfo = kwire.Info{
 	Highest:        3,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
+	HeaderVersions: "\x01\x01\x02", // indexed by version: header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -147,8 +147,12 @@ func (m *DeleteAclsRequest) DecodeWith(src []byte, version int16, flags kwire.De
 // NewDeleteAclsRequestFilter returns a DeleteAclsRequestFilter with all fields
 // set to their defaults.
 //
+// The caller must still set ResourceTypeFilter, Operation and PermissionType:
+// the broker rejects the default 0, which means UNKNOWN.
+//
 // The caller must still set ResourceNameFilter, PrincipalFilter and
-// HostFilter: the default "" silently matches no ACL, while null matches any.
+// HostFilter: the default "" is not a wildcard, so the filter silently misses
+// ACLs; null matches any.
 func NewDeleteAclsRequestFilter() *DeleteAclsRequestFilter {
 	m := new(DeleteAclsRequestFilter)
 	m.SetDefaults()

@@ -94,7 +94,7 @@ type DeleteAclsResponseMatchingAcl struct {
 	// Kind of resource: 2 topic, 3 group, 4 cluster, 5 transactional ID, 6
 	// delegation token, 7 user (version 3+, KIP-373); 0 is unknown.
 	//
-	// See kenum.ResourceType for the values.
+	// See kenum.ResourceType for named values.
 	ResourceType int8
 
 	// Name of the resource, or prefix of names, that the ACL applies to; * in a
@@ -104,7 +104,7 @@ type DeleteAclsResponseMatchingAcl struct {
 	// Meaning of the resource name: 3 the name itself, 4 a prefix of names
 	// (KIP-290); 0 is unknown.
 	//
-	// Default 3.
+	// Default 3, see kenum.PatternType for named values.
 	PatternType int8
 
 	// Principal that the ACL is about, as type and name such as User:alice;
@@ -118,9 +118,13 @@ type DeleteAclsResponseMatchingAcl struct {
 	// delete, 7 alter, 8 describe, 9 cluster action, 10 describe configs, 11
 	// alter configs, 12 idempotent write, 13 create tokens, 14 describe tokens,
 	// 15 two-phase commit; 0 is unknown.
+	//
+	// See kenum.ACLOperation for named values.
 	Operation int8
 
 	// Effect of the ACL: 2 denies the operation, 3 allows it; 0 is unknown.
+	//
+	// See kenum.ACLPermission for named values.
 	PermissionType int8
 
 	UnknownTags kwire.Tags // not in the schema
@@ -137,7 +141,7 @@ var deleteAclsResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        3,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
+	HeaderVersions: "\x00\x00\x01", // indexed by version: header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.

@@ -78,7 +78,7 @@ var deleteRecordsRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  2,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
+	HeaderVersions: "\x01\x01\x02", // indexed by version: header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.

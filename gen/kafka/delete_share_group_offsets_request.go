@@ -52,7 +52,7 @@ var deleteShareGroupOffsetsRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02", // header v2
+	HeaderVersions: "\x02", // indexed by version: header v2
 }
 
 // Info returns the name, API key and versions of the message.

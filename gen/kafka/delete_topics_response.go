@@ -95,7 +95,7 @@ var deleteTopicsResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        6,
 	FirstFlexible:  4,
-	HeaderVersions: "\x00\x00\x00\x00\x01", // header v0, then v1 from version 4
+	HeaderVersions: "\x00\x00\x00\x00\x01", // indexed by version: header v0, then v1 from version 4
 }
 
 // Info returns the name, API key and versions of the message.

@@ -70,7 +70,7 @@ type DescribeAclsResponseResource struct {
 	// Kind of resource: 2 topic, 3 group, 4 cluster, 5 transactional ID, 6
 	// delegation token, 7 user (version 3+, KIP-373); 0 is unknown.
 	//
-	// See kenum.ResourceType for the values.
+	// See kenum.ResourceType for named values.
 	ResourceType int8
 
 	// Name of the resource, or prefix of names, that the ACL applies to; * in a
@@ -80,7 +80,7 @@ type DescribeAclsResponseResource struct {
 	// Meaning of the resource name: 3 the name itself, 4 a prefix of names
 	// (KIP-290); 0 is unknown.
 	//
-	// Default 3, see kenum.PatternType for the values.
+	// Default 3, see kenum.PatternType for named values.
 	PatternType int8
 
 	// Matching ACLs on this resource pattern.
@@ -110,12 +110,12 @@ type DescribeAclsResponseAclDescription struct {
 	// alter configs, 12 idempotent write, 13 create tokens, 14 describe tokens,
 	// 15 two-phase commit; 0 is unknown.
 	//
-	// See kenum.ACLOperation for the values.
+	// See kenum.ACLOperation for named values.
 	Operation int8
 
 	// Effect of the ACL: 2 denies the operation, 3 allows it; 0 is unknown.
 	//
-	// See kenum.ACLPermission for the values.
+	// See kenum.ACLPermission for named values.
 	PermissionType int8
 
 	UnknownTags kwire.Tags // not in the schema
@@ -136,7 +136,7 @@ var describeAclsResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        3,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
+	HeaderVersions: "\x00\x00\x01", // indexed by version: header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.

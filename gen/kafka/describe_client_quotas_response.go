@@ -109,8 +109,7 @@ type DescribeClientQuotasResponseValueData struct {
 // NewDescribeClientQuotasResponse returns a DescribeClientQuotasResponse with
 // all fields set to their defaults.
 //
-// By default, Entries is an empty array. To send null, which can mean all
-// instead of none, set it to nil.
+// By default, Entries is an empty array. To send null, set it to nil.
 func NewDescribeClientQuotasResponse() *DescribeClientQuotasResponse {
 	m := new(DescribeClientQuotasResponse)
 	m.SetDefaults()
@@ -124,7 +123,7 @@ var describeClientQuotasResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  1,
-	HeaderVersions: "\x00\x01", // header v0, then v1 from version 1
+	HeaderVersions: "\x00\x01", // indexed by version: header v0, then v1 from version 1
 }
 
 // Info returns the name, API key and versions of the message.

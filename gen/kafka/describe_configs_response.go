@@ -66,7 +66,7 @@ type DescribeConfigsResponseResult struct {
 	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
 	// 32 group.
 	//
-	// See kenum.ConfigResourceType for the values.
+	// See kenum.ConfigResourceType for named values.
 	ResourceType int8
 
 	// Resource name copied from the request.
@@ -109,7 +109,7 @@ type DescribeConfigsResponseResourceResult struct {
 	// of all brokers, 4 broker's file, 5 built-in default, 6 broker logger, 7
 	// client metrics, 8 group; 0 and -1 are unknown.
 	//
-	// Default -1, see kenum.ConfigSource for the values.
+	// Default -1, see kenum.ConfigSource for named values.
 	ConfigSource int8
 
 	// True for secrets such as passwords, whose value is never returned.
@@ -122,7 +122,7 @@ type DescribeConfigsResponseResourceResult struct {
 	// Data type of the value: 1 boolean, 2 string, 3 int, 4 short, 5 long, 6
 	// double, 7 list, 8 class, 9 password; 0 is unknown (KIP-569).
 	//
-	// Versions 3+ (omitted in others), see kenum.ConfigType for the values.
+	// Versions 3+ (omitted in others), see kenum.ConfigType for named values.
 	ConfigType int8
 
 	// Explanatory text for people; null unless IncludeDocumentation was set
@@ -155,6 +155,8 @@ type DescribeConfigsResponseSynonym struct {
 	Value kwire.NullString
 
 	// Kind of place, with the codes of ConfigSource.
+	//
+	// See kenum.ConfigSource for named values.
 	Source int8
 
 	UnknownTags kwire.Tags // not in the schema
@@ -171,7 +173,7 @@ var describeConfigsResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        4,
 	FirstFlexible:  4,
-	HeaderVersions: "\x00\x00\x00\x00\x01", // header v0, then v1 from version 4
+	HeaderVersions: "\x00\x00\x00\x00\x01", // indexed by version: header v0, then v1 from version 4
 }
 
 // Info returns the name, API key and versions of the message.

@@ -55,8 +55,8 @@ type DescribeDelegationTokenRequestOwner struct {
 // NewDescribeDelegationTokenRequest returns a DescribeDelegationTokenRequest
 // with all fields set to their defaults.
 //
-// By default, Owners is an empty array. To send null, which can mean all
-// instead of none, set it to nil.
+// By default, Owners is an empty array. To send null, which means all instead
+// of none, set it to nil.
 func NewDescribeDelegationTokenRequest() *DescribeDelegationTokenRequest {
 	m := new(DescribeDelegationTokenRequest)
 	m.SetDefaults()
@@ -71,7 +71,7 @@ var describeDelegationTokenRequestInfo = kwire.Info{
 	Highest:        3,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
+	HeaderVersions: "\x01\x01\x02", // indexed by version: header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.

@@ -128,7 +128,7 @@ var describeDelegationTokenResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        3,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00\x00\x01", // header v0, then v1 from version 2
+	HeaderVersions: "\x00\x00\x01", // indexed by version: header v0, then v1 from version 2
 }
 
 // Info returns the name, API key and versions of the message.

@@ -77,7 +77,7 @@ type DescribeGroupsResponseDescribedGroup struct {
 	// State by name: Empty, PreparingRebalance, CompletingRebalance, Stable or
 	// Dead; empty with most errors.
 	//
-	// See kenum.GroupState for the values.
+	// See kenum.GroupState for named values.
 	GroupState string
 
 	// Kind of group, for instance consumer or connect; empty when no member has
@@ -148,7 +148,7 @@ var describeGroupsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        6,
 	FirstFlexible:  5,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 5
+	HeaderVersions: "\x00\x00\x00\x00\x00\x01", // indexed by version: header v0, then v1 from version 5
 }
 
 // Info returns the name, API key and versions of the message.

@@ -57,8 +57,8 @@ type DescribeLogDirsRequestDescribableLogDirTopic struct {
 // NewDescribeLogDirsRequest returns a DescribeLogDirsRequest with all fields
 // set to their defaults.
 //
-// By default, Topics is an empty array. To send null, which can mean all
-// instead of none, set it to nil.
+// By default, Topics is an empty array. To send null, which means all instead
+// of none, set it to nil.
 func NewDescribeLogDirsRequest() *DescribeLogDirsRequest {
 	m := new(DescribeLogDirsRequest)
 	m.SetDefaults()
@@ -73,7 +73,7 @@ var describeLogDirsRequestInfo = kwire.Info{
 	Highest:        5,
 	FirstFlexible:  2,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
+	HeaderVersions: "\x01\x01\x02", // indexed by version: header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.

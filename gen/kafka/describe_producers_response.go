@@ -131,7 +131,7 @@ var describeProducersResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01", // header v1
+	HeaderVersions: "\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

@@ -67,7 +67,7 @@ var describeQuorumRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  0,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x02", // header v2
+	HeaderVersions: "\x02", // indexed by version: header v2
 }
 
 // Info returns the name, API key and versions of the message.

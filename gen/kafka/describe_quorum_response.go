@@ -220,7 +220,7 @@ var describeQuorumResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        2,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01", // header v1
+	HeaderVersions: "\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

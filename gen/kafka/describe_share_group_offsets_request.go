@@ -75,7 +75,7 @@ var describeShareGroupOffsetsRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02", // header v2
+	HeaderVersions: "\x02", // indexed by version: header v2
 }
 
 // Info returns the name, API key and versions of the message.
@@ -121,8 +121,8 @@ func (m *DescribeShareGroupOffsetsRequest) DecodeWith(src []byte, version int16,
 // NewDescribeShareGroupOffsetsRequestGroup returns a
 // DescribeShareGroupOffsetsRequestGroup with all fields set to their defaults.
 //
-// By default, Topics is an empty array. To send null, which can mean all
-// instead of none, set it to nil.
+// By default, Topics is an empty array. To send null, which means all instead
+// of none, set it to nil.
 func NewDescribeShareGroupOffsetsRequestGroup() *DescribeShareGroupOffsetsRequestGroup {
 	m := new(DescribeShareGroupOffsetsRequestGroup)
 	m.SetDefaults()

@@ -53,7 +53,7 @@ type DescribeTransactionsResponseTransactionState struct {
 	// State by name, such as Empty, Ongoing, PrepareCommit, PrepareAbort,
 	// CompleteCommit or CompleteAbort; empty with an error.
 	//
-	// See kenum.TransactionState for the values.
+	// See kenum.TransactionState for named values.
 	TransactionState string
 
 	// Time in milliseconds after which the coordinator aborts a transaction of
@@ -109,7 +109,7 @@ var describeTransactionsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01", // header v1
+	HeaderVersions: "\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

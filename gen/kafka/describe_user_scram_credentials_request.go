@@ -43,8 +43,7 @@ type DescribeUserScramCredentialsRequestUserName struct {
 // NewDescribeUserScramCredentialsRequest returns a
 // DescribeUserScramCredentialsRequest with all fields set to their defaults.
 //
-// By default, Users is an empty array. To send null, which can mean all
-// instead of none, set it to nil.
+// By default, Users is an empty array. To send null, set it to nil.
 func NewDescribeUserScramCredentialsRequest() *DescribeUserScramCredentialsRequest {
 	m := new(DescribeUserScramCredentialsRequest)
 	m.SetDefaults()
@@ -59,7 +58,7 @@ var describeUserScramCredentialsRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  0,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x02", // header v2
+	HeaderVersions: "\x02", // indexed by version: header v2
 }
 
 // Info returns the name, API key and versions of the message.

@@ -84,7 +84,7 @@ type DescribeUserScramCredentialsResponseCredentialInfo struct {
 	// Mechanism that the credential is for: 1 SCRAM-SHA-256, 2 SCRAM-SHA-512; 0
 	// is unknown.
 	//
-	// See kenum.ScramMechanism for the values.
+	// See kenum.ScramMechanism for named values.
 	Mechanism int8
 
 	// Number of hashing rounds for the password.
@@ -108,7 +108,7 @@ var describeUserScramCredentialsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01", // header v1
+	HeaderVersions: "\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

@@ -31,7 +31,7 @@ type ElectLeadersRequest struct {
 	// replica; 1 any live replica, even one out of sync, if the partition has
 	// no leader (unclean election, which can lose records).
 	//
-	// Versions 1+, see kenum.ElectionType for the values.
+	// Versions 1+, see kenum.ElectionType for named values.
 	ElectionType int8
 
 	// Partitions to elect leaders for, grouped by topic; null means every
@@ -70,8 +70,8 @@ type ElectLeadersRequestTopicPartitions struct {
 // NewElectLeadersRequest returns an ElectLeadersRequest with all fields set to
 // their defaults.
 //
-// By default, TopicPartitions is an empty array. To send null, which can mean
-// all instead of none, set it to nil.
+// By default, TopicPartitions is an empty array. To send null, which means all
+// instead of none, set it to nil.
 func NewElectLeadersRequest() *ElectLeadersRequest {
 	m := new(ElectLeadersRequest)
 	m.SetDefaults()
@@ -86,7 +86,7 @@ var electLeadersRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x02", // header v1, then v2 from version 2
+	HeaderVersions: "\x01\x01\x02", // indexed by version: header v1, then v2 from version 2
 }
 
 // Info returns the name, API key and versions of the message.

@@ -75,7 +75,7 @@ var endTxnResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        5,
 	FirstFlexible:  3,
-	HeaderVersions: "\x00\x00\x00\x01", // header v0, then v1 from version 3
+	HeaderVersions: "\x00\x00\x00\x01", // indexed by version: header v0, then v1 from version 3
 }
 
 // Info returns the name, API key and versions of the message.

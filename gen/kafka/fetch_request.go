@@ -113,7 +113,7 @@ type FetchRequest struct {
 	// records below the last stable offset only and lists aborted transactions,
 	// whose records the client must skip.
 	//
-	// See kenum.IsolationLevel for the values.
+	// See kenum.IsolationLevel for named values.
 	IsolationLevel int8
 
 	// ID of the fetch session that this request continues; 0 outside a session
@@ -299,7 +299,7 @@ var fetchRequestInfo = kwire.Info{
 	Highest:        18,
 	FirstFlexible:  12,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 12
+	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02", // indexed by version: header v1, then v2 from version 12
 }
 
 // Info returns the name, API key and versions of the message.

@@ -333,7 +333,7 @@ var fetchResponseInfo = kwire.Info{
 	Lowest:         4,
 	Highest:        18,
 	FirstFlexible:  12,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 12
+	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01", // indexed by version: header v0, then v1 from version 12
 }
 
 // Info returns the name, API key and versions of the message.
@@ -398,8 +398,8 @@ func (m *FetchResponseFetchableTopicResponse) SetDefaults() {
 // NewFetchResponsePartitionData returns a FetchResponsePartitionData with all
 // fields set to their defaults.
 //
-// By default, AbortedTransactions is an empty array. To send null, which can
-// mean all instead of none, set it to nil.
+// By default, AbortedTransactions is an empty array. To send null, set it to
+// nil.
 func NewFetchResponsePartitionData() *FetchResponsePartitionData {
 	m := new(FetchResponsePartitionData)
 	m.SetDefaults()

@@ -39,7 +39,7 @@ type IncrementalAlterConfigsRequestAlterConfigsResource struct {
 	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
 	// 32 group.
 	//
-	// See kenum.ConfigResourceType for the values, key of the element.
+	// See kenum.ConfigResourceType for named values, key of the element.
 	ResourceType int8
 
 	// Name of the resource: of a topic, group or metrics subscription, or a
@@ -73,7 +73,7 @@ type IncrementalAlterConfigsRequestAlterableConfig struct {
 	// Operation: 0 set the value, 1 delete the setting so that its default
 	// applies, 2 append to or 3 subtract from a value that is a list.
 	//
-	// See kenum.ConfigOperation for the values, key of the element.
+	// See kenum.ConfigOperation for named values, key of the element.
 	ConfigOperation int8
 
 	// New value as text, or the list items to append or subtract, separated by
@@ -99,7 +99,7 @@ var incrementalAlterConfigsRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  1,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x02", // header v1, then v2 from version 1
+	HeaderVersions: "\x01\x02", // indexed by version: header v1, then v2 from version 1
 }
 
 // Info returns the name, API key and versions of the message.

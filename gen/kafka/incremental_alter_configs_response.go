@@ -54,6 +54,8 @@ type IncrementalAlterConfigsResponseAlterConfigsResourceResponse struct {
 
 	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
 	// 32 group.
+	//
+	// See kenum.ConfigResourceType for named values.
 	ResourceType int8
 
 	// Resource name copied from the request.
@@ -75,7 +77,7 @@ var incrementalAlterConfigsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  1,
-	HeaderVersions: "\x00\x01", // header v0, then v1 from version 1
+	HeaderVersions: "\x00\x01", // indexed by version: header v0, then v1 from version 1
 }
 
 // Info returns the name, API key and versions of the message.

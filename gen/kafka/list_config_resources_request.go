@@ -25,7 +25,7 @@ type ListConfigResourcesRequest struct {
 	// Kinds of resources to list: 2 topic, 4 broker, 8 broker logger, 16 client
 	// metrics, 32 group. An empty list asks for all of them.
 	//
-	// Versions 1+.
+	// Versions 1+, see kenum.ConfigResourceType for named values.
 	ResourceTypes []int8
 
 	UnknownTags kwire.Tags // not in the schema
@@ -45,7 +45,7 @@ var listConfigResourcesRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02", // header v2
+	HeaderVersions: "\x02", // indexed by version: header v2
 }
 
 // Info returns the name, API key and versions of the message.

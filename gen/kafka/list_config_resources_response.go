@@ -54,7 +54,8 @@ type ListConfigResourcesResponseConfigResource struct {
 	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
 	// 32 group.
 	//
-	// Versions 1+ (omitted in others), default 16.
+	// Versions 1+ (omitted in others), default 16, see kenum.ConfigResourceType
+	// for named values.
 	ResourceType int8
 
 	UnknownTags kwire.Tags // not in the schema
@@ -73,7 +74,7 @@ var listConfigResourcesResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01", // header v1
+	HeaderVersions: "\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

@@ -56,7 +56,7 @@ type ListOffsetsRequest struct {
 	// Where readable data ends: at the high watermark with 0 (read
 	// uncommitted), at the last stable offset with 1 (read committed, KIP-98).
 	//
-	// Versions 2+, see kenum.IsolationLevel for the values.
+	// Versions 2+, see kenum.IsolationLevel for named values.
 	IsolationLevel int8
 
 	// Partitions to look up, grouped by topic.
@@ -110,7 +110,7 @@ type ListOffsetsRequestPartition struct {
 	// -1 latest, -2 earliest, -3 largest timestamp (7+), -4 earliest local
 	// (8+), -5 last tiered (9+), -6 earliest not yet uploaded (11+).
 	//
-	// See kenum.OffsetSpec for the values.
+	// See kenum.OffsetSpec for named values.
 	Timestamp int64
 
 	UnknownTags kwire.Tags // not in the schema
@@ -131,7 +131,7 @@ var listOffsetsRequestInfo = kwire.Info{
 	Highest:        11,
 	FirstFlexible:  6,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 6
+	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x02", // indexed by version: header v1, then v2 from version 6
 }
 
 // Info returns the name, API key and versions of the message.

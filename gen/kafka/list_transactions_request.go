@@ -31,6 +31,8 @@ import (
 type ListTransactionsRequest struct {
 	// Names of transaction states to list, such as Ongoing or PrepareCommit; an
 	// empty list means all.
+	//
+	// See kenum.TransactionState for named values.
 	StateFilters []string
 
 	// Producer IDs to list; an empty list means all.
@@ -67,7 +69,7 @@ var listTransactionsRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  0,
 	Listeners:      "broker",
-	HeaderVersions: "\x02", // header v2
+	HeaderVersions: "\x02", // indexed by version: header v2
 }
 
 // Info returns the name, API key and versions of the message.

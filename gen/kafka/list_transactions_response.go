@@ -61,7 +61,7 @@ type ListTransactionsResponseTransactionState struct {
 	// Name of the state, such as Empty, Ongoing, PrepareCommit or
 	// CompleteCommit.
 	//
-	// See kenum.TransactionState for the values.
+	// See kenum.TransactionState for named values.
 	TransactionState string
 
 	UnknownTags kwire.Tags // not in the schema
@@ -78,7 +78,7 @@ var listTransactionsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        2,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01", // header v1
+	HeaderVersions: "\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

@@ -100,8 +100,8 @@ type MetadataRequestTopic struct {
 // NewMetadataRequest returns a MetadataRequest with all fields set to their
 // defaults.
 //
-// By default, Topics is an empty array. To send null, which can mean all
-// instead of none, set it to nil.
+// By default, Topics is an empty array. To send null, which means all instead
+// of none, set it to nil.
 func NewMetadataRequest() *MetadataRequest {
 	m := new(MetadataRequest)
 	m.SetDefaults()
@@ -116,7 +116,7 @@ var metadataRequestInfo = kwire.Info{
 	Highest:        13,
 	FirstFlexible:  9,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 9
+	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02", // indexed by version: header v1, then v2 from version 9
 }
 
 // Info returns the name, API key and versions of the message.

@@ -153,7 +153,7 @@ var offsetCommitRequestInfo = kwire.Info{
 	Highest:        10,
 	FirstFlexible:  8,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 8
+	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x01\x01\x02", // indexed by version: header v1, then v2 from version 8
 }
 
 // Info returns the name, API key and versions of the message.

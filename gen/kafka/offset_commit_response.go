@@ -106,7 +106,7 @@ var offsetCommitResponseInfo = kwire.Info{
 	Lowest:         2,
 	Highest:        10,
 	FirstFlexible:  8,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 8
+	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x00\x00\x01", // indexed by version: header v0, then v1 from version 8
 }
 
 // Info returns the name, API key and versions of the message.

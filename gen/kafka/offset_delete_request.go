@@ -62,7 +62,7 @@ var offsetDeleteRequestInfo = kwire.Info{
 	Highest:        0,
 	FirstFlexible:  1,
 	Listeners:      "broker",
-	HeaderVersions: "\x01", // header v1
+	HeaderVersions: "\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

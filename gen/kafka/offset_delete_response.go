@@ -76,7 +76,7 @@ var offsetDeleteResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        0,
 	FirstFlexible:  1,
-	HeaderVersions: "\x00", // header v0
+	HeaderVersions: "\x00", // indexed by version: header v0
 }
 
 // Info returns the name, API key and versions of the message.

@@ -153,8 +153,8 @@ type OffsetFetchRequestTopics struct {
 // NewOffsetFetchRequest returns an OffsetFetchRequest with all fields set to
 // their defaults.
 //
-// By default, Topics is an empty array. To send null, which can mean all
-// instead of none, set it to nil.
+// By default, Topics is an empty array. To send null, which means all instead
+// of none, set it to nil.
 func NewOffsetFetchRequest() *OffsetFetchRequest {
 	m := new(OffsetFetchRequest)
 	m.SetDefaults()
@@ -169,7 +169,7 @@ var offsetFetchRequestInfo = kwire.Info{
 	Highest:        10,
 	FirstFlexible:  6,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 6
+	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x02", // indexed by version: header v1, then v2 from version 6
 }
 
 // Info returns the name, API key and versions of the message.
@@ -224,8 +224,8 @@ func (m *OffsetFetchRequestTopic) SetDefaults() { *m = OffsetFetchRequestTopic{}
 // NewOffsetFetchRequestGroup returns an OffsetFetchRequestGroup with all
 // fields set to their defaults.
 //
-// By default, Topics is an empty array. To send null, which can mean all
-// instead of none, set it to nil.
+// By default, Topics is an empty array. To send null, which means all instead
+// of none, set it to nil.
 func NewOffsetFetchRequestGroup() *OffsetFetchRequestGroup {
 	m := new(OffsetFetchRequestGroup)
 	m.SetDefaults()

@@ -39,7 +39,7 @@ var saslHandshakeRequestInfo = kwire.Info{
 	Highest:        1,
 	FirstFlexible:  2,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01", // header v1
+	HeaderVersions: "\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

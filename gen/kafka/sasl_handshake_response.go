@@ -42,7 +42,7 @@ var saslHandshakeResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00", // header v0
+	HeaderVersions: "\x00", // indexed by version: header v0
 }
 
 // Info returns the name, API key and versions of the message.

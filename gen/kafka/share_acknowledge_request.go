@@ -134,7 +134,7 @@ var shareAcknowledgeRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  1,
 	Listeners:      "broker",
-	HeaderVersions: "\x02", // header v2
+	HeaderVersions: "\x02", // indexed by version: header v2
 }
 
 // Info returns the name, API key and versions of the message.

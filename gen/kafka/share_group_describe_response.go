@@ -67,6 +67,8 @@ type ShareGroupDescribeResponseDescribedGroup struct {
 
 	// Name of the state that the group is in, such as Empty or Stable; empty
 	// with an error.
+	//
+	// See kenum.GroupState for named values.
 	GroupState string
 
 	// Epoch of the group, raised whenever members, subscriptions or topics
@@ -179,7 +181,7 @@ var shareGroupDescribeResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        1,
 	FirstFlexible:  1,
-	HeaderVersions: "\x01", // header v1
+	HeaderVersions: "\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

@@ -67,6 +67,8 @@ type StreamsGroupDescribeResponseDescribedGroup struct {
 
 	// Name of the state that the group is in, such as NotReady or Stable; empty
 	// with an error.
+	//
+	// See kenum.GroupState for named values.
 	GroupState string
 
 	// Epoch of the group, raised whenever members, subscriptions or topics
@@ -498,7 +500,7 @@ var streamsGroupDescribeResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01", // header v1
+	HeaderVersions: "\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

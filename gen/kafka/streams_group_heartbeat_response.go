@@ -226,8 +226,7 @@ type StreamsGroupHeartbeatResponseEndpoint struct {
 // NewStreamsGroupHeartbeatResponse returns a StreamsGroupHeartbeatResponse
 // with all fields set to their defaults.
 //
-// By default, Status is an empty array. To send null, which can mean all
-// instead of none, set it to nil.
+// By default, Status is an empty array. To send null, set it to nil.
 func NewStreamsGroupHeartbeatResponse() *StreamsGroupHeartbeatResponse {
 	m := new(StreamsGroupHeartbeatResponse)
 	m.SetDefaults()
@@ -241,7 +240,7 @@ var streamsGroupHeartbeatResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  0,
-	HeaderVersions: "\x01", // header v1
+	HeaderVersions: "\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

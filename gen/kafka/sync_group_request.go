@@ -95,7 +95,7 @@ var syncGroupRequestInfo = kwire.Info{
 	Highest:        5,
 	FirstFlexible:  4,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x02", // header v1, then v2 from version 4
+	HeaderVersions: "\x01\x01\x01\x01\x02", // indexed by version: header v1, then v2 from version 4
 }
 
 // Info returns the name, API key and versions of the message.

@@ -157,7 +157,7 @@ var txnOffsetCommitRequestInfo = kwire.Info{
 	Highest:        6,
 	FirstFlexible:  3,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x02", // header v1, then v2 from version 3
+	HeaderVersions: "\x01\x01\x01\x02", // indexed by version: header v1, then v2 from version 3
 }
 
 // Info returns the name, API key and versions of the message.

@@ -96,7 +96,7 @@ var writeTxnMarkersRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  1,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x02", // header v2
+	HeaderVersions: "\x01\x02", // indexed by version: header v2
 }
 
 // Info returns the name, API key and versions of the message.

@@ -90,8 +90,7 @@ type QuorumStateDataVoter struct {
 // NewQuorumStateData returns a QuorumStateData with all fields set to their
 // defaults.
 //
-// By default, CurrentVoters is an empty array. To send null, which can mean
-// all instead of none, set it to nil.
+// By default, CurrentVoters is an empty array. To send null, set it to nil.
 func NewQuorumStateData() *QuorumStateData {
 	m := new(QuorumStateData)
 	m.SetDefaults()

@@ -112,8 +112,8 @@ type TransactionLogValuePartitionsSchema struct {
 // NewTransactionLogValue returns a TransactionLogValue with all fields set to
 // their defaults.
 //
-// By default, TransactionPartitions is an empty array. To send null, which can
-// mean all instead of none, set it to nil.
+// By default, TransactionPartitions is an empty array. To send null, set it to
+// nil.
 func NewTransactionLogValue() *TransactionLogValue {
 	m := new(TransactionLogValue)
 	m.SetDefaults()

@@ -50,7 +50,7 @@ func headerVersionsDoc(m *model.Message) string {
 	if len(m.HeaderVersions) == 0 {
 		return ""
 	}
-	text := fmt.Sprintf("header v%d", m.HeaderVersion(m.Valid.Low))
+	text := fmt.Sprintf("indexed by version: header v%d", m.HeaderVersion(m.Valid.Low))
 	for v := m.Valid.Low; v < m.Valid.High; v++ {
 		if next := m.HeaderVersion(v + 1); next != m.HeaderVersion(v) {
 			text += fmt.Sprintf(", then v%d from version %d", next, v+1)
@@ -210,7 +210,7 @@ func (g *messageGen) fieldNote(f *model.Field) string {
 		notes = append(notes, "default "+text)
 	}
 	if enum := g.enumOf(f); enum != "" {
-		notes = append(notes, "see kenum."+enum+" for the values")
+		notes = append(notes, "see kenum."+enum+" for named values")
 	}
 	if f.MapKey {
 		notes = append(notes, "key of the element")
@@ -256,26 +256,28 @@ func (g *messageGen) newDoc(s *model.Struct) string {
 	var c commentText
 	name := g.structNames[s]
 	c.paragraph(fmt.Sprintf("New%s returns %s %s with all fields set to their defaults.", name, article(name), name))
-	var notNull, mustSet []string
-	var advice string // the same for all fields of a struct
+	var reasons []string // in the order of the fields
+	mustSet := map[string][]string{}
+	var notNull []*model.Field
 	for _, f := range liveFields(s) {
-		if text := g.adviceFor(f); text != "" {
-			mustSet = append(mustSet, fieldName(f.Name))
-			advice = text
+		if advice := g.adviceFor(f); advice != "" {
+			if mustSet[advice] == nil {
+				reasons = append(reasons, advice)
+			}
+			mustSet[advice] = append(mustSet[advice], fieldName(f.Name))
 		} else if f.Type.Kind == model.Array && isNullable(f) && !f.Default.Null {
-			notNull = append(notNull, fieldName(f.Name))
+			notNull = append(notNull, f)
 		}
 	}
-	if len(mustSet) > 0 {
-		c.paragraph(fmt.Sprintf("The caller must still set %s: %s.", phrase.And(mustSet), advice))
+	for _, advice := range reasons {
+		c.paragraph(fmt.Sprintf("The caller must still set %s: %s.", phrase.And(mustSet[advice]), advice))
 	}
-	if len(notNull) > 0 {
-		are, them := "is an empty array", "it"
-		if len(notNull) > 1 {
-			are, them = "are empty arrays", "them"
+	for _, f := range notNull {
+		meaning := ""
+		if nullMeansAll.contains(g.m, f) {
+			meaning = ", which means all instead of none"
 		}
-		c.paragraph(fmt.Sprintf("By default, %s %s. To send null, which can mean all instead of none, set %s to nil.",
-			strings.Join(notNull, " and "), are, them))
+		c.paragraph(fmt.Sprintf("By default, %s is an empty array. To send null%s, set it to nil.", fieldName(f.Name), meaning))
 	}
 	return c.String()
 }

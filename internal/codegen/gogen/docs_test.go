@@ -2,16 +2,23 @@ package gogen
 
 import (
 	"encoding/json"
+	"fmt"
 	"go/ast"
 	"go/build/constraint"
 	"go/parser"
 	"go/token"
+	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
+	"golang.org/x/tools/txtar"
+
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/testing/generated"
 )
 
 func TestTextNeverBecomesBuildConstraint(t *testing.T) {
@@ -37,12 +44,68 @@ func TestEnumFieldsMatchKenum(t *testing.T) {
 	if err := json.Unmarshal(text, &enums); err != nil {
 		t.Fatal(err)
 	}
-	want := map[string][]string{}
-	for _, e := range enums {
-		want[e.Name] = e.Fields
+	if len(enumFields) != len(enums) {
+		t.Errorf("enumFields has %d types, want %d", len(enumFields), len(enums))
 	}
-	if diff := cmp.Diff(want, enumFields); diff != "" {
-		t.Errorf("update enumFields (-values.json +enumFields):\n%s", diff)
+	for _, e := range enums {
+		for _, path := range e.Fields {
+			if !slices.Contains(enumFields[e.Name].paths, path) {
+				t.Errorf("enumFields[%q] lacks %s", e.Name, path)
+			}
+		}
+	}
+}
+
+func TestEveryNoteMatchesKafkaField(t *testing.T) {
+	_, set, err := generated.Load("embedded:kafka", model.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	groups := []fieldGroup{nullMeansAll}
+	groups = slices.AppendSeq(groups, maps.Values(harmfulDefaults))
+	groups = slices.AppendSeq(groups, maps.Values(enumFields))
+	for _, group := range groups {
+		for _, path := range group.paths {
+			matches := func(m *model.Message) bool {
+				f := fieldAt(m, path)
+				return f != nil && group.contains(m, f)
+			}
+			if !slices.ContainsFunc(set.Messages, matches) {
+				t.Errorf("%s matches no field: check its path, its kind and kafkaKeys", path)
+			}
+		}
+	}
+}
+
+func TestPrivateSchemasGetNoKafkaNotes(t *testing.T) {
+	const (
+		replica = `"name": "ReplicaId", "type": "int32"`
+		topics  = `"name": "Topics", "type": "[]Topic", "nullableVersions": "0+",
+			"fields": [{"name": "Id", "type": "int8", "versions": "0+"}]`
+	)
+	note := regexp.MustCompile(`kenum|must still set|which means`)
+	for _, test := range []struct {
+		api   string
+		key   int
+		field string
+		want  bool
+	}{
+		{"ListOffsets", 2, replica, true},
+		{"ListOffsets", 1000, replica, false},
+		{"ListOffsets", 2, `"name": "ReplicaId", "type": "uuid"`, false},
+		{"Produce", 0, `"name": "Acks", "type": "int16"`, true},
+		{"Produce", 1000, `"name": "Acks", "type": "int16"`, false},
+		{"Produce", 0, `"name": "Acks", "type": "bool"`, false},
+		{"InitProducerId", 22, `"name": "TransactionalId", "type": "string"`, false},
+		{"Metadata", 3, topics, true},
+		{"Metadata", 1000, topics, false},
+	} {
+		text := fmt.Appendf(nil, `{"type": "request", "name": "%sRequest", "apiKey": %d, "listeners": ["broker"],
+			"validVersions": "0", "flexibleVersions": "0+", "fields": [{"versions": "0+", %s}]}`, test.api, test.key, test.field)
+		set := buildSet(t, &txtar.Archive{Files: []txtar.File{{Name: test.api + "Request.json", Data: text}}})
+		if got := note.Match(firstFile(t, set, "")); got != test.want {
+			t.Errorf("%s with key %d and field {%s}: has a note = %v, want %v", test.api, test.key, test.field, got, test.want)
+		}
 	}
 }
 
@@ -51,10 +114,12 @@ func TestKafkaComments(t *testing.T) {
 	for _, test := range []struct{ file, want string }{
 		{"delete_acls_request", "must still set ResourceNameFilter, PrincipalFilter and HostFilter:"},
 		{"describe_acls_request", "must still set ResourceNameFilter, PrincipalFilter and HostFilter:"},
+		{"delete_acls_request", "must still set ResourceTypeFilter, Operation and PermissionType:"},
+		{"describe_configs_request", "ConfigurationKeys is an empty array. To send null, set it to nil."},
 		{"list_offsets_request", "must still set ReplicaId:"},
 		{"init_producer_id_request", "must still set TransactionalId:"},
 		{"create_partitions_request", "must still set Assignments:"},
-		{"list_offsets_request", "kenum.OffsetSpec for the values. Timestamp int64"},
+		{"list_offsets_request", "kenum.OffsetSpec for named values. Timestamp int64"},
 		{"list_offsets_request", "differs from the defaults in CurrentLeaderEpoch; see [NewListOffsetsRequestPartition]."},
 		{"fetch_request", "header v1, then v2 from version 12"},
 	} {
@@ -70,7 +135,7 @@ func TestKafkaComments(t *testing.T) {
 }
 
 func TestDeclarationsPrecedeCodec(t *testing.T) {
-	paths, err := filepath.Glob("../../../gen/kafka/fetch_*.go")
+	paths, err := filepath.Glob("../../../gen/kafka/*_re[qs]*.go")
 	if err != nil || len(paths) == 0 {
 		t.Fatalf("found no files: %v", err)
 	}

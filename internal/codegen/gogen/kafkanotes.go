@@ -8,87 +8,171 @@ import (
 )
 
 // This file holds what doc comments say about Kafka's fields beyond their schemas.
-// Fields are identified by path, such as "DeleteAclsRequest.Filters.HostFilter".
 
-const aclAdvice = `the default "" silently matches no ACL, while null matches any`
-
-// harmfulDefaults explains the fields whose schema default makes a wrong request.
-var harmfulDefaults = map[string]string{
-	"ListOffsetsRequest.ReplicaId": "clients send -1; with the default 0, the broker ignores IsolationLevel",
-
-	"InitProducerIdRequest.TransactionalId": `the broker rejects the default "", so use an ID or null`,
-
-	"CreatePartitionsRequest.Topics.Assignments": "the broker rejects the default empty array; nil lets it choose",
-
-	"DescribeAclsRequest.ResourceNameFilter":       aclAdvice,
-	"DescribeAclsRequest.PrincipalFilter":          aclAdvice,
-	"DescribeAclsRequest.HostFilter":               aclAdvice,
-	"DeleteAclsRequest.Filters.ResourceNameFilter": aclAdvice,
-	"DeleteAclsRequest.Filters.PrincipalFilter":    aclAdvice,
-	"DeleteAclsRequest.Filters.HostFilter":         aclAdvice,
+// A fieldGroup is a set of Kafka's fields that share a note.
+type fieldGroup struct {
+	kind  model.Kind // of the fields, or of their elements if they are arrays
+	paths []string   // such as "DeleteAclsRequest.Filters.HostFilter"
 }
 
-// enumFields lists the fields of each type in package kenum. A test keeps it in
-// sync with kenum/values.json.
-var enumFields = map[string][]string{
-	"IsolationLevel": {
+const (
+	aclNameAdvice = `the default "" is not a wildcard, so the filter silently misses ACLs; null matches any`
+	aclEnumAdvice = "the broker rejects the default 0, which means UNKNOWN"
+)
+
+// harmfulDefaults explains the fields whose schema default makes a wrong request.
+var harmfulDefaults = map[string]fieldGroup{
+	"clients send -1; with the default 0, the broker ignores IsolationLevel": {model.Int32, []string{
+		"ListOffsetsRequest.ReplicaId",
+	}},
+	`the broker rejects the default "", so use an ID or null`: {model.String, []string{
+		"InitProducerIdRequest.TransactionalId",
+	}},
+	"the broker rejects the default empty array; nil lets it choose": {model.StructKind, []string{
+		"CreatePartitionsRequest.Topics.Assignments",
+	}},
+	aclNameAdvice: {model.String, []string{
+		"DescribeAclsRequest.ResourceNameFilter",
+		"DescribeAclsRequest.PrincipalFilter",
+		"DescribeAclsRequest.HostFilter",
+		"DeleteAclsRequest.Filters.ResourceNameFilter",
+		"DeleteAclsRequest.Filters.PrincipalFilter",
+		"DeleteAclsRequest.Filters.HostFilter",
+	}},
+	aclEnumAdvice: {model.Int8, []string{
+		"CreateAclsRequest.Creations.ResourceType",
+		"CreateAclsRequest.Creations.Operation",
+		"CreateAclsRequest.Creations.PermissionType",
+		"DescribeAclsRequest.ResourceTypeFilter",
+		"DescribeAclsRequest.Operation",
+		"DescribeAclsRequest.PermissionType",
+		"DeleteAclsRequest.Filters.ResourceTypeFilter",
+		"DeleteAclsRequest.Filters.Operation",
+		"DeleteAclsRequest.Filters.PermissionType",
+	}},
+}
+
+// nullMeansAll lists the arrays that default to empty, which selects nothing, and in
+// which null selects everything.
+var nullMeansAll = fieldGroup{model.StructKind, []string{
+	"DescribeDelegationTokenRequest.Owners",
+	"DescribeLogDirsRequest.Topics",
+	"DescribeShareGroupOffsetsRequest.Groups.Topics",
+	"ElectLeadersRequest.TopicPartitions",
+	"MetadataRequest.Topics",
+	"OffsetFetchRequest.Topics",
+	"OffsetFetchRequest.Groups.Topics",
+}}
+
+// enumFields lists the fields of each type in package kenum. A test checks that it
+// includes those in kenum/values.json.
+var enumFields = map[string]fieldGroup{
+	"IsolationLevel": {model.Int8, []string{
 		"FetchRequest.IsolationLevel",
 		"ListOffsetsRequest.IsolationLevel",
-	},
-	"Acks":            {"ProduceRequest.Acks"},
-	"OffsetSpec":      {"ListOffsetsRequest.Topics.Partitions.Timestamp"},
-	"CoordinatorType": {"FindCoordinatorRequest.KeyType"},
-	"ResourceType": {
+	}},
+	"Acks":            {model.Int16, []string{"ProduceRequest.Acks"}},
+	"OffsetSpec":      {model.Int64, []string{"ListOffsetsRequest.Topics.Partitions.Timestamp"}},
+	"CoordinatorType": {model.Int8, []string{"FindCoordinatorRequest.KeyType"}},
+	"ResourceType": {model.Int8, []string{
 		"CreateAclsRequest.Creations.ResourceType",
 		"DescribeAclsRequest.ResourceTypeFilter",
 		"DescribeAclsResponse.Resources.ResourceType",
 		"DeleteAclsRequest.Filters.ResourceTypeFilter",
 		"DeleteAclsResponse.FilterResults.MatchingAcls.ResourceType",
-	},
-	"PatternType": {
+	}},
+	"PatternType": {model.Int8, []string{
 		"CreateAclsRequest.Creations.ResourcePatternType",
 		"DescribeAclsRequest.PatternTypeFilter",
 		"DescribeAclsResponse.Resources.PatternType",
 		"DeleteAclsRequest.Filters.PatternTypeFilter",
-	},
-	"ACLOperation": {
+		"DeleteAclsResponse.FilterResults.MatchingAcls.PatternType",
+	}},
+	"ACLOperation": {model.Int8, []string{
 		"CreateAclsRequest.Creations.Operation",
 		"DescribeAclsRequest.Operation",
 		"DescribeAclsResponse.Resources.Acls.Operation",
 		"DeleteAclsRequest.Filters.Operation",
-	},
-	"ACLPermission": {
+		"DeleteAclsResponse.FilterResults.MatchingAcls.Operation",
+	}},
+	"ACLPermission": {model.Int8, []string{
 		"CreateAclsRequest.Creations.PermissionType",
 		"DescribeAclsRequest.PermissionType",
 		"DescribeAclsResponse.Resources.Acls.PermissionType",
 		"DeleteAclsRequest.Filters.PermissionType",
-	},
-	"ConfigResourceType": {
+		"DeleteAclsResponse.FilterResults.MatchingAcls.PermissionType",
+	}},
+	"ConfigResourceType": {model.Int8, []string{
 		"DescribeConfigsRequest.Resources.ResourceType",
 		"AlterConfigsRequest.Resources.ResourceType",
 		"IncrementalAlterConfigsRequest.Resources.ResourceType",
 		"DescribeConfigsResponse.Results.ResourceType",
-	},
-	"ConfigSource": {
+		"AlterConfigsResponse.Responses.ResourceType",
+		"IncrementalAlterConfigsResponse.Responses.ResourceType",
+		"ListConfigResourcesRequest.ResourceTypes",
+		"ListConfigResourcesResponse.ConfigResources.ResourceType",
+	}},
+	"ConfigSource": {model.Int8, []string{
 		"DescribeConfigsResponse.Results.Configs.ConfigSource",
 		"CreateTopicsResponse.Topics.Configs.ConfigSource",
-	},
-	"ConfigType":      {"DescribeConfigsResponse.Results.Configs.ConfigType"},
-	"ConfigOperation": {"IncrementalAlterConfigsRequest.Resources.Configs.ConfigOperation"},
-	"ElectionType":    {"ElectLeadersRequest.ElectionType"},
-	"ScramMechanism": {
+		"DescribeConfigsResponse.Results.Configs.Synonyms.Source",
+	}},
+	"ConfigType": {model.Int8, []string{"DescribeConfigsResponse.Results.Configs.ConfigType"}},
+	"ConfigOperation": {model.Int8, []string{
+		"IncrementalAlterConfigsRequest.Resources.Configs.ConfigOperation",
+	}},
+	"ElectionType": {model.Int8, []string{"ElectLeadersRequest.ElectionType"}},
+	"ScramMechanism": {model.Int8, []string{
 		"AlterUserScramCredentialsRequest.Upsertions.Mechanism",
 		"DescribeUserScramCredentialsResponse.Results.CredentialInfos.Mechanism",
-	},
-	"GroupState": {
+		"AlterUserScramCredentialsRequest.Deletions.Mechanism",
+	}},
+	"GroupState": {model.String, []string{
 		"DescribeGroupsResponse.Groups.GroupState",
 		"ConsumerGroupDescribeResponse.Groups.GroupState",
 		"ListGroupsResponse.Groups.GroupState",
-	},
-	"TransactionState": {
+		"ListGroupsRequest.StatesFilter",
+		"ShareGroupDescribeResponse.Groups.GroupState",
+		"StreamsGroupDescribeResponse.Groups.GroupState",
+	}},
+	"TransactionState": {model.String, []string{
 		"DescribeTransactionsResponse.TransactionStates.TransactionState",
 		"ListTransactionsResponse.TransactionStates.TransactionState",
-	},
+		"ListTransactionsRequest.StateFilters",
+	}},
+}
+
+// kafkaKeys holds the keys of the APIs that have notes.
+var kafkaKeys = map[string]int16{
+	"Produce":                      0,
+	"Fetch":                        1,
+	"ListOffsets":                  2,
+	"Metadata":                     3,
+	"OffsetFetch":                  9,
+	"FindCoordinator":              10,
+	"DescribeGroups":               15,
+	"ListGroups":                   16,
+	"CreateTopics":                 19,
+	"InitProducerId":               22,
+	"DescribeAcls":                 29,
+	"CreateAcls":                   30,
+	"DeleteAcls":                   31,
+	"DescribeConfigs":              32,
+	"AlterConfigs":                 33,
+	"DescribeLogDirs":              35,
+	"CreatePartitions":             37,
+	"DescribeDelegationToken":      41,
+	"ElectLeaders":                 43,
+	"IncrementalAlterConfigs":      44,
+	"DescribeUserScramCredentials": 50,
+	"AlterUserScramCredentials":    51,
+	"DescribeTransactions":         65,
+	"ListTransactions":             66,
+	"ConsumerGroupDescribe":        69,
+	"ListConfigResources":          74,
+	"ShareGroupDescribe":           77,
+	"StreamsGroupDescribe":         89,
+	"DescribeShareGroupOffsets":    90,
 }
 
 // adviceFor explains why callers must set f, or returns "" if its default is fine.
@@ -96,8 +180,11 @@ func (g *messageGen) adviceFor(f *model.Field) string {
 	if f.Default.Null || f.Default.Int != 0 || f.Default.String != "" {
 		return "" // an overlay has changed the default
 	}
-	for path, advice := range harmfulDefaults {
-		if fieldAt(g.m, path) == f {
+	if width(f.Type.Kind) == 0 && !isNullable(f) {
+		return "" // the advice for strings and arrays recommends null
+	}
+	for advice, group := range harmfulDefaults {
+		if group.contains(g.m, f) {
 			return advice
 		}
 	}
@@ -106,12 +193,26 @@ func (g *messageGen) adviceFor(f *model.Field) string {
 
 // enumOf returns the kenum type for the values of f, or "" if there is none.
 func (g *messageGen) enumOf(f *model.Field) string {
-	for enum, paths := range enumFields {
-		if slices.ContainsFunc(paths, func(path string) bool { return fieldAt(g.m, path) == f }) {
+	for enum, group := range enumFields {
+		if group.contains(g.m, f) {
 			return enum
 		}
 	}
 	return ""
+}
+
+// contains reports whether field f of m is in the group. A private schema may reuse
+// Kafka's names, so the API key and the field's type must match as well.
+func (group fieldGroup) contains(m *model.Message, f *model.Field) bool {
+	key, hasNotes := kafkaKeys[m.APIName()]
+	if !hasNotes || m.APIKey != key {
+		return false
+	}
+	kind := f.Type.Kind
+	if kind == model.Array {
+		kind = f.Type.Elem.Kind
+	}
+	return kind == group.kind && slices.ContainsFunc(group.paths, func(path string) bool { return fieldAt(m, path) == f })
 }
 
 // fieldAt returns the field of m at path, or nil if there is none.

@@ -2,12 +2,15 @@ package wire
 
 import (
 	"bytes"
+	"math/rand/v2"
+	"reflect"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/random"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -143,6 +146,45 @@ func TestReuseStopsAllocating(t *testing.T) {
 		}
 		if n := testing.AllocsPerRun(10, encode); n > 0 {
 			t.Errorf("v%d: encoding into a buffer allocates %v times", version, n)
+		}
+	}
+}
+
+func TestSameShapeDoesNotAllocate(t *testing.T) {
+	r := rand.New(rand.NewPCG(1, 2))
+	for _, c := range committed(t) {
+		for version := c.model.Valid.Low; version <= c.model.Valid.High; version++ {
+			filled := c.create()
+			random.Fill(r, filled, c.model, version)
+			dropUnknownTags(reflect.ValueOf(filled))
+			input, err := filled.Encode(nil, version)
+			if err != nil {
+				t.Fatal(err)
+			}
+			m := c.create()
+			allocs := testing.AllocsPerRun(20, func() { err = m.Decode(input, version) })
+			if allocs > 0 || err != nil {
+				t.Errorf("%s v%d: decoding again allocates %v times, error %v", c.model.Name, version, allocs, err)
+			}
+		}
+	}
+}
+
+func dropUnknownTags(v reflect.Value) {
+	switch v.Kind() {
+	case reflect.Pointer:
+		dropUnknownTags(v.Elem())
+	case reflect.Slice:
+		for i := range v.Len() {
+			dropUnknownTags(v.Index(i))
+		}
+	case reflect.Struct:
+		if v.Type() == reflect.TypeFor[kwire.Tags]() {
+			v.SetZero()
+			return
+		}
+		for i := range v.NumField() {
+			dropUnknownTags(v.Field(i))
 		}
 	}
 }

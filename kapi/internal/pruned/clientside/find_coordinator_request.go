@@ -41,7 +41,7 @@ type FindCoordinatorRequest struct {
 	// Type of the keys: 0 group IDs, 1 transactional IDs (KIP-98), 2
 	// share-partitions (version 6+, KIP-932).
 	//
-	// Versions 1+, see kenum.CoordinatorType for the values.
+	// Versions 1+, see kenum.CoordinatorType for named values.
 	KeyType int8
 
 	// Keys to look up, all of the kind in KeyType (KIP-699). A share-partition
@@ -65,7 +65,7 @@ var findCoordinatorRequestInfo = kwire.Info{
 	Highest:        6,
 	FirstFlexible:  3,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x02", // header v1, then v2 from version 3
+	HeaderVersions: "\x01\x01\x01\x02", // indexed by version: header v1, then v2 from version 3
 }
 
 // Info returns the name, API key and versions of the message.

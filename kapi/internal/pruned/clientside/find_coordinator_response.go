@@ -147,7 +147,7 @@ var findCoordinatorResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        6,
 	FirstFlexible:  3,
-	HeaderVersions: "\x00\x00\x00\x01", // header v0, then v1 from version 3
+	HeaderVersions: "\x00\x00\x00\x01", // indexed by version: header v0, then v1 from version 3
 }
 
 // Info returns the name, API key and versions of the message.

@@ -77,7 +77,7 @@ var createTopicsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00", // header v0
+	HeaderVersions: "\x00", // indexed by version: header v0
 }
 
 // Info returns the name, API key and versions of the message.

@@ -64,7 +64,7 @@ type DescribeConfigsResponseResult struct {
 	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
 	// 32 group.
 	//
-	// See kenum.ConfigResourceType for the values.
+	// See kenum.ConfigResourceType for named values.
 	ResourceType int8
 
 	// Resource name copied from the request.
@@ -111,7 +111,7 @@ type DescribeConfigsResponseResourceResult struct {
 	// client metrics, 8 group; 0 and -1 are unknown.
 	//
 	// Versions 1+ (omitted in others), default -1, see kenum.ConfigSource for
-	// the values.
+	// named values.
 	ConfigSource int8
 
 	// True for secrets such as passwords, whose value is never returned.
@@ -148,7 +148,7 @@ type DescribeConfigsResponseSynonym struct {
 
 	// Kind of place, with the codes of ConfigSource.
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (omitted in others), see kenum.ConfigSource for named values.
 	Source int8
 }
 
@@ -163,7 +163,7 @@ var describeConfigsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        1,
 	FirstFlexible:  2,
-	HeaderVersions: "\x00", // header v0
+	HeaderVersions: "\x00", // indexed by version: header v0
 }
 
 // Info returns the name, API key and versions of the message.

@@ -94,7 +94,8 @@ type FetchRequest struct {
 	// records below the last stable offset only and lists aborted transactions,
 	// whose records the client must skip.
 	//
-	// Versions 4+ (omitted in others), see kenum.IsolationLevel for the values.
+	// Versions 4+ (omitted in others), see kenum.IsolationLevel for named
+	// values.
 	IsolationLevel int8
 
 	// Partitions to read, grouped by topic. Within a session only those to add
@@ -150,7 +151,7 @@ var fetchRequestInfo = kwire.Info{
 	Highest:        4,
 	FirstFlexible:  5,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01", // header v1
+	HeaderVersions: "\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

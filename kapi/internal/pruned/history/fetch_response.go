@@ -156,7 +156,7 @@ var fetchResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        4,
 	FirstFlexible:  5,
-	HeaderVersions: "\x00", // header v0
+	HeaderVersions: "\x00", // indexed by version: header v0
 }
 
 // Info returns the name, API key and versions of the message.
@@ -222,8 +222,8 @@ func (m *FetchResponseFetchableTopicResponse) SetDefaults() {
 // NewFetchResponsePartitionData returns a FetchResponsePartitionData with all
 // fields set to their defaults.
 //
-// By default, AbortedTransactions is an empty array. To send null, which can
-// mean all instead of none, set it to nil.
+// By default, AbortedTransactions is an empty array. To send null, set it to
+// nil.
 func NewFetchResponsePartitionData() *FetchResponsePartitionData {
 	m := new(FetchResponsePartitionData)
 	m.SetDefaults()

@@ -55,7 +55,8 @@ type ListOffsetsRequest struct {
 	// Where readable data ends: at the high watermark with 0 (read
 	// uncommitted), at the last stable offset with 1 (read committed, KIP-98).
 	//
-	// Versions 2+ (omitted in others), see kenum.IsolationLevel for the values.
+	// Versions 2+ (omitted in others), see kenum.IsolationLevel for named
+	// values.
 	IsolationLevel int8
 
 	// Partitions to look up, grouped by topic.
@@ -100,7 +101,7 @@ type ListOffsetsRequestPartition struct {
 	// -1 latest, -2 earliest, -3 largest timestamp (7+), -4 earliest local
 	// (8+), -5 last tiered (9+), -6 earliest not yet uploaded (11+).
 	//
-	// See kenum.OffsetSpec for the values.
+	// See kenum.OffsetSpec for named values.
 	Timestamp int64
 
 	// How many offsets the response may list for this partition.
@@ -124,7 +125,7 @@ var listOffsetsRequestInfo = kwire.Info{
 	Highest:        4,
 	FirstFlexible:  5,
 	Listeners:      "broker",
-	HeaderVersions: "\x01", // header v1
+	HeaderVersions: "\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

@@ -117,7 +117,7 @@ var listOffsetsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        4,
 	FirstFlexible:  5,
-	HeaderVersions: "\x00", // header v0
+	HeaderVersions: "\x00", // indexed by version: header v0
 }
 
 // Info returns the name, API key and versions of the message.

@@ -61,7 +61,7 @@ type ProduceRequest struct {
 	// When the broker responds: 1 after its own write, -1 (all) after all
 	// in-sync replicas have the records, 0 never.
 	//
-	// See kenum.Acks for the values.
+	// See kenum.Acks for named values.
 	Acks int16
 
 	// Maximum time in milliseconds to wait for the followers when Acks is -1.
@@ -116,7 +116,7 @@ var produceRequestInfo = kwire.Info{
 	Highest:        3,
 	FirstFlexible:  4,
 	Listeners:      "broker",
-	HeaderVersions: "\x01", // header v1
+	HeaderVersions: "\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

@@ -118,7 +118,7 @@ var produceResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        3,
 	FirstFlexible:  4,
-	HeaderVersions: "\x00", // header v0
+	HeaderVersions: "\x00", // indexed by version: header v0
 }
 
 // Info returns the name, API key and versions of the message.

@@ -35,7 +35,7 @@ var putRequestInfo = kwire.Info{
 	Highest:        2,
 	FirstFlexible:  1,
 	Listeners:      "broker",
-	HeaderVersions: "\x02\x02\x03", // header v2, then v3 from version 2
+	HeaderVersions: "\x02\x02\x03", // indexed by version: header v2, then v3 from version 2
 }
 
 // Info returns the name, API key and versions of the message.

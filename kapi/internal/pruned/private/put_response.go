@@ -28,7 +28,7 @@ var putResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        2,
 	FirstFlexible:  1,
-	HeaderVersions: "\x01", // header v1
+	HeaderVersions: "\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

@@ -147,7 +147,7 @@ var createTopicsRequestInfo = kwire.Info{
 	Highest:        7,
 	FirstFlexible:  5,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 5
+	HeaderVersions: "\x01\x01\x01\x01\x01\x02", // indexed by version: header v1, then v2 from version 5
 }
 
 // Info returns the name, API key and versions of the message.

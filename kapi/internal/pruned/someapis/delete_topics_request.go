@@ -80,7 +80,7 @@ var deleteTopicsRequestInfo = kwire.Info{
 	Highest:        6,
 	FirstFlexible:  4,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x01\x01\x02", // header v1, then v2 from version 4
+	HeaderVersions: "\x01\x01\x01\x01\x02", // indexed by version: header v1, then v2 from version 4
 }
 
 // Info returns the name, API key and versions of the message.

@@ -56,7 +56,7 @@ type DescribeConfigsRequestResource struct {
 	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
 	// 32 group.
 	//
-	// See kenum.ConfigResourceType for the values.
+	// See kenum.ConfigResourceType for named values.
 	ResourceType int8
 
 	// Name of the resource: of a topic, group or metrics subscription, or a
@@ -84,7 +84,7 @@ var describeConfigsRequestInfo = kwire.Info{
 	Highest:        4,
 	FirstFlexible:  4,
 	Listeners:      "broker,controller",
-	HeaderVersions: "\x01\x01\x01\x01\x02", // header v1, then v2 from version 4
+	HeaderVersions: "\x01\x01\x01\x01\x02", // indexed by version: header v1, then v2 from version 4
 }
 
 // Info returns the name, API key and versions of the message.
@@ -128,8 +128,8 @@ func (m *DescribeConfigsRequest) DecodeWith(src []byte, version int16, flags kwi
 // NewDescribeConfigsRequestResource returns a DescribeConfigsRequestResource
 // with all fields set to their defaults.
 //
-// By default, ConfigurationKeys is an empty array. To send null, which can
-// mean all instead of none, set it to nil.
+// By default, ConfigurationKeys is an empty array. To send null, set it to
+// nil.
 func NewDescribeConfigsRequestResource() *DescribeConfigsRequestResource {
 	m := new(DescribeConfigsRequestResource)
 	m.SetDefaults()

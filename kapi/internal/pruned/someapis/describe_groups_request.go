@@ -51,7 +51,7 @@ var describeGroupsRequestInfo = kwire.Info{
 	Highest:        6,
 	FirstFlexible:  5,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 5
+	HeaderVersions: "\x01\x01\x01\x01\x01\x02", // indexed by version: header v1, then v2 from version 5
 }
 
 // Info returns the name, API key and versions of the message.

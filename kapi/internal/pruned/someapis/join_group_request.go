@@ -120,7 +120,7 @@ var joinGroupRequestInfo = kwire.Info{
 	Highest:        9,
 	FirstFlexible:  6,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 6
+	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x02", // indexed by version: header v1, then v2 from version 6
 }
 
 // Info returns the name, API key and versions of the message.

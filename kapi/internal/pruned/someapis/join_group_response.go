@@ -135,7 +135,7 @@ var joinGroupResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        9,
 	FirstFlexible:  6,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 6
+	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x01", // indexed by version: header v0, then v1 from version 6
 }
 
 // Info returns the name, API key and versions of the message.

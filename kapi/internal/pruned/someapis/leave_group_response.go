@@ -91,7 +91,7 @@ var leaveGroupResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        5,
 	FirstFlexible:  4,
-	HeaderVersions: "\x00\x00\x00\x00\x01", // header v0, then v1 from version 4
+	HeaderVersions: "\x00\x00\x00\x00\x01", // indexed by version: header v0, then v1 from version 4
 }
 
 // Info returns the name, API key and versions of the message.

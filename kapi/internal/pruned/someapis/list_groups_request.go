@@ -30,7 +30,7 @@ type ListGroupsRequest struct {
 	// Names of group states to list, such as Stable or Empty (KIP-518); an
 	// empty list means all.
 	//
-	// Versions 4+.
+	// Versions 4+, see kenum.GroupState for named values.
 	StatesFilter []string
 
 	// Names of group types to list, such as classic, consumer or share
@@ -54,7 +54,7 @@ var listGroupsRequestInfo = kwire.Info{
 	Highest:        5,
 	FirstFlexible:  3,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x02", // header v1, then v2 from version 3
+	HeaderVersions: "\x01\x01\x01\x02", // indexed by version: header v1, then v2 from version 3
 }
 
 // Info returns the name, API key and versions of the message.

@@ -65,7 +65,7 @@ type ListGroupsResponseListedGroup struct {
 	// Name of the state that the group is in, such as Stable, Empty or Dead
 	// (KIP-518).
 	//
-	// Versions 4+ (omitted in others), see kenum.GroupState for the values.
+	// Versions 4+ (omitted in others), see kenum.GroupState for named values.
 	GroupState string
 
 	// Name of the protocol that the group follows, such as classic, consumer,
@@ -88,7 +88,7 @@ var listGroupsResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        5,
 	FirstFlexible:  3,
-	HeaderVersions: "\x00\x00\x00\x01", // header v0, then v1 from version 3
+	HeaderVersions: "\x00\x00\x00\x01", // indexed by version: header v0, then v1 from version 3
 }
 
 // Info returns the name, API key and versions of the message.

@@ -240,7 +240,7 @@ var metadataResponseInfo = kwire.Info{
 	Lowest:         0,
 	Highest:        13,
 	FirstFlexible:  9,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 9
+	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01", // indexed by version: header v0, then v1 from version 9
 }
 
 // Info returns the name, API key and versions of the message.

@@ -243,7 +243,7 @@ var offsetFetchResponseInfo = kwire.Info{
 	Lowest:         1,
 	Highest:        10,
 	FirstFlexible:  6,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 6
+	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x01", // indexed by version: header v0, then v1 from version 6
 }
 
 // Info returns the name, API key and versions of the message.

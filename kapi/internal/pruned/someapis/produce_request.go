@@ -62,7 +62,7 @@ type ProduceRequest struct {
 	// When the broker responds: 1 after its own write, -1 (all) after all
 	// in-sync replicas have the records, 0 never.
 	//
-	// See kenum.Acks for the values.
+	// See kenum.Acks for named values.
 	Acks int16
 
 	// Maximum time in milliseconds to wait for the followers when Acks is -1.
@@ -130,7 +130,7 @@ var produceRequestInfo = kwire.Info{
 	Highest:        13,
 	FirstFlexible:  9,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 9
+	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02", // indexed by version: header v1, then v2 from version 9
 }
 
 // Info returns the name, API key and versions of the message.

@@ -242,7 +242,7 @@ var produceResponseInfo = kwire.Info{
 	Lowest:         3,
 	Highest:        13,
 	FirstFlexible:  9,
-	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01", // header v0, then v1 from version 9
+	HeaderVersions: "\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01", // indexed by version: header v0, then v1 from version 9
 }
 
 // Info returns the name, API key and versions of the message.

@@ -93,7 +93,7 @@ var findCoordinatorResponseInfo = kwire.Info{
 	Lowest:         4,
 	Highest:        6,
 	FirstFlexible:  4,
-	HeaderVersions: "\x00\x00\x00\x01", // header v1
+	HeaderVersions: "\x00\x00\x00\x01", // indexed by version: header v1
 }
 
 // Info returns the name, API key and versions of the message.

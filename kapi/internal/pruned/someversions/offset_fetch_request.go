@@ -75,8 +75,8 @@ type OffsetFetchRequestTopic struct {
 // NewOffsetFetchRequest returns an OffsetFetchRequest with all fields set to
 // their defaults.
 //
-// By default, Topics is an empty array. To send null, which can mean all
-// instead of none, set it to nil.
+// By default, Topics is an empty array. To send null, which means all instead
+// of none, set it to nil.
 func NewOffsetFetchRequest() *OffsetFetchRequest {
 	m := new(OffsetFetchRequest)
 	m.SetDefaults()
@@ -91,7 +91,7 @@ var offsetFetchRequestInfo = kwire.Info{
 	Highest:        7,
 	FirstFlexible:  6,
 	Listeners:      "broker",
-	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x02", // header v1, then v2 from version 6
+	HeaderVersions: "\x01\x01\x01\x01\x01\x01\x02", // indexed by version: header v1, then v2 from version 6
 }
 
 // Info returns the name, API key and versions of the message.
