@@ -160,6 +160,7 @@ func ParseResourceType(name string) (ResourceType, error) {
 //   - DescribeAclsRequest.PatternTypeFilter
 //   - DescribeAclsResponse.Resources.PatternType
 //   - DeleteAclsRequest.Filters.PatternTypeFilter
+//   - DeleteAclsResponse.FilterResults.MatchingAcls.PatternType
 type PatternType int8
 
 // The values of [PatternType].
@@ -194,6 +195,7 @@ func ParsePatternType(name string) (PatternType, error) {
 //   - DescribeAclsRequest.Operation
 //   - DescribeAclsResponse.Resources.Acls.Operation
 //   - DeleteAclsRequest.Filters.Operation
+//   - DeleteAclsResponse.FilterResults.MatchingAcls.Operation
 type ACLOperation int8
 
 // The values of [ACLOperation].
@@ -250,6 +252,7 @@ func ParseACLOperation(name string) (ACLOperation, error) {
 //   - DescribeAclsRequest.PermissionType
 //   - DescribeAclsResponse.Resources.Acls.PermissionType
 //   - DeleteAclsRequest.Filters.PermissionType
+//   - DeleteAclsResponse.FilterResults.MatchingAcls.PermissionType
 type ACLPermission int8
 
 // The values of [ACLPermission].
@@ -282,6 +285,10 @@ func ParseACLPermission(name string) (ACLPermission, error) {
 //   - AlterConfigsRequest.Resources.ResourceType
 //   - IncrementalAlterConfigsRequest.Resources.ResourceType
 //   - DescribeConfigsResponse.Results.ResourceType
+//   - AlterConfigsResponse.Responses.ResourceType
+//   - IncrementalAlterConfigsResponse.Responses.ResourceType
+//   - ListConfigResourcesRequest.ResourceTypes
+//   - ListConfigResourcesResponse.ConfigResources.ResourceType
 type ConfigResourceType int8
 
 // The values of [ConfigResourceType].
@@ -316,6 +323,7 @@ func ParseConfigResourceType(name string) (ConfigResourceType, error) {
 // It is used in these fields:
 //   - DescribeConfigsResponse.Results.Configs.ConfigSource
 //   - CreateTopicsResponse.Topics.Configs.ConfigSource
+//   - DescribeConfigsResponse.Results.Configs.Synonyms.Source
 type ConfigSource int8
 
 // The values of [ConfigSource].
@@ -451,6 +459,7 @@ func ParseElectionType(name string) (ElectionType, error) {
 // It is used in these fields:
 //   - AlterUserScramCredentialsRequest.Upsertions.Mechanism
 //   - DescribeUserScramCredentialsResponse.Results.CredentialInfos.Mechanism
+//   - AlterUserScramCredentialsRequest.Deletions.Mechanism
 type ScramMechanism int8
 
 // The values of [ScramMechanism].
@@ -480,6 +489,9 @@ func ParseScramMechanism(name string) (ScramMechanism, error) {
 //   - DescribeGroupsResponse.Groups.GroupState
 //   - ConsumerGroupDescribeResponse.Groups.GroupState
 //   - ListGroupsResponse.Groups.GroupState
+//   - ListGroupsRequest.StatesFilter
+//   - ShareGroupDescribeResponse.Groups.GroupState
+//   - StreamsGroupDescribeResponse.Groups.GroupState
 type GroupState string
 
 // The values of [GroupState].
@@ -498,6 +510,7 @@ const (
 // It is used in these fields:
 //   - DescribeTransactionsResponse.TransactionStates.TransactionState
 //   - ListTransactionsResponse.TransactionStates.TransactionState
+//   - ListTransactionsRequest.StateFilters
 type TransactionState string
 
 // The values of [TransactionState].

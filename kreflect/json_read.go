@@ -215,7 +215,7 @@ func setText(kind Kind, text string, v reflect.Value) error {
 	return nil
 }
 
-// setInteger sets v to a whole number, which must be in the range of its type.
+// setInteger sets v to an integer, which must be in the range of its type.
 func setInteger(token json.Token, kind Kind, v reflect.Value) error {
 	number, ok := token.(json.Number)
 	if !ok {
@@ -225,7 +225,7 @@ func setInteger(token json.Token, kind Kind, v reflect.Value) error {
 	if kind == Uint16 || kind == Uint32 {
 		n, err := strconv.ParseUint(number.String(), 10, bits)
 		if err != nil {
-			return fmt.Errorf("want a whole number from 0 to %d, found %s", uint64(1)<<bits-1, number)
+			return fmt.Errorf("want an integer from 0 to %d, found %s", uint64(1)<<bits-1, number)
 		}
 		v.SetUint(n)
 		return nil
@@ -233,7 +233,7 @@ func setInteger(token json.Token, kind Kind, v reflect.Value) error {
 	n, err := strconv.ParseInt(number.String(), 10, bits)
 	if err != nil {
 		highest := int64(math.MaxInt64) >> (64 - bits)
-		return fmt.Errorf("want a whole number from %d to %d, found %s", -highest-1, highest, number)
+		return fmt.Errorf("want an integer from %d to %d, found %s", -highest-1, highest, number)
 	}
 	v.SetInt(n)
 	return nil

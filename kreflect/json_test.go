@@ -104,7 +104,7 @@ func TestParseJSONErrors(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{``, "line 1: DeleteRecordsRequest v2: unexpected EOF"},
 		{`[]`, `line 1: DeleteRecordsRequest v2: want an object, found "["`},
-		{"{\"topics\":[],\n\"timeoutMs\":2147483648}", "line 2: DeleteRecordsRequest v2: timeoutMs: want a whole number from -2147483648 to 2147483647, found 2147483648"},
+		{"{\"topics\":[],\n\"timeoutMs\":2147483648}", "line 2: DeleteRecordsRequest v2: timeoutMs: want an integer from -2147483648 to 2147483647, found 2147483648"},
 		{`{"topics":[]}`, "line 1: DeleteRecordsRequest v2: timeoutMs: required field is missing"},
 		{`{"topics":null}`, "line 1: DeleteRecordsRequest v2: topics: this field cannot be null"},
 		{`{"topics":[],"topics":[]}`, "line 1: DeleteRecordsRequest v2: topics: duplicate key"},

@@ -43,15 +43,19 @@
 // truncate elements in place. An element that Decode adds back allocates its
 // nested slices again.
 //
-// Decode cannot detect two kinds of sharing:
+// Decode cannot detect these kinds of sharing:
 //
 //   - A slice or struct pointer that you also use elsewhere, because you took it
 //     from the message or assigned it there. Decode overwrites its content.
 //   - A slice or struct pointer that occurs twice in the message, as after
 //     p.IsrNodes = p.ReplicaNodes or after duplicating an element. Both fields end
 //     up with the values decoded last.
+//   - Slices whose capacities overlap, such as s[:k] and s[k:]. Decode can grow the
+//     first into the second.
+//   - Strings that alias earlier input because of [AliasStrings]. Decode keeps those
+//     that are equal, even without the flag.
 //
-// In either case, call SetDefaults before Decode, or use a new message.
+// In these cases, call SetDefaults before Decode, or use a new message.
 //
 // # Concurrency
 //

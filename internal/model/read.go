@@ -270,7 +270,7 @@ func (o *objectSpec) readFlag(member *schema.Member) text {
 	return text{}
 }
 
-// readInteger reads a whole number, with or without quotes.
+// readInteger reads an integer, with or without quotes.
 func (o *objectSpec) readInteger(member *schema.Member) integer {
 	v := member.Value
 	if v.Kind == schema.Null {
@@ -278,7 +278,7 @@ func (o *objectSpec) readInteger(member *schema.Member) integer {
 	}
 	n, err := strconv.ParseInt(v.Text, 10, 64)
 	if err != nil {
-		o.wrongKind(member, v, "a whole number")
+		o.wrongKind(member, v, "an integer")
 		return integer{}
 	}
 	return integer{n, v.Pos, true}

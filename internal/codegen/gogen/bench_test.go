@@ -16,9 +16,9 @@ func BenchmarkGenerate(b *testing.B) {
 		if err != nil {
 			b.Fatal(err)
 		}
-		set, findings := model.Build(files, model.Options{})
-		if schema.HasErrors(findings) {
-			b.Fatal(findings)
+		set, diagnostics := model.Build(files, model.Options{})
+		if schema.HasErrors(diagnostics) {
+			b.Fatal(diagnostics)
 		}
 		if _, _, err := Generate(set, Options{Package: "kafka"}); err != nil {
 			b.Fatal(err)

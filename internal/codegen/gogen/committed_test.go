@@ -21,17 +21,17 @@ func TestCommitted(t *testing.T) {
 	for _, registry := range sets {
 		dir := filepath.Dir(registry)
 		name := filepath.Base(dir)
-		files, findings, err := schema.Load([]string{"../../../schemas/" + name}, nil)
-		if err != nil || len(findings) > 0 {
-			t.Fatal(findings, err)
+		files, diagnostics, err := schema.Load([]string{"../../../schemas/" + name}, nil)
+		if err != nil || len(diagnostics) > 0 {
+			t.Fatal(diagnostics, err)
 		}
-		set, findings := model.Build(files, model.Options{})
-		if schema.HasErrors(findings) {
-			t.Fatal(findings)
+		set, diagnostics := model.Build(files, model.Options{})
+		if schema.HasErrors(diagnostics) {
+			t.Fatal(diagnostics)
 		}
-		generated, findings, err := Generate(set, Options{Package: name})
-		if err != nil || len(findings) > 0 {
-			t.Fatal(findings, err)
+		generated, diagnostics, err := Generate(set, Options{Package: name})
+		if err != nil || len(diagnostics) > 0 {
+			t.Fatal(diagnostics, err)
 		}
 		for _, f := range generated {
 			committed, err := os.ReadFile(filepath.Join(dir, f.Name))

@@ -48,10 +48,8 @@ func TestEnumFieldsMatchKenum(t *testing.T) {
 		t.Errorf("enumFields has %d types, want %d", len(enumFields), len(enums))
 	}
 	for _, e := range enums {
-		for _, path := range e.Fields {
-			if !slices.Contains(enumFields[e.Name].paths, path) {
-				t.Errorf("enumFields[%q] lacks %s", e.Name, path)
-			}
+		if got := enumFields[e.Name].paths; !slices.Equal(got, e.Fields) {
+			t.Errorf("enumFields[%q] = %q, want %q", e.Name, got, e.Fields)
 		}
 	}
 }

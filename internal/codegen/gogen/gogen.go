@@ -40,7 +40,7 @@ type Options struct {
 // If Go names clash, it returns diagnostics and no files. An error means that a
 // template in the overrides is wrong or, without overrides, that kgen has a
 // bug.
-func Generate(set *model.Set, opts Options) ([]File, []schema.Finding, error) {
+func Generate(set *model.Set, opts Options) ([]File, []schema.Diagnostic, error) {
 	if diagnostics := CheckNames(set); len(diagnostics) > 0 {
 		return nil, diagnostics, nil
 	}

@@ -91,24 +91,24 @@ func buildSet(t *testing.T, archive *txtar.Archive) *model.Set {
 		if !strings.HasSuffix(f.Name, ".json") {
 			continue
 		}
-		file, findings := schema.Parse(f.Name, f.Name, f.Data)
-		if len(findings) > 0 {
-			t.Fatal(findings)
+		file, diagnostics := schema.Parse(f.Name, f.Name, f.Data)
+		if len(diagnostics) > 0 {
+			t.Fatal(diagnostics)
 		}
 		files = append(files, file)
 	}
-	set, findings := model.Build(files, model.Options{})
-	if schema.HasErrors(findings) {
-		t.Fatal(findings)
+	set, diagnostics := model.Build(files, model.Options{})
+	if schema.HasErrors(diagnostics) {
+		t.Fatal(diagnostics)
 	}
 	return set
 }
 
 func generate(t *testing.T, set *model.Set, side Side) []File {
 	t.Helper()
-	files, findings, err := Generate(set, Options{Package: "wire", Side: side})
-	if err != nil || len(findings) > 0 {
-		t.Fatal(err, findings)
+	files, diagnostics, err := Generate(set, Options{Package: "wire", Side: side})
+	if err != nil || len(diagnostics) > 0 {
+		t.Fatal(err, diagnostics)
 	}
 	return files
 }

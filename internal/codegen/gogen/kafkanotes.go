@@ -64,8 +64,8 @@ var nullMeansAll = fieldGroup{model.StructKind, []string{
 	"OffsetFetchRequest.Groups.Topics",
 }}
 
-// enumFields lists the fields of each type in package kenum. A test checks that it
-// includes those in kenum/values.json.
+// enumFields lists the fields of each type in package kenum. A test keeps it in
+// sync with kenum/values.json.
 var enumFields = map[string]fieldGroup{
 	"IsolationLevel": {model.Int8, []string{
 		"FetchRequest.IsolationLevel",

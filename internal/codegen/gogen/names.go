@@ -144,7 +144,7 @@ func (n Names) File() string {
 
 // CheckNames returns the diagnostics of [Generate]: Go names that are declared
 // twice in the package, and files with the same name.
-func CheckNames(set *model.Set) []schema.Finding {
+func CheckNames(set *model.Set) []schema.Diagnostic {
 	type declaration struct {
 		message *model.Message
 		pos     schema.Pos
@@ -154,19 +154,19 @@ func CheckNames(set *model.Set) []schema.Finding {
 	for _, name := range registryNames {
 		first[name] = declaration{owner: "registry.go"}
 	}
-	var diagnostics []schema.Finding
+	var diagnostics []schema.Diagnostic
 	declare := func(name string, d declaration) (isNew bool) {
 		before, found := first[name]
 		if !found {
 			first[name] = d
 			return true
 		}
-		f := schema.Finding{
+		f := schema.Diagnostic{
 			Path: d.message.Path, Pos: d.pos, Rule: "go-name-clash",
 			Message: fmt.Sprintf("Go name %s of %s is already used by %s", name, d.owner, before.owner),
 		}
 		if before.message != nil {
-			f.Also = &schema.Place{Path: before.message.Path, Pos: before.pos, Note: "declared"}
+			f.Also = &schema.Related{Path: before.message.Path, Pos: before.pos, Note: "declared"}
 		}
 		diagnostics = append(diagnostics, f)
 		return false
@@ -178,7 +178,7 @@ func CheckNames(set *model.Set) []schema.Finding {
 			declare("New"+name, d)
 		}
 	}
-	files := map[string]declaration{"registry.go": {owner: "the registry"}, factsFileName: {owner: "the schema facts"}, "doc.go": {owner: "the package documentation"}}
+	files := map[string]declaration{"registry.go": {owner: "the registry"}, factsFileName: {owner: "the schema metadata"}, "doc.go": {owner: "the package documentation"}}
 	for _, m := range set.Messages {
 		if m.Valid.Empty() {
 			continue
@@ -193,12 +193,12 @@ func CheckNames(set *model.Set) []schema.Finding {
 		}
 		file := strings.ToLower(fileName(m.Name))
 		if before, found := files[file]; found {
-			diagnostics = append(diagnostics, schema.Finding{
+			diagnostics = append(diagnostics, schema.Diagnostic{
 				Path: m.Path, Pos: m.Pos, Rule: "go-file-clash",
 				Message: fmt.Sprintf("file %s of %s is already used by %s", file, d.owner, before.owner),
 			})
 		}
 		files[file] = d
 	}
-	return schema.SortFindings(diagnostics)
+	return schema.SortDiagnostics(diagnostics)
 }

@@ -40,7 +40,7 @@ func TestNameClashes(t *testing.T) {
 		{data("AB", "") + data("Ab", ""), []string{"Ab.json:1:27: file ab.go of message Ab is already used by message AB [go-file-clash]"}},
 		{data("Doc", ""), []string{"Doc.json:1:27: file doc.go of message Doc is already used by the package documentation [go-file-clash]"}},
 		{data("Registry", ""), []string{"Registry.json:1:27: file registry.go of message Registry is already used by the registry [go-file-clash]"}},
-		{data("Facts", ""), []string{"Facts.json:1:27: file facts.go of message Facts is already used by the schema facts [go-file-clash]"}},
+		{data("Facts", ""), []string{"Facts.json:1:27: file facts.go of message Facts is already used by the schema metadata [go-file-clash]"}},
 	} {
 		var got []string
 		for _, f := range CheckNames(buildSet(t, txtar.Parse([]byte(test.schemas)))) {
@@ -49,9 +49,9 @@ func TestNameClashes(t *testing.T) {
 		if diff := cmp.Diff(test.want, got); diff != "" {
 			t.Errorf("-want +got:\n%s", diff)
 		}
-		files, findings, err := Generate(buildSet(t, txtar.Parse([]byte(test.schemas))), Options{Package: "wire"})
-		if err != nil || (len(findings) > 0) != (test.want != nil) || (files == nil) != (test.want != nil) {
-			t.Errorf("%d files, findings %v, error %v", len(files), findings, err)
+		files, diagnostics, err := Generate(buildSet(t, txtar.Parse([]byte(test.schemas))), Options{Package: "wire"})
+		if err != nil || (len(diagnostics) > 0) != (test.want != nil) || (files == nil) != (test.want != nil) {
+			t.Errorf("%d files, diagnostics %v, error %v", len(files), diagnostics, err)
 		}
 	}
 }
@@ -70,9 +70,9 @@ func TestBadOverrides(t *testing.T) {
 		`{{define "regisrty"}}x{{end}}`:         `mine.tmpl: template "regisrty" does not replace a template of kgen, and no template uses it`,
 		`{{define "registry"}}func {{end}}`:     "registry.go: a template generated invalid Go",
 	} {
-		files, findings, err := Generate(set, Options{Package: "wire", Overrides: map[string]string{"mine.tmpl": text}})
-		if files != nil || findings != nil || err == nil || len(err.Error()) < len(want) || err.Error()[:len(want)] != want {
-			t.Errorf("%s: %d files, findings %v, error %v\nwant %s", text, len(files), findings, err, want)
+		files, diagnostics, err := Generate(set, Options{Package: "wire", Overrides: map[string]string{"mine.tmpl": text}})
+		if files != nil || diagnostics != nil || err == nil || len(err.Error()) < len(want) || err.Error()[:len(want)] != want {
+			t.Errorf("%s: %d files, diagnostics %v, error %v\nwant %s", text, len(files), diagnostics, err, want)
 		}
 	}
 }

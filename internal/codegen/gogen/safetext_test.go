@@ -93,25 +93,25 @@ func FuzzTexts(f *testing.F) {
 			about = `"` + text + `"`
 		}
 		full := strings.NewReplacer("HISTORY", comment, "COMMENT", comment, "LISTENER", about, "DEFAULT", about, "ABOUT", about).Replace(textSchema)
-		file, findings := schema.Parse(fileName, fileName, []byte(full))
+		file, diagnostics := schema.Parse(fileName, fileName, []byte(full))
 		if file == nil {
-			if len(findings) == 0 || !findings[0].Pos.IsValid() {
-				t.Fatalf("no file, findings %v", findings)
+			if len(diagnostics) == 0 || !diagnostics[0].Pos.IsValid() {
+				t.Fatalf("no file, diagnostics %v", diagnostics)
 			}
 			return
 		}
-		set, findings := model.Build([]*schema.File{file}, model.Options{Accept: model.Accept{Level: model.AcceptAll}})
+		set, diagnostics := model.Build([]*schema.File{file}, model.Options{Accept: model.Accept{Level: model.AcceptAll}})
 		if set == nil {
-			for _, finding := range findings {
-				if !finding.Pos.IsValid() {
-					t.Fatalf("finding without a position: %v", finding)
+			for _, diagnostic := range diagnostics {
+				if !diagnostic.Pos.IsValid() {
+					t.Fatalf("diagnostic without a position: %v", diagnostic)
 				}
 			}
 			return
 		}
-		files, findings, err := Generate(set, Options{Package: "odd"})
-		if err != nil || len(findings) > 0 {
-			t.Fatalf("Generate: %v, %v", findings, err)
+		files, diagnostics, err := Generate(set, Options{Package: "odd"})
+		if err != nil || len(diagnostics) > 0 {
+			t.Fatalf("Generate: %v, %v", diagnostics, err)
 		}
 		var written []output.File
 		for _, made := range files {

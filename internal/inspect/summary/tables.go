@@ -68,7 +68,7 @@ func words[T any](name string, cell func(T) string) column[T] {
 	return column[T]{Column{name, true}, func(t T) any { return cell(t) }}
 }
 
-// number returns a column of whole numbers. It rounds the results of cell.
+// number returns a column of integers. It rounds the results of cell.
 func number[T any, N int | int8 | int16 | int64 | float64](name string, cell func(T) N) column[T] {
 	return column[T]{Column{name, false}, func(t T) any { return int64(math.Round(float64(cell(t)))) }}
 }

@@ -295,7 +295,7 @@ func readInteger(kind model.Kind, token json.Token) (any, error) {
 	}
 	n, err := strconv.ParseInt(number.String(), 10, 64)
 	if err != nil || n < low || n > high {
-		return nil, fmt.Errorf("%s is not valid for %s: want a whole number from %d to %d", number, kind, low, high)
+		return nil, fmt.Errorf("%s is not valid for %s: want an integer from %d to %d", number, kind, low, high)
 	}
 	return n, nil
 }

@@ -147,7 +147,7 @@ func TestIntegers(t *testing.T) {
 		}
 		for _, n := range []string{numbers.below, numbers.above} {
 			_, err := value.FromJSON(m, []byte(`{"n":`+n+`}`), 0)
-			if want := fmt.Sprintf("N: %s is not valid for %s: want a whole number from %s to %s", n, kind, numbers.least, numbers.greatest); err == nil || !strings.HasSuffix(err.Error(), want) {
+			if want := fmt.Sprintf("N: %s is not valid for %s: want an integer from %s to %s", n, kind, numbers.least, numbers.greatest); err == nil || !strings.HasSuffix(err.Error(), want) {
 				t.Errorf("found the error %v, want %s", err, want)
 			}
 		}

@@ -12,10 +12,10 @@ import (
 	"github.com/kgen-go/kgen/internal/schema"
 )
 
-// findings returns all findings about schemas.
-func findings(schemas Schemas, opts model.Options) []schema.Finding {
+// diagnose returns all diagnostics for schemas.
+func diagnose(schemas Schemas, opts model.Options) []schema.Diagnostic {
 	var files []*schema.File
-	var all []schema.Finding
+	var all []schema.Diagnostic
 	for _, name := range slices.Sorted(maps.Keys(schemas)) {
 		file, found := schema.Parse(name, name, []byte(schemas[name]))
 		all = append(all, found...)
@@ -29,8 +29,8 @@ func findings(schemas Schemas, opts model.Options) []schema.Finding {
 
 // mentions reports whether the list has an error, or a warning if warning is
 // set, that contains all words.
-func mentions(list []schema.Finding, warning bool, words ...string) bool {
-	return slices.ContainsFunc(list, func(f schema.Finding) bool {
+func mentions(list []schema.Diagnostic, warning bool, words ...string) bool {
+	return slices.ContainsFunc(list, func(f schema.Diagnostic) bool {
 		return f.Warning == warning && !slices.ContainsFunc(words, func(word string) bool {
 			return !strings.Contains(f.String(), word)
 		})
@@ -53,13 +53,13 @@ func holder(t testing.TB, field any) Schemas {
 func (f *facts) schemaErrors() {
 	for _, e := range f.c.Facts.SchemaErrors {
 		f.checks += 2
-		found := findings(holder(f.TB, e.Field), model.Options{})
+		found := diagnose(holder(f.TB, e.Field), model.Options{})
 		if !mentions(found, false, e.Mentions...) {
 			f.Errorf("%v: found %v", e.Field, found)
 		}
 		// The field must be valid without the default.
 		delete(e.Field, "default")
-		if found := findings(holder(f.TB, e.Field), model.Options{}); len(found) > 0 {
+		if found := diagnose(holder(f.TB, e.Field), model.Options{}); len(found) > 0 {
 			f.Errorf("%v: found %v", e.Field, found)
 		}
 	}
@@ -72,7 +72,7 @@ func (f *facts) doubtfulFields() {
 		f.checks++
 		why, name := field["why"], field["name"].(string)
 		delete(field, "why")
-		found := findings(holder(f.TB, field), model.Options{})
+		found := diagnose(holder(f.TB, field), model.Options{})
 		if !mentions(found, true, name) && !mentions(found, false, name) {
 			f.Errorf("%v (%v): found %v", field, why, found)
 		}
@@ -85,8 +85,8 @@ func (f *facts) invalidFiles() {
 	for name, want := range f.c.Facts.FaultyFiles {
 		f.checks++
 		// The name of the file differs from the message, which causes another
-		// finding.
-		found := findings(Schemas{"Bad.json": f.schema(name)}, model.Options{Accept: model.Accept{Level: model.AcceptNone}})
+		// diagnostic.
+		found := diagnose(Schemas{"Bad.json": f.schema(name)}, model.Options{Accept: model.Accept{Level: model.AcceptNone}})
 		place := "Bad.json:"
 		if want.Line > 0 {
 			place = fmt.Sprintf("Bad.json:%d:", want.Line)
@@ -123,8 +123,8 @@ func (f *facts) unknownKeys() {
 	if len(f.c.Facts.UnknownKeys) == 0 {
 		return
 	}
-	strict := findings(f.c.Schemas, model.Options{})
-	relaxed := findings(f.c.Schemas, model.Options{Accept: model.Accept{Level: model.AcceptAll}})
+	strict := diagnose(f.c.Schemas, model.Options{})
+	relaxed := diagnose(f.c.Schemas, model.Options{Accept: model.Accept{Level: model.AcceptAll}})
 	for _, word := range f.c.Facts.UnknownKeys {
 		f.checks += 2
 		if !mentions(strict, false, f.versioned(), word) {
@@ -151,7 +151,7 @@ func (f *facts) badHeaderVersions() {
 		if changed[file] == f.schema(file) {
 			f.Fatalf("%s has no header versions %s", file, good)
 		}
-		found := findings(changed, model.Options{Accept: model.Accept{Level: model.AcceptAll}})
+		found := diagnose(changed, model.Options{Accept: model.Accept{Level: model.AcceptAll}})
 		if !mentions(found, false, file) {
 			f.Errorf("%s (%s): found %v", bad.Value, bad.Why, found)
 		}
@@ -163,13 +163,13 @@ func (f *facts) badHeaderVersions() {
 func (f *facts) reservedKeys() {
 	for _, key := range f.c.Facts.Retired {
 		f.checks += 2
-		if found := findings(f.c.Schemas, model.Options{}); len(found) > 0 {
+		if found := diagnose(f.c.Schemas, model.Options{}); len(found) > 0 {
 			f.Errorf("found %v", found)
 		}
 		changed := maps.Clone(f.c.Schemas)
 		changed["SecondRequest.json"] = fmt.Sprintf(`{"apiKey": %d, "type": "request", "listeners": ["broker"], "name": "SecondRequest", "validVersions": "0", "flexibleVersions": "none"}`,
 			key)
-		if found := findings(changed, model.Options{}); !mentions(found, false, fmt.Sprint(key)) {
+		if found := diagnose(changed, model.Options{}); !mentions(found, false, fmt.Sprint(key)) {
 			f.Errorf("a second message with key %d: found %v", key, found)
 		}
 	}
