@@ -60,7 +60,7 @@ func TestFieldsAreInTheSchemas(t *testing.T) {
 				}
 				s = f.Struct
 			}
-			if f == nil || f.Type() != e.Type {
+			if f == nil || strings.TrimPrefix(f.Type(), "[]") != e.Type {
 				t.Errorf("%s is not a field of type %s", path, e.Type)
 			}
 		}
