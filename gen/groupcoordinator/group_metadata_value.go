@@ -227,7 +227,7 @@ func (m *GroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) [
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.MemberId), "memberId"), elem.MemberId...)
 			if version >= 3 {
-				b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "groupInstanceId"), elem.GroupInstanceId)
+				b = e.ClassicNullString(b, elem.GroupInstanceId, "groupInstanceId")
 			}
 			b = append(e.ClassicStringLen(b, len(elem.ClientId), "clientId"), elem.ClientId...)
 			b = append(e.ClassicStringLen(b, len(elem.ClientHost), "clientHost"), elem.ClientHost...)
@@ -250,7 +250,7 @@ func (m *GroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) [
 		for j, list := 0, m.Members; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.CompactStringLen(b, len(elem.MemberId), "memberId"), elem.MemberId...)
-			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "groupInstanceId"), elem.GroupInstanceId)
+			b = e.CompactNullString(b, elem.GroupInstanceId, "groupInstanceId")
 			b = append(e.CompactStringLen(b, len(elem.ClientId), "clientId"), elem.ClientId...)
 			b = append(e.CompactStringLen(b, len(elem.ClientHost), "clientHost"), elem.ClientHost...)
 			b = codec.Extend(b, 8)

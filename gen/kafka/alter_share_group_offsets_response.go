@@ -222,7 +222,7 @@ func (m *AlterShareGroupOffsetsResponseTopic) encode(e *codec.Encoder, b []byte,
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
+		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)

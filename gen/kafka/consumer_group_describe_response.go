@@ -344,7 +344,7 @@ func (m *ConsumerGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int
 
 func (m *ConsumerGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.CompactStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)
 	b = codec.Extend(b, 8)
@@ -405,13 +405,13 @@ func (m *ConsumerGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b
 
 func (m *ConsumerGroupDescribeResponseMember) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.InstanceId), "InstanceId"), m.InstanceId)
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.RackId), "RackId"), m.RackId)
+	b = e.CompactNullString(b, m.InstanceId, "InstanceId")
+	b = e.CompactNullString(b, m.RackId, "RackId")
 	b = binary.BigEndian.AppendUint32(b, uint32(m.MemberEpoch))
 	b = append(e.CompactStringLen(b, len(m.ClientId), "ClientId"), m.ClientId...)
 	b = append(e.CompactStringLen(b, len(m.ClientHost), "ClientHost"), m.ClientHost...)
 	b = e.Strings(b, codec.Compact, m.SubscribedTopicNames, "SubscribedTopicNames")
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.SubscribedTopicRegex), "SubscribedTopicRegex"), m.SubscribedTopicRegex)
+	b = e.CompactNullString(b, m.SubscribedTopicRegex, "SubscribedTopicRegex")
 	if !e.Failed() {
 		b = e.InField(m.Assignment.encode(e, b, version), "Assignment")
 	}

@@ -193,16 +193,18 @@ func (m *ConsumerGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, versi
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.MemberEpoch))
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.InstanceId), "InstanceId"), m.InstanceId)
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.RackId), "RackId"), m.RackId)
+	b = e.CompactNullString(b, m.InstanceId, "InstanceId")
+	b = e.CompactNullString(b, m.RackId, "RackId")
 	b = binary.BigEndian.AppendUint32(b, uint32(m.RebalanceTimeoutMs))
 	b = e.Strings(b, codec.Compact|codec.Nullable, m.SubscribedTopicNames, "SubscribedTopicNames")
 	if version >= 1 {
-		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.SubscribedTopicRegex), "SubscribedTopicRegex"), m.SubscribedTopicRegex)
+		b = e.CompactNullString(b, m.SubscribedTopicRegex, "SubscribedTopicRegex")
 	} else {
-		e.Absent(m.SubscribedTopicRegex.Valid, "SubscribedTopicRegex")
+		if m.SubscribedTopicRegex.Valid {
+			return e.NotInVersion("SubscribedTopicRegex")
+		}
 	}
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ServerAssignor), "ServerAssignor"), m.ServerAssignor)
+	b = e.CompactNullString(b, m.ServerAssignor, "ServerAssignor")
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.TopicPartitions))
 	if e.Failed() {
 		return b

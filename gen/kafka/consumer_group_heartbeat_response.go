@@ -194,8 +194,8 @@ func (m *ConsumerGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, vers
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.MemberId), "MemberId"), m.MemberId)
+	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
+	b = e.CompactNullString(b, m.MemberId, "MemberId")
 	b = codec.Extend(b, 8)
 	p = b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.MemberEpoch))

@@ -131,7 +131,7 @@ func (m *CreatePartitionsResponse) encode(e *codec.Encoder, b []byte, version in
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
 			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
+			b = e.ClassicNullString(b, elem.ErrorMessage, "ErrorMessage")
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "Results", j)
 			}
@@ -144,7 +144,7 @@ func (m *CreatePartitionsResponse) encode(e *codec.Encoder, b []byte, version in
 			elem := &list[j]
 			b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
+			b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {
 				return e.InElement(b, "Results", j)

@@ -148,7 +148,7 @@ func (m *DeleteGroupsResponse) encode(e *codec.Encoder, b []byte, version int16)
 			b = append(e.CompactStringLen(b, len(elem.GroupId), "GroupId"), elem.GroupId...)
 			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
 			if version >= 3 {
-				b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
+				b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 			}
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {

@@ -155,7 +155,7 @@ func (m *DeleteShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, ver
 		p := b[len(b)-18:]
 		copy(p, elem.TopicId[:])
 		binary.BigEndian.PutUint16(p[16:], uint16(elem.ErrorCode))
-		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
+		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Responses", j)

@@ -184,7 +184,7 @@ func (m *DeleteTopicsResponse) encode(e *codec.Encoder, b []byte, version int16)
 			}
 			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
 			if version >= 5 {
-				b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
+				b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 			}
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {

@@ -203,7 +203,7 @@ func (m *DescribeClusterResponse) encode(e *codec.Encoder, b []byte, version int
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.BrokerId))
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
-		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Rack), "Rack"), elem.Rack)
+		b = e.CompactNullString(b, elem.Rack, "Rack")
 		if version >= 2 {
 			b = append(b, codec.BoolByte(elem.IsFenced))
 		} else {

@@ -285,7 +285,7 @@ func (m *DescribeProducersResponsePartitionResponse) encode(e *codec.Encoder, b 
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = codec.AppendCompactLen(b, len(m.ActiveProducers))
 	if e.Failed() {
 		return b

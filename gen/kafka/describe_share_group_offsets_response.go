@@ -268,7 +268,7 @@ func (m *DescribeShareGroupOffsetsResponseGroup) encode(e *codec.Encoder, b []by
 		}
 	}
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -314,7 +314,7 @@ func (m *DescribeShareGroupOffsetsResponseTopic) encode(e *codec.Encoder, b []by
 			b = binary.BigEndian.AppendUint64(b, uint64(elem.Lag))
 		}
 		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
+		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)

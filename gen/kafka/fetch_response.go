@@ -517,16 +517,18 @@ type fetchResponseSlabs struct {
 }
 
 func (m *FetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	if version >= 7 {
-		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
-		binary.BigEndian.PutUint32(p[2:], uint32(m.SessionId))
-	} else {
-		e.Absent(m.SessionId != 0, "SessionId")
-	}
 	if version <= 11 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		if version >= 7 {
+			b = codec.Extend(b, 6)
+			p := b[len(b)-6:]
+			binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
+			binary.BigEndian.PutUint32(p[2:], uint32(m.SessionId))
+		} else {
+			if m.SessionId != 0 {
+				return e.NotInVersion("SessionId")
+			}
+		}
 		b = codec.AppendClassicLen(b, len(m.Responses))
 		if e.Failed() {
 			return b
@@ -536,23 +538,29 @@ func (m *FetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte
 				return e.InElement(b, "Responses", j)
 			}
 		}
-	} else {
-		b = codec.AppendCompactLen(b, len(m.Responses))
-		if e.Failed() {
-			return b
+		if len(m.NodeEndpoints) != 0 {
+			return e.NotInVersion("NodeEndpoints")
 		}
-		for j := range m.Responses {
-			if b = m.Responses[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Responses", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.Extend(b, 10)
+	p := b[len(b)-10:]
+	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
+	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	binary.BigEndian.PutUint32(p[6:], uint32(m.SessionId))
+	b = codec.AppendCompactLen(b, len(m.Responses))
+	for j := range m.Responses {
+		if b = m.Responses[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Responses", j)
 		}
 	}
 	if version <= 15 {
-		e.Absent(len(m.NodeEndpoints) != 0, "NodeEndpoints")
-	}
-	if version <= 11 {
-		e.NoTags(m.UnknownTags)
-		return b
+		if len(m.NodeEndpoints) != 0 {
+			return e.NotInVersion("NodeEndpoints")
+		}
 	}
 	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -585,24 +593,24 @@ func (m *FetchResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []
 
 func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs) int {
 	var n int
-	if len(b)-i < 4 {
-		return d.ShortRun(b, i, "ThrottleTimeMs:4")
-	}
-	m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
-	i += 4
-	if version >= 7 {
-		if len(b)-i < 6 {
-			return d.ShortRun(b, i, "ErrorCode:2 SessionId:4")
-		}
-		p := b[i : i+6]
-		m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p))
-		m.SessionId = int32(binary.BigEndian.Uint32(p[2:]))
-		i += 6
-	} else {
-		m.ErrorCode = 0
-		m.SessionId = 0
-	}
 	if version <= 11 {
+		if len(b)-i < 4 {
+			return d.ShortRun(b, i, "ThrottleTimeMs:4")
+		}
+		m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
+		i += 4
+		if version >= 7 {
+			if len(b)-i < 6 {
+				return d.ShortRun(b, i, "ErrorCode:2 SessionId:4")
+			}
+			p := b[i : i+6]
+			m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p))
+			m.SessionId = int32(binary.BigEndian.Uint32(p[2:]))
+			i += 6
+		} else {
+			m.ErrorCode = 0
+			m.SessionId = 0
+		}
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Responses")
 		d.ExpectTopics(n)
 		if n > cap(m.Responses) || m.Responses == nil {
@@ -617,24 +625,29 @@ func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16,
 			}
 		}
 		m.NodeEndpoints = nil
-	} else {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Responses")
-		d.ExpectTopics(n)
-		if n > cap(m.Responses) || m.Responses == nil {
-			m.Responses = codec.MakeOuter[FetchResponseFetchableTopicResponse](n, &slabs.fetchResponsePartitionDataList)
-		} else if n > len(m.Responses) {
-			clear(m.Responses[len(m.Responses):n])
-		}
-		m.Responses = m.Responses[:n]
-		for j := range m.Responses {
-			if i = m.Responses[j].decodeFlexible(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
-				return d.InElement(i, "Responses", j)
-			}
-		}
-	}
-	if version <= 11 {
 		m.UnknownTags = kwire.Tags{}
 		return i
+	}
+	if len(b)-i < 10 {
+		return d.ShortRun(b, i, "ThrottleTimeMs:4 ErrorCode:2 SessionId:4")
+	}
+	p := b[i : i+10]
+	m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(p))
+	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+	m.SessionId = int32(binary.BigEndian.Uint32(p[6:]))
+	i += 10
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Responses")
+	d.ExpectTopics(n)
+	if n > cap(m.Responses) || m.Responses == nil {
+		m.Responses = codec.MakeOuter[FetchResponseFetchableTopicResponse](n, &slabs.fetchResponsePartitionDataList)
+	} else if n > len(m.Responses) {
+		clear(m.Responses[len(m.Responses):n])
+	}
+	m.Responses = m.Responses[:n]
+	for j := range m.Responses {
+		if i = m.Responses[j].decodeFlexible(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
+			return d.InElement(i, "Responses", j)
+		}
 	}
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.NodeEndpoints = nil
@@ -689,7 +702,9 @@ func (m *FetchResponseFetchableTopicResponse) encodeClassic(e *codec.Encoder, b 
 			return e.InElement(b, "Partitions", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 
@@ -769,9 +784,15 @@ func (m *FetchResponsePartitionData) encodeClassic(e *codec.Encoder, b []byte, v
 	if version >= 5 {
 		b = binary.BigEndian.AppendUint64(b, uint64(m.LogStartOffset))
 	}
-	e.Absent(m.DivergingEpoch != nil && !m.DivergingEpoch.isDefault(), "DivergingEpoch")
-	e.Absent(m.CurrentLeader != nil && !m.CurrentLeader.isDefault(), "CurrentLeader")
-	e.Absent(m.SnapshotId != nil && !m.SnapshotId.isDefault(), "SnapshotId")
+	if m.DivergingEpoch != nil && !m.DivergingEpoch.isDefault() {
+		return e.NotInVersion("DivergingEpoch")
+	}
+	if m.CurrentLeader != nil && !m.CurrentLeader.isDefault() {
+		return e.NotInVersion("CurrentLeader")
+	}
+	if m.SnapshotId != nil && !m.SnapshotId.isDefault() {
+		return e.NotInVersion("SnapshotId")
+	}
 	b = codec.AppendClassicLen(b, codec.NullableLen(m.AbortedTransactions))
 	if e.Failed() {
 		return b
@@ -789,11 +810,15 @@ func (m *FetchResponsePartitionData) encodeClassic(e *codec.Encoder, b []byte, v
 	if version >= 11 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.PreferredReadReplica))
 	} else {
-		e.Absent(m.PreferredReadReplica != -1, "PreferredReadReplica")
+		if m.PreferredReadReplica != -1 {
+			return e.NotInVersion("PreferredReadReplica")
+		}
 	}
 	b = codec.AppendClassicLen(b, codec.NullableLen(m.Records))
 	b = e.Content(b, m.Records)
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 
@@ -1096,7 +1121,7 @@ func (m *FetchResponseNodeEndpoint) encode(e *codec.Encoder, b []byte, version i
 	b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
 	b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Rack), "Rack"), m.Rack)
+	b = e.CompactNullString(b, m.Rack, "Rack")
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

@@ -99,59 +99,53 @@ func (m *HeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.Dec
 }
 
 func (m *HeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 4)
 	if version <= 3 {
 		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
-	} else {
-		b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
-	}
-	b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
-	if version <= 3 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
 		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
-	} else {
-		b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
-	}
-	if version == 3 {
-		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.GroupInstanceId), "GroupInstanceId"), m.GroupInstanceId)
-	}
-	if version >= 4 {
-		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.GroupInstanceId), "GroupInstanceId"), m.GroupInstanceId)
-	}
-	if version <= 2 {
-		e.Absent(m.GroupInstanceId.Valid, "GroupInstanceId")
-	}
-	if form == codec.Classic {
-		e.NoTags(m.UnknownTags)
+		if version >= 3 {
+			b = e.ClassicNullString(b, m.GroupInstanceId, "GroupInstanceId")
+		} else {
+			if m.GroupInstanceId.Valid {
+				return e.NotInVersion("GroupInstanceId")
+			}
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
 		return b
 	}
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
+	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+	b = e.CompactNullString(b, m.GroupInstanceId, "GroupInstanceId")
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *HeartbeatRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	form := codec.FormOf(version >= 4)
 	if version <= 3 {
 		i = d.ClassicString(b, i, &m.GroupId, "GroupId")
-	} else {
-		i = d.CompactString(b, i, &m.GroupId, "GroupId")
+		if i < 0 || len(b)-i < 4 {
+			return d.ShortRun(b, i, "GenerationId:4")
+		}
+		m.GenerationId = int32(binary.BigEndian.Uint32(b[i:]))
+		i += 4
+		i = d.ClassicString(b, i, &m.MemberId, "MemberId")
+		if version >= 3 {
+			i = d.ClassicNullString(b, i, &m.GroupInstanceId, "GroupInstanceId")
+		} else {
+			m.GroupInstanceId = kwire.NullString{}
+		}
+		m.UnknownTags = kwire.Tags{}
+		return i
 	}
+	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "GenerationId:4")
 	}
 	m.GenerationId = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
-	if version <= 3 {
-		i = d.ClassicString(b, i, &m.MemberId, "MemberId")
-	} else {
-		i = d.CompactString(b, i, &m.MemberId, "MemberId")
-	}
-	if version == 3 {
-		i = d.ClassicNullString(b, i, &m.GroupInstanceId, "GroupInstanceId")
-	}
-	if version >= 4 {
-		i = d.CompactNullString(b, i, &m.GroupInstanceId, "GroupInstanceId")
-	}
-	if version <= 2 {
-		m.GroupInstanceId = kwire.NullString{}
-	}
-	return d.Tags(b, i, form, &m.UnknownTags)
+	i = d.CompactString(b, i, &m.MemberId, "MemberId")
+	i = d.CompactNullString(b, i, &m.GroupInstanceId, "GroupInstanceId")
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -95,33 +95,48 @@ func (m *HeartbeatResponse) DecodeWith(src []byte, version int16, flags kwire.De
 }
 
 func (m *HeartbeatResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 4)
-	if version >= 1 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	}
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	if form == codec.Classic {
-		e.NoTags(m.UnknownTags)
+	if version <= 3 {
+		if version >= 1 {
+			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		}
+		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
 		return b
 	}
+	b = codec.Extend(b, 6)
+	p := b[len(b)-6:]
+	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
+	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *HeartbeatResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	form := codec.FormOf(version >= 4)
-	if version >= 1 {
-		if len(b)-i < 4 {
-			return d.ShortRun(b, i, "ThrottleTimeMs:4")
+	if version <= 3 {
+		if version >= 1 {
+			if len(b)-i < 4 {
+				return d.ShortRun(b, i, "ThrottleTimeMs:4")
+			}
+			m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
+			i += 4
+		} else {
+			m.ThrottleTimeMs = 0
 		}
-		m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
-		i += 4
-	} else {
-		m.ThrottleTimeMs = 0
+		if len(b)-i < 2 {
+			return d.ShortRun(b, i, "ErrorCode:2")
+		}
+		m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+		i += 2
+		m.UnknownTags = kwire.Tags{}
+		return i
 	}
-	if len(b)-i < 2 {
-		return d.ShortRun(b, i, "ErrorCode:2")
+	if len(b)-i < 6 {
+		return d.ShortRun(b, i, "ThrottleTimeMs:4 ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
-	i += 2
-	return d.Tags(b, i, form, &m.UnknownTags)
+	p := b[i : i+6]
+	m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(p))
+	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+	i += 6
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }

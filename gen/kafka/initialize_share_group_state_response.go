@@ -187,7 +187,7 @@ func (m *InitializeShareGroupStateResponseInitializeStateResult) encode(e *codec
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
+		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)

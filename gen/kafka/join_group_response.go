@@ -230,7 +230,7 @@ func (m *JoinGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
 			if version >= 5 {
-				b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
+				b = e.ClassicNullString(b, elem.GroupInstanceId, "GroupInstanceId")
 			}
 			b = codec.AppendClassicLen(b, len(elem.Metadata))
 			b = e.Content(b, elem.Metadata)
@@ -245,7 +245,7 @@ func (m *JoinGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []
 		for j, list := 0, m.Members; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
-			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
+			b = e.CompactNullString(b, elem.GroupInstanceId, "GroupInstanceId")
 			b = codec.AppendCompactLen(b, len(elem.Metadata))
 			b = e.Content(b, elem.Metadata)
 			b = e.UnknownTags(b, elem.UnknownTags)

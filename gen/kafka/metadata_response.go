@@ -343,7 +343,7 @@ func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 			b = append(e.ClassicStringLen(b, len(elem.Host), "Host"), elem.Host...)
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
 			if version >= 1 {
-				b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Rack), "Rack"), elem.Rack)
+				b = e.ClassicNullString(b, elem.Rack, "Rack")
 			}
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "Brokers", j)
@@ -358,7 +358,7 @@ func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
 			b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
-			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Rack), "Rack"), elem.Rack)
+			b = e.CompactNullString(b, elem.Rack, "Rack")
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {
 				return e.InElement(b, "Brokers", j)

@@ -228,31 +228,20 @@ type offsetCommitRequestSlabs struct {
 }
 
 func (m *OffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 8)
 	if version <= 7 {
 		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
-	} else {
-		b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
-	}
-	b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationIdOrMemberEpoch))
-	if version <= 7 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationIdOrMemberEpoch))
 		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
-	} else {
-		b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
-	}
-	if version == 7 {
-		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.GroupInstanceId), "GroupInstanceId"), m.GroupInstanceId)
-	}
-	if version >= 8 {
-		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.GroupInstanceId), "GroupInstanceId"), m.GroupInstanceId)
-	}
-	if version <= 6 {
-		e.Absent(m.GroupInstanceId.Valid, "GroupInstanceId")
-	}
-	if version <= 4 {
-		b = binary.BigEndian.AppendUint64(b, uint64(m.RetentionTimeMs))
-	}
-	if version <= 7 {
+		if version >= 7 {
+			b = e.ClassicNullString(b, m.GroupInstanceId, "GroupInstanceId")
+		} else {
+			if m.GroupInstanceId.Valid {
+				return e.NotInVersion("GroupInstanceId")
+			}
+		}
+		if version <= 4 {
+			b = binary.BigEndian.AppendUint64(b, uint64(m.RetentionTimeMs))
+		}
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		if e.Failed() {
 			return b
@@ -262,61 +251,51 @@ func (m *OffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int16) 
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		b = codec.AppendCompactLen(b, len(m.Topics))
-		if e.Failed() {
-			return b
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
 		}
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
-		}
-	}
-	if form == codec.Classic {
-		e.NoTags(m.UnknownTags)
 		return b
+	}
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationIdOrMemberEpoch))
+	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+	b = e.CompactNullString(b, m.GroupInstanceId, "GroupInstanceId")
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Topics {
+		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitRequestSlabs) int {
-	form := codec.FormOf(version >= 8)
 	var n int
 	if version <= 7 {
 		i = d.ClassicString(b, i, &m.GroupId, "GroupId")
-	} else {
-		i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	}
-	if i < 0 || len(b)-i < 4 {
-		return d.ShortRun(b, i, "GenerationIdOrMemberEpoch:4")
-	}
-	m.GenerationIdOrMemberEpoch = int32(binary.BigEndian.Uint32(b[i:]))
-	i += 4
-	if version <= 7 {
-		i = d.ClassicString(b, i, &m.MemberId, "MemberId")
-	} else {
-		i = d.CompactString(b, i, &m.MemberId, "MemberId")
-	}
-	if version == 7 {
-		i = d.ClassicNullString(b, i, &m.GroupInstanceId, "GroupInstanceId")
-	}
-	if version >= 8 {
-		i = d.CompactNullString(b, i, &m.GroupInstanceId, "GroupInstanceId")
-	}
-	if version <= 6 {
-		m.GroupInstanceId = kwire.NullString{}
-	}
-	if version <= 4 {
-		if i < 0 || len(b)-i < 8 {
-			return d.ShortRun(b, i, "RetentionTimeMs:8")
+		if i < 0 || len(b)-i < 4 {
+			return d.ShortRun(b, i, "GenerationIdOrMemberEpoch:4")
 		}
-		m.RetentionTimeMs = int64(binary.BigEndian.Uint64(b[i:]))
-		i += 8
-	} else {
-		m.RetentionTimeMs = -1
-	}
-	if version <= 7 {
+		m.GenerationIdOrMemberEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+		i += 4
+		i = d.ClassicString(b, i, &m.MemberId, "MemberId")
+		if version >= 7 {
+			i = d.ClassicNullString(b, i, &m.GroupInstanceId, "GroupInstanceId")
+		} else {
+			m.GroupInstanceId = kwire.NullString{}
+		}
+		if version <= 4 {
+			if i < 0 || len(b)-i < 8 {
+				return d.ShortRun(b, i, "RetentionTimeMs:8")
+			}
+			m.RetentionTimeMs = int64(binary.BigEndian.Uint64(b[i:]))
+			i += 8
+		} else {
+			m.RetentionTimeMs = -1
+		}
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
 		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
@@ -330,22 +309,32 @@ func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version 
 				return d.InElement(i, "Topics", j)
 			}
 		}
-	} else {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
-		d.ExpectTopics(n)
-		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = codec.MakeOuter[OffsetCommitRequestTopic](n, &slabs.offsetCommitRequestPartitionList)
-		} else if n > len(m.Topics) {
-			clear(m.Topics[len(m.Topics):n])
-		}
-		m.Topics = m.Topics[:n]
-		for j := range m.Topics {
-			if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-				return d.InElement(i, "Topics", j)
-			}
+		m.UnknownTags = kwire.Tags{}
+		return i
+	}
+	i = d.CompactString(b, i, &m.GroupId, "GroupId")
+	if i < 0 || len(b)-i < 4 {
+		return d.ShortRun(b, i, "GenerationIdOrMemberEpoch:4")
+	}
+	m.GenerationIdOrMemberEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+	i += 4
+	i = d.CompactString(b, i, &m.MemberId, "MemberId")
+	i = d.CompactNullString(b, i, &m.GroupInstanceId, "GroupInstanceId")
+	m.RetentionTimeMs = -1
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
+	d.ExpectTopics(n)
+	if n > cap(m.Topics) || m.Topics == nil {
+		m.Topics = codec.MakeOuter[OffsetCommitRequestTopic](n, &slabs.offsetCommitRequestPartitionList)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
+	}
+	m.Topics = m.Topics[:n]
+	for j := range m.Topics {
+		if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+			return d.InElement(i, "Topics", j)
 		}
 	}
-	return d.Tags(b, i, form, &m.UnknownTags)
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *OffsetCommitRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
@@ -371,7 +360,9 @@ func (m *OffsetCommitRequestTopic) encodeClassic(e *codec.Encoder, b []byte, ver
 			return e.InElement(b, "Partitions", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

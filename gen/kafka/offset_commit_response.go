@@ -169,45 +169,43 @@ type offsetCommitResponseSlabs struct {
 }
 
 func (m *OffsetCommitResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 8)
-	if version >= 3 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	}
 	if version <= 7 {
+		if version >= 3 {
+			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		}
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		b = codec.AppendCompactLen(b, len(m.Topics))
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
 		}
-	}
-	if form == codec.Classic {
-		e.NoTags(m.UnknownTags)
 		return b
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	for j := range m.Topics {
+		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *OffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitResponseSlabs) int {
-	form := codec.FormOf(version >= 8)
 	var n int
-	if version >= 3 {
-		if len(b)-i < 4 {
-			return d.ShortRun(b, i, "ThrottleTimeMs:4")
-		}
-		m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
-		i += 4
-	} else {
-		m.ThrottleTimeMs = 0
-	}
 	if version <= 7 {
+		if version >= 3 {
+			if len(b)-i < 4 {
+				return d.ShortRun(b, i, "ThrottleTimeMs:4")
+			}
+			m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
+			i += 4
+		} else {
+			m.ThrottleTimeMs = 0
+		}
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
 		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
@@ -221,22 +219,28 @@ func (m *OffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, version
 				return d.InElement(i, "Topics", j)
 			}
 		}
-	} else {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
-		d.ExpectTopics(n)
-		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = codec.MakeOuter[OffsetCommitResponseTopic](n, &slabs.offsetCommitResponsePartitionList)
-		} else if n > len(m.Topics) {
-			clear(m.Topics[len(m.Topics):n])
-		}
-		m.Topics = m.Topics[:n]
-		for j := range m.Topics {
-			if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-				return d.InElement(i, "Topics", j)
-			}
+		m.UnknownTags = kwire.Tags{}
+		return i
+	}
+	if len(b)-i < 4 {
+		return d.ShortRun(b, i, "ThrottleTimeMs:4")
+	}
+	m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
+	i += 4
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
+	d.ExpectTopics(n)
+	if n > cap(m.Topics) || m.Topics == nil {
+		m.Topics = codec.MakeOuter[OffsetCommitResponseTopic](n, &slabs.offsetCommitResponsePartitionList)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
+	}
+	m.Topics = m.Topics[:n]
+	for j := range m.Topics {
+		if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+			return d.InElement(i, "Topics", j)
 		}
 	}
-	return d.Tags(b, i, form, &m.UnknownTags)
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *OffsetCommitResponseTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
@@ -255,7 +259,9 @@ func (m *OffsetCommitResponseTopic) encodeClassic(e *codec.Encoder, b []byte, ve
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

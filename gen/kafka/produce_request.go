@@ -207,17 +207,12 @@ type produceRequestSlabs struct {
 }
 
 func (m *ProduceRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 9)
 	if version <= 8 {
-		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.TransactionalId), "TransactionalId"), m.TransactionalId)
-	} else {
-		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.TransactionalId), "TransactionalId"), m.TransactionalId)
-	}
-	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint16(p, uint16(m.Acks))
-	binary.BigEndian.PutUint32(p[2:], uint32(m.TimeoutMs))
-	if version <= 8 {
+		b = e.ClassicNullString(b, m.TransactionalId, "TransactionalId")
+		b = codec.Extend(b, 6)
+		p := b[len(b)-6:]
+		binary.BigEndian.PutUint16(p, uint16(m.Acks))
+		binary.BigEndian.PutUint32(p[2:], uint32(m.TimeoutMs))
 		b = codec.AppendClassicLen(b, len(m.TopicData))
 		if e.Failed() {
 			return b
@@ -227,40 +222,39 @@ func (m *ProduceRequest) encode(e *codec.Encoder, b []byte, version int16) []byt
 				return e.InElement(b, "TopicData", j)
 			}
 		}
-	} else {
-		b = codec.AppendCompactLen(b, len(m.TopicData))
-		if e.Failed() {
-			return b
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
 		}
-		for j := range m.TopicData {
-			if b = m.TopicData[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "TopicData", j)
-			}
-		}
-	}
-	if form == codec.Classic {
-		e.NoTags(m.UnknownTags)
 		return b
+	}
+	b = e.CompactNullString(b, m.TransactionalId, "TransactionalId")
+	b = codec.Extend(b, 6)
+	p := b[len(b)-6:]
+	binary.BigEndian.PutUint16(p, uint16(m.Acks))
+	binary.BigEndian.PutUint32(p[2:], uint32(m.TimeoutMs))
+	b = codec.AppendCompactLen(b, len(m.TopicData))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.TopicData {
+		if b = m.TopicData[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "TopicData", j)
+		}
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *ProduceRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *produceRequestSlabs) int {
-	form := codec.FormOf(version >= 9)
 	var n int
 	if version <= 8 {
 		i = d.ClassicNullString(b, i, &m.TransactionalId, "TransactionalId")
-	} else {
-		i = d.CompactNullString(b, i, &m.TransactionalId, "TransactionalId")
-	}
-	if i < 0 || len(b)-i < 6 {
-		return d.ShortRun(b, i, "Acks:2 TimeoutMs:4")
-	}
-	p := b[i : i+6]
-	m.Acks = int16(binary.BigEndian.Uint16(p))
-	m.TimeoutMs = int32(binary.BigEndian.Uint32(p[2:]))
-	i += 6
-	if version <= 8 {
+		if i < 0 || len(b)-i < 6 {
+			return d.ShortRun(b, i, "Acks:2 TimeoutMs:4")
+		}
+		p := b[i : i+6]
+		m.Acks = int16(binary.BigEndian.Uint16(p))
+		m.TimeoutMs = int32(binary.BigEndian.Uint32(p[2:]))
+		i += 6
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "TopicData")
 		d.ExpectTopics(n)
 		if n > cap(m.TopicData) || m.TopicData == nil {
@@ -274,22 +268,31 @@ func (m *ProduceRequest) decode(d *codec.Decoder, b []byte, i int, version int16
 				return d.InElement(i, "TopicData", j)
 			}
 		}
-	} else {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "TopicData")
-		d.ExpectTopics(n)
-		if n > cap(m.TopicData) || m.TopicData == nil {
-			m.TopicData = codec.MakeOuter[ProduceRequestTopicProduceData](n, &slabs.produceRequestPartitionProduceDataList)
-		} else if n > len(m.TopicData) {
-			clear(m.TopicData[len(m.TopicData):n])
-		}
-		m.TopicData = m.TopicData[:n]
-		for j := range m.TopicData {
-			if i = m.TopicData[j].decodeFlexible(d, b, i, version, slabs, len(m.TopicData)-j); i < 0 {
-				return d.InElement(i, "TopicData", j)
-			}
+		m.UnknownTags = kwire.Tags{}
+		return i
+	}
+	i = d.CompactNullString(b, i, &m.TransactionalId, "TransactionalId")
+	if i < 0 || len(b)-i < 6 {
+		return d.ShortRun(b, i, "Acks:2 TimeoutMs:4")
+	}
+	p := b[i : i+6]
+	m.Acks = int16(binary.BigEndian.Uint16(p))
+	m.TimeoutMs = int32(binary.BigEndian.Uint32(p[2:]))
+	i += 6
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "TopicData")
+	d.ExpectTopics(n)
+	if n > cap(m.TopicData) || m.TopicData == nil {
+		m.TopicData = codec.MakeOuter[ProduceRequestTopicProduceData](n, &slabs.produceRequestPartitionProduceDataList)
+	} else if n > len(m.TopicData) {
+		clear(m.TopicData[len(m.TopicData):n])
+	}
+	m.TopicData = m.TopicData[:n]
+	for j := range m.TopicData {
+		if i = m.TopicData[j].decodeFlexible(d, b, i, version, slabs, len(m.TopicData)-j); i < 0 {
+			return d.InElement(i, "TopicData", j)
 		}
 	}
-	return d.Tags(b, i, form, &m.UnknownTags)
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *ProduceRequestTopicProduceData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
@@ -307,7 +310,9 @@ func (m *ProduceRequestTopicProduceData) encodeClassic(e *codec.Encoder, b []byt
 			return e.InElement(e.NotFlexible(), "PartitionData", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -372,21 +372,26 @@ func (m *ProduceResponse) encode(e *codec.Encoder, b []byte, version int16) []by
 				return e.InElement(b, "Responses", j)
 			}
 		}
-	} else {
-		b = codec.AppendCompactLen(b, len(m.Responses))
-		for j := range m.Responses {
-			if b = m.Responses[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Responses", j)
-			}
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		if len(m.NodeEndpoints) != 0 {
+			return e.NotInVersion("NodeEndpoints")
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.AppendCompactLen(b, len(m.Responses))
+	for j := range m.Responses {
+		if b = m.Responses[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Responses", j)
 		}
 	}
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 	if version <= 9 {
-		e.Absent(len(m.NodeEndpoints) != 0, "NodeEndpoints")
-	}
-	if version <= 8 {
-		e.NoTags(m.UnknownTags)
-		return b
+		if len(m.NodeEndpoints) != 0 {
+			return e.NotInVersion("NodeEndpoints")
+		}
 	}
 	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -433,19 +438,26 @@ func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int1
 				return d.InElement(i, "Responses", j)
 			}
 		}
-	} else {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Responses")
-		d.ExpectTopics(n)
-		if n > cap(m.Responses) || m.Responses == nil {
-			m.Responses = codec.MakeOuter[ProduceResponseTopicProduceResponse](n, &slabs.produceResponsePartitionProduceResponseList)
-		} else if n > len(m.Responses) {
-			clear(m.Responses[len(m.Responses):n])
+		if i < 0 || len(b)-i < 4 {
+			return d.ShortRun(b, i, "ThrottleTimeMs:4")
 		}
-		m.Responses = m.Responses[:n]
-		for j := range m.Responses {
-			if i = m.Responses[j].decodeFlexible(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
-				return d.InElement(i, "Responses", j)
-			}
+		m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
+		i += 4
+		m.NodeEndpoints = nil
+		m.UnknownTags = kwire.Tags{}
+		return i
+	}
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Responses")
+	d.ExpectTopics(n)
+	if n > cap(m.Responses) || m.Responses == nil {
+		m.Responses = codec.MakeOuter[ProduceResponseTopicProduceResponse](n, &slabs.produceResponsePartitionProduceResponseList)
+	} else if n > len(m.Responses) {
+		clear(m.Responses[len(m.Responses):n])
+	}
+	m.Responses = m.Responses[:n]
+	for j := range m.Responses {
+		if i = m.Responses[j].decodeFlexible(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
+			return d.InElement(i, "Responses", j)
 		}
 	}
 	if i < 0 || len(b)-i < 4 {
@@ -453,13 +465,6 @@ func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int1
 	}
 	m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
-	if version <= 8 {
-		m.NodeEndpoints = nil
-	}
-	if version <= 8 {
-		m.UnknownTags = kwire.Tags{}
-		return i
-	}
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.NodeEndpoints = nil
 		return i + 1
@@ -513,7 +518,9 @@ func (m *ProduceResponseTopicProduceResponse) encodeClassic(e *codec.Encoder, b 
 			return e.InElement(b, "PartitionResponses", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 
@@ -598,7 +605,7 @@ func (m *ProduceResponsePartitionProduceResponse) encodeClassic(e *codec.Encoder
 		for j, list := 0, m.RecordErrors; j < len(list); j++ {
 			elem := &list[j]
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.BatchIndex))
-			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.BatchIndexErrorMessage), "BatchIndexErrorMessage"), elem.BatchIndexErrorMessage)
+			b = e.ClassicNullString(b, elem.BatchIndexErrorMessage, "BatchIndexErrorMessage")
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "RecordErrors", j)
 			}
@@ -606,10 +613,14 @@ func (m *ProduceResponsePartitionProduceResponse) encodeClassic(e *codec.Encoder
 				return e.InElement(b, "RecordErrors", j)
 			}
 		}
-		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+		b = e.ClassicNullString(b, m.ErrorMessage, "ErrorMessage")
 	}
-	e.Absent(m.CurrentLeader != nil && !m.CurrentLeader.isDefault(), "CurrentLeader")
-	e.NoTags(m.UnknownTags)
+	if m.CurrentLeader != nil && !m.CurrentLeader.isDefault() {
+		return e.NotInVersion("CurrentLeader")
+	}
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 
@@ -674,15 +685,17 @@ func (m *ProduceResponsePartitionProduceResponse) encodeFlexible(e *codec.Encode
 	for j, list := 0, m.RecordErrors; j < len(list); j++ {
 		elem := &list[j]
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.BatchIndex))
-		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.BatchIndexErrorMessage), "BatchIndexErrorMessage"), elem.BatchIndexErrorMessage)
+		b = e.CompactNullString(b, elem.BatchIndexErrorMessage, "BatchIndexErrorMessage")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "RecordErrors", j)
 		}
 	}
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	if version <= 9 {
-		e.Absent(m.CurrentLeader != nil && !m.CurrentLeader.isDefault(), "CurrentLeader")
+		if m.CurrentLeader != nil && !m.CurrentLeader.isDefault() {
+			return e.NotInVersion("CurrentLeader")
+		}
 	}
 	if m.CurrentLeader != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -803,7 +816,7 @@ func (m *ProduceResponseNodeEndpoint) encode(e *codec.Encoder, b []byte, version
 	b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
 	b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Rack), "Rack"), m.Rack)
+	b = e.CompactNullString(b, m.Rack, "Rack")
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

@@ -215,7 +215,7 @@ func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) encode(e *cod
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
+		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 		b = codec.Extend(b, 16)
 		p = b[len(b)-16:]
 		binary.BigEndian.PutUint32(p, uint32(elem.StateEpoch))

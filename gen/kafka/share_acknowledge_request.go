@@ -223,13 +223,15 @@ type shareAcknowledgeRequestSlabs struct {
 }
 
 func (m *ShareAcknowledgeRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.GroupId), "GroupId"), m.GroupId)
+	b = e.CompactNullString(b, m.GroupId, "GroupId")
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.MemberId), "MemberId"), m.MemberId)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ShareSessionEpoch))
 	if version >= 2 {
 		b = append(b, codec.BoolByte(m.IsRenewAck))
 	} else {
-		e.Absent(m.IsRenewAck, "IsRenewAck")
+		if m.IsRenewAck {
+			return e.NotInVersion("IsRenewAck")
+		}
 	}
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {

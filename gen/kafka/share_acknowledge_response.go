@@ -263,7 +263,7 @@ func (m *ShareAcknowledgeResponse) encode(e *codec.Encoder, b []byte, version in
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	if version >= 2 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.AcquisitionLockTimeoutMs))
 	}
@@ -282,7 +282,7 @@ func (m *ShareAcknowledgeResponse) encode(e *codec.Encoder, b []byte, version in
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
-		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Rack), "Rack"), elem.Rack)
+		b = e.CompactNullString(b, elem.Rack, "Rack")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "NodeEndpoints", j)
@@ -385,7 +385,7 @@ func (m *ShareAcknowledgeResponsePartitionData) encode(e *codec.Encoder, b []byt
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	if !e.Failed() {
 		b = e.InField(m.CurrentLeader.encode(e, b, version), "CurrentLeader")
 	}

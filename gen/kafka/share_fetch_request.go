@@ -284,7 +284,7 @@ type shareFetchRequestSlabs struct {
 }
 
 func (m *ShareFetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.GroupId), "GroupId"), m.GroupId)
+	b = e.CompactNullString(b, m.GroupId, "GroupId")
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.MemberId), "MemberId"), m.MemberId)
 	b = codec.Extend(b, 24)
 	p := b[len(b)-24:]
@@ -300,7 +300,9 @@ func (m *ShareFetchRequest) encode(e *codec.Encoder, b []byte, version int16) []
 		p[0] = byte(m.ShareAcquireMode)
 		p[1] = codec.BoolByte(m.IsRenewAck)
 	} else {
-		e.Absent(m.IsRenewAck, "IsRenewAck")
+		if m.IsRenewAck {
+			return e.NotInVersion("IsRenewAck")
+		}
 	}
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {

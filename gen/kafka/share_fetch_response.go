@@ -320,7 +320,7 @@ func (m *ShareFetchResponse) encode(e *codec.Encoder, b []byte, version int16) [
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = binary.BigEndian.AppendUint32(b, uint32(m.AcquisitionLockTimeoutMs))
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	if e.Failed() {
@@ -337,7 +337,7 @@ func (m *ShareFetchResponse) encode(e *codec.Encoder, b []byte, version int16) [
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
-		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Rack), "Rack"), elem.Rack)
+		b = e.CompactNullString(b, elem.Rack, "Rack")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "NodeEndpoints", j)
@@ -439,9 +439,9 @@ func (m *ShareFetchResponsePartitionData) encode(e *codec.Encoder, b []byte, ver
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = binary.BigEndian.AppendUint16(b, uint16(m.AcknowledgeErrorCode))
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.AcknowledgeErrorMessage), "AcknowledgeErrorMessage"), m.AcknowledgeErrorMessage)
+	b = e.CompactNullString(b, m.AcknowledgeErrorMessage, "AcknowledgeErrorMessage")
 	if !e.Failed() {
 		b = e.InField(m.CurrentLeader.encode(e, b, version), "CurrentLeader")
 	}

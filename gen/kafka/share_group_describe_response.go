@@ -308,7 +308,7 @@ func (m *ShareGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, v
 
 func (m *ShareGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.CompactStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)
 	b = codec.Extend(b, 8)
@@ -369,7 +369,7 @@ func (m *ShareGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b []
 
 func (m *ShareGroupDescribeResponseMember) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.RackId), "RackId"), m.RackId)
+	b = e.CompactNullString(b, m.RackId, "RackId")
 	b = binary.BigEndian.AppendUint32(b, uint32(m.MemberEpoch))
 	b = append(e.CompactStringLen(b, len(m.ClientId), "ClientId"), m.ClientId...)
 	b = append(e.CompactStringLen(b, len(m.ClientHost), "ClientHost"), m.ClientHost...)

@@ -781,7 +781,7 @@ func (m *StreamsGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int,
 
 func (m *StreamsGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.CompactStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)
 	b = codec.Extend(b, 8)
@@ -810,7 +810,7 @@ func (m *StreamsGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b 
 			b = e.InField(m.TopologyDescription.encode(e, b, version), "TopologyDescription")
 		}
 		b = append(b, byte(m.TopologyDescriptionStatus))
-		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.AssignorName), "AssignorName"), m.AssignorName)
+		b = e.CompactNullString(b, m.AssignorName, "AssignorName")
 	} else {
 		e.Absent(m.TopologyDescription != nil, "TopologyDescription")
 		e.Absent(m.TopologyDescriptionStatus != 0, "TopologyDescriptionStatus")
@@ -979,8 +979,8 @@ func (m *StreamsGroupDescribeResponseSubtopology) decode(d *codec.Decoder, b []b
 func (m *StreamsGroupDescribeResponseMember) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.MemberEpoch))
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.InstanceId), "InstanceId"), m.InstanceId)
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.RackId), "RackId"), m.RackId)
+	b = e.CompactNullString(b, m.InstanceId, "InstanceId")
+	b = e.CompactNullString(b, m.RackId, "RackId")
 	b = append(e.CompactStringLen(b, len(m.ClientId), "ClientId"), m.ClientId...)
 	b = append(e.CompactStringLen(b, len(m.ClientHost), "ClientHost"), m.ClientHost...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TopologyEpoch))
@@ -1337,7 +1337,7 @@ func (m *StreamsGroupDescribeResponseTopologyDescriptionNode) encode(e *codec.En
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = append(b, byte(m.NodeType))
 	b = e.Strings(b, codec.Compact, m.SourceTopics, "SourceTopics")
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.SinkTopic), "SinkTopic"), m.SinkTopic)
+	b = e.CompactNullString(b, m.SinkTopic, "SinkTopic")
 	b = e.Strings(b, codec.Compact, m.Stores, "Stores")
 	b = e.Strings(b, codec.Compact, m.Successors, "Successors")
 	return e.UnknownTags(b, m.UnknownTags)

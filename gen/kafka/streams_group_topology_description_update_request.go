@@ -357,7 +357,7 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode) en
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = append(b, byte(m.NodeType))
 	b = e.Strings(b, codec.Compact, m.SourceTopics, "SourceTopics")
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.SinkTopic), "SinkTopic"), m.SinkTopic)
+	b = e.CompactNullString(b, m.SinkTopic, "SinkTopic")
 	b = e.Strings(b, codec.Compact, m.Stores, "Stores")
 	b = e.Strings(b, codec.Compact, m.Successors, "Successors")
 	return e.UnknownTags(b, m.UnknownTags)

@@ -62,6 +62,23 @@ func (e *Encoder) ValidString(b []byte, form Form, s kwire.NullString, name stri
 	return e.String(b, form, s.Value, name)
 }
 
+// ClassicNullString is like NullString for the classic form. It is faster if s is
+// null, because that case is inlined.
+func (e *Encoder) ClassicNullString(b []byte, s kwire.NullString, name string) []byte {
+	if !s.Valid && s.Value == "" {
+		return append(b, 0xff, 0xff)
+	}
+	return e.NullString(b, Classic, s, name)
+}
+
+// CompactNullString is like ClassicNullString for the compact form.
+func (e *Encoder) CompactNullString(b []byte, s kwire.NullString, name string) []byte {
+	if !s.Valid && s.Value == "" {
+		return append(b, 0)
+	}
+	return e.NullString(b, Compact, s, name)
+}
+
 // AppendValue appends the bytes of s without a length. Most nullable strings are
 // null or empty, and append would call memmove even for those.
 func AppendValue(b []byte, s kwire.NullString) []byte {

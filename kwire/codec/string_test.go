@@ -52,8 +52,10 @@ func encodings(form codec.Form, s kwire.NullString) map[string][]byte {
 	var e codec.Encoder
 	all := map[string][]byte{"NullString": e.NullString(nil, form, s, "Name")}
 	if form == codec.Compact {
+		all["CompactNullString"] = e.CompactNullString(nil, s, "Name")
 		all["CompactStringLen"] = append(e.CompactStringLen(nil, codec.NullStringLen(s), "Name"), s.Value...)
 	} else {
+		all["ClassicNullString"] = e.ClassicNullString(nil, s, "Name")
 		all["ClassicStringLen"] = append(e.ClassicStringLen(nil, codec.NullStringLen(s), "Name"), s.Value...)
 	}
 	if s.Valid {
@@ -96,6 +98,18 @@ func TestLongStrings(t *testing.T) {
 	e.ClassicStringLen(nil, 40000, "Name")
 	if _, err := e.End(nil, nil, orders, 4); !strings.HasPrefix(err.Error(), "Orders v4: Name: a string of 40000 bytes") {
 		t.Errorf("got error %v", err)
+	}
+}
+
+func TestValueWithoutValidIsNotNull(t *testing.T) {
+	s := kwire.NullString{Value: "lost"}
+	var classic, compact codec.Encoder
+	classic.ClassicNullString(nil, s, "Name")
+	compact.CompactNullString(nil, s, "Name")
+	for _, e := range []*codec.Encoder{&classic, &compact} {
+		if _, err := e.End(nil, nil, orders, 4); !errors.Is(err, kwire.ErrNullNotAllowed) {
+			t.Errorf("got error %v, want %v", err, kwire.ErrNullNotAllowed)
+		}
 	}
 }
 

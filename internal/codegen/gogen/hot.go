@@ -17,3 +17,18 @@ var hotAPIs = []string{
 func isHot(m *model.Message) bool {
 	return m.Type == model.Header || slices.Contains(hotAPIs, m.APIName())
 }
+
+// A splitBody has a plan for each layout of a hot message, so that its functions test
+// the layout once instead of at each field.
+type splitBody struct {
+	Classic, Flexible *body
+	DeclareN          bool // whether decoding must declare n
+}
+
+func (g *messageGen) splitBody(at scope) *splitBody {
+	at.TopLevel = false
+	layouts := layoutVariants(g.m)
+	b := &splitBody{Classic: g.plan(g.m.Body, layouts[classic], at), Flexible: g.plan(g.m.Body, layouts[flexible], at)}
+	b.DeclareN = anyStep(slices.Concat(b.Classic.Decode, b.Flexible.Decode), func(st *step) bool { return st.Array != nil })
+	return b
+}

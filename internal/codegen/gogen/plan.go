@@ -181,7 +181,7 @@ func (p *planner) variableStep(f *model.Field, v model.Versions, at field, layou
 	switch f.Type.Kind {
 	case model.String:
 		p.pending = pendingErrors{true, true}
-		st := &stringStep{field: at, Form: form, Kind: "String"}
+		st := &stringStep{field: at, Form: form, Kind: "String", DefaultsToNull: f.Default.Null}
 		if nullable {
 			st.Kind = "NullString"
 		} else if refuseNil {

@@ -87,13 +87,13 @@ func (p *planner) array(f *model.Field, v model.Versions, at field, form lengthF
 	if !usesElemCount(st.Loops) {
 		st.ElemCount = nil
 	}
-	widthVersions := v
-	if !p.scope.TopLevel && p.variant.layout == varies {
+	bounded := p.variant.limitedTo(v)
+	if p.s == p.g.m.Body && !p.scope.TopLevel {
 		// A hot message has a step for each layout. They share one bound, so that
 		// truncated input gives the same errors as in other messages.
-		widthVersions = versionsBefore(f.Versions, f.Tagged)
+		bounded = p.g.variants(p.s)[0].limitedTo(versionsBefore(f.Versions, f.Tagged))
 	}
-	st.MinWidth = p.g.minElemWidth(f.Type.Elem, p.variant.limitedTo(widthVersions), form)
+	st.MinWidth = p.g.minElemWidth(f.Type.Elem, bounded, form)
 	// The loops return if there is an error, including earlier ones.
 	p.pending = pendingErrors{p.pending.Encoding && v != p.variant.versions, true}
 	return st

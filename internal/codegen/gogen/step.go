@@ -48,6 +48,9 @@ type scope struct {
 	// codec to keep the code small. Steps inside arrays and in the body of a hot
 	// message (see isHot) have inline code instead.
 	TopLevel bool
+	// Hot is set in the functions of a hot message. They return at once if a field
+	// is invalid, which takes more lines but keeps variables in registers.
+	Hot bool
 	// expected is the Go expression for the number of such structs that are
 	// still to be decoded, this one included. It is empty if decoding the
 	// struct does not use slabs.
@@ -119,6 +122,8 @@ type stringStep struct {
 	// "NullString" for a NullString, and "ValidString" for a NullString that
 	// must not be null.
 	Kind string
+	// DefaultsToNull is set for a string that is null in most messages.
+	DefaultsToNull bool
 }
 
 // Value returns the Go expression for the content.

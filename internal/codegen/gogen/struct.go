@@ -55,6 +55,9 @@ type functionData struct {
 	UsesForm       bool  // whether the code needs the variable form
 	DeclareN       bool  // whether decoding must declare n at the start
 	DeclarePresent bool  // whether decoding must declare present
+	// Split is set for the body of a hot message with both layouts. Body remains valid,
+	// for overrides that ignore Split.
+	Split *splitBody
 }
 
 func (g *messageGen) structData(s *model.Struct) *structData {
@@ -96,8 +99,9 @@ func (g *messageGen) getterReceiver(s *model.Struct) string {
 // function plans the functions of s for one variant. If the code for s is
 // inlined, s only gets functions for its tag section.
 func (g *messageGen) function(s *model.Struct, va variant) functionData {
-	inline := g.repeated[s] || (s == g.m.Body && isHot(g.m))
-	at := scope{X: "m", TopLevel: !inline, expected: "groups"}
+	hotBody := s == g.m.Body && isHot(g.m)
+	inline := g.repeated[s] || (hotBody && va.layout != varies)
+	at := scope{X: "m", TopLevel: !inline, Hot: isHot(g.m), expected: "groups"}
 	d := functionData{Go: g.structNames[s], Suffix: va.Suffix, Encodes: g.encodes, Decodes: g.decodes}
 	switch {
 	case s == g.m.Body && len(g.slabs) > 0:
@@ -113,6 +117,9 @@ func (g *messageGen) function(s *model.Struct, va variant) functionData {
 	}
 	d.Body = g.plan(s, va, at)
 	d.Flexible = guardOf(g.flexibleIn(va), va.versions)
+	if hotBody && va.layout == varies {
+		d.Split = g.splitBody(at)
+	}
 	d.setDeclarations()
 	return d
 }

@@ -195,7 +195,7 @@ type produceRequestSlabs struct {
 
 func (m *ProduceRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version >= 3 {
-		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.TransactionalId), "TransactionalId"), m.TransactionalId)
+		b = e.ClassicNullString(b, m.TransactionalId, "TransactionalId")
 	}
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]

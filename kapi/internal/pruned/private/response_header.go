@@ -82,21 +82,31 @@ func (m *ResponseHeader) DecodePrefix(src []byte, version int16, flags kwire.Dec
 }
 
 func (m *ResponseHeader) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 1)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.CorrelationId))
-	if form == codec.Classic {
-		e.NoTags(m.UnknownTags)
+	if version == 0 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.CorrelationId))
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
 		return b
 	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.CorrelationId))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *ResponseHeader) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	form := codec.FormOf(version >= 1)
+	if version == 0 {
+		if len(b)-i < 4 {
+			return d.ShortRun(b, i, "CorrelationId:4")
+		}
+		m.CorrelationId = int32(binary.BigEndian.Uint32(b[i:]))
+		i += 4
+		m.UnknownTags = kwire.Tags{}
+		return i
+	}
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "CorrelationId:4")
 	}
 	m.CorrelationId = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
-	return d.Tags(b, i, form, &m.UnknownTags)
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }

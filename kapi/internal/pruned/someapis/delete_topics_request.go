@@ -137,7 +137,7 @@ func (m *DeleteTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) 
 		b = codec.AppendCompactLen(b, len(m.Topics))
 		for j, list := 0, m.Topics; j < len(list); j++ {
 			elem := &list[j]
-			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Name), "Name"), elem.Name)
+			b = e.CompactNullString(b, elem.Name, "Name")
 			b = append(b, elem.TopicId[:]...)
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {

@@ -300,7 +300,7 @@ func (m *DescribeGroupsResponseDescribedGroup) encodeClassic(e *codec.Encoder, b
 		elem := &list[j]
 		b = append(e.ClassicStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
 		if version >= 4 {
-			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
+			b = e.ClassicNullString(b, elem.GroupInstanceId, "GroupInstanceId")
 		}
 		b = append(e.ClassicStringLen(b, len(elem.ClientId), "ClientId"), elem.ClientId...)
 		b = append(e.ClassicStringLen(b, len(elem.ClientHost), "ClientHost"), elem.ClientHost...)
@@ -373,7 +373,7 @@ func (m *DescribeGroupsResponseDescribedGroup) decodeClassic(d *codec.Decoder, b
 func (m *DescribeGroupsResponseDescribedGroup) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	if version >= 6 {
-		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+		b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	} else {
 		e.Absent(m.ErrorMessage.Valid, "ErrorMessage")
 	}
@@ -388,7 +388,7 @@ func (m *DescribeGroupsResponseDescribedGroup) encodeFlexible(e *codec.Encoder, 
 	for j, list := 0, m.Members; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
-		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
+		b = e.CompactNullString(b, elem.GroupInstanceId, "GroupInstanceId")
 		b = append(e.CompactStringLen(b, len(elem.ClientId), "ClientId"), elem.ClientId...)
 		b = append(e.CompactStringLen(b, len(elem.ClientHost), "ClientHost"), elem.ClientHost...)
 		b = codec.AppendCompactLen(b, len(elem.MemberMetadata))

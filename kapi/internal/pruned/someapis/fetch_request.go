@@ -408,25 +408,23 @@ type fetchRequestSlabs struct {
 }
 
 func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 14 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
-		e.Absent(m.ReplicaState != nil && !m.ReplicaState.isDefault(), "ReplicaState")
-	} else {
-		e.Absent(m.ReplicaId != -1, "ReplicaId")
-	}
-	b = codec.Extend(b, 13)
-	p := b[len(b)-13:]
-	binary.BigEndian.PutUint32(p, uint32(m.MaxWaitMs))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.MinBytes))
-	binary.BigEndian.PutUint32(p[8:], uint32(m.MaxBytes))
-	p[12] = byte(m.IsolationLevel)
-	if version >= 7 {
-		b = codec.Extend(b, 8)
-		p = b[len(b)-8:]
-		binary.BigEndian.PutUint32(p, uint32(m.SessionId))
-		binary.BigEndian.PutUint32(p[4:], uint32(m.SessionEpoch))
-	}
 	if version <= 11 {
+		b = codec.Extend(b, 17)
+		p := b[len(b)-17:]
+		binary.BigEndian.PutUint32(p, uint32(m.ReplicaId))
+		binary.BigEndian.PutUint32(p[4:], uint32(m.MaxWaitMs))
+		binary.BigEndian.PutUint32(p[8:], uint32(m.MinBytes))
+		binary.BigEndian.PutUint32(p[12:], uint32(m.MaxBytes))
+		p[16] = byte(m.IsolationLevel)
+		if m.ReplicaState != nil && !m.ReplicaState.isDefault() {
+			return e.NotInVersion("ReplicaState")
+		}
+		if version >= 7 {
+			b = codec.Extend(b, 8)
+			p = b[len(b)-8:]
+			binary.BigEndian.PutUint32(p, uint32(m.SessionId))
+			binary.BigEndian.PutUint32(p[4:], uint32(m.SessionEpoch))
+		}
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		if e.Failed() {
 			return b
@@ -436,66 +434,74 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		b = codec.AppendCompactLen(b, len(m.Topics))
-		if e.Failed() {
-			return b
-		}
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
+		if version >= 7 {
+			b = codec.AppendClassicLen(b, len(m.ForgottenTopicsData))
+			for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
+				elem := &list[j]
+				b = append(e.ClassicStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
+				b = codec.AppendClassicInt32s(b, elem.Partitions)
+				if !elem.UnknownTags.IsEmpty() {
+					return e.InElement(e.NotFlexible(), "ForgottenTopicsData", j)
+				}
+				if e.Failed() {
+					return e.InElement(b, "ForgottenTopicsData", j)
+				}
+			}
+		} else {
+			if len(m.ForgottenTopicsData) != 0 {
+				return e.NotInVersion("ForgottenTopicsData")
 			}
 		}
-	}
-	if version >= 7 && version <= 11 {
-		b = codec.AppendClassicLen(b, len(m.ForgottenTopicsData))
-		if e.Failed() {
-			return b
+		if version >= 11 {
+			b = append(e.ClassicStringLen(b, len(m.RackId), "RackId"), m.RackId...)
 		}
-		for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.ClassicStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
-			b = codec.AppendClassicInt32s(b, elem.Partitions)
-			if !elem.UnknownTags.IsEmpty() {
-				return e.InElement(e.NotFlexible(), "ForgottenTopicsData", j)
-			}
-			if e.Failed() {
-				return e.InElement(b, "ForgottenTopicsData", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
 		}
-	}
-	if version >= 12 {
-		b = codec.AppendCompactLen(b, len(m.ForgottenTopicsData))
-		if e.Failed() {
-			return b
-		}
-		for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
-			elem := &list[j]
-			if version <= 12 {
-				b = append(e.CompactStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
-			} else {
-				b = append(b, elem.TopicId[:]...)
-			}
-			b = codec.AppendCompactInt32s(b, elem.Partitions)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "ForgottenTopicsData", j)
-			}
-		}
-	}
-	if version <= 6 {
-		e.Absent(len(m.ForgottenTopicsData) != 0, "ForgottenTopicsData")
-	}
-	if version == 11 {
-		b = append(e.ClassicStringLen(b, len(m.RackId), "RackId"), m.RackId...)
-	}
-	if version >= 12 {
-		b = append(e.CompactStringLen(b, len(m.RackId), "RackId"), m.RackId...)
-	}
-	if version <= 11 {
-		e.NoTags(m.UnknownTags)
 		return b
 	}
+	if version <= 14 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
+		if m.ReplicaState != nil && !m.ReplicaState.isDefault() {
+			return e.NotInVersion("ReplicaState")
+		}
+	} else {
+		if m.ReplicaId != -1 {
+			return e.NotInVersion("ReplicaId")
+		}
+	}
+	b = codec.Extend(b, 21)
+	p := b[len(b)-21:]
+	binary.BigEndian.PutUint32(p, uint32(m.MaxWaitMs))
+	binary.BigEndian.PutUint32(p[4:], uint32(m.MinBytes))
+	binary.BigEndian.PutUint32(p[8:], uint32(m.MaxBytes))
+	p[12] = byte(m.IsolationLevel)
+	binary.BigEndian.PutUint32(p[13:], uint32(m.SessionId))
+	binary.BigEndian.PutUint32(p[17:], uint32(m.SessionEpoch))
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Topics {
+		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+	}
+	b = codec.AppendCompactLen(b, len(m.ForgottenTopicsData))
+	for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
+		elem := &list[j]
+		if version <= 12 {
+			b = append(e.CompactStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
+		} else {
+			b = append(b, elem.TopicId[:]...)
+		}
+		b = codec.AppendCompactInt32s(b, elem.Partitions)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "ForgottenTopicsData", j)
+		}
+	}
+	b = append(e.CompactStringLen(b, len(m.RackId), "RackId"), m.RackId...)
 	if m.ClusterId.Valid || m.ReplicaState != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
@@ -531,41 +537,29 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 	var n int
 	if version <= 11 {
 		m.ClusterId = kwire.NullString{}
-	}
-	if version <= 14 {
-		if len(b)-i < 4 {
-			return d.ShortRun(b, i, "ReplicaId:4")
+		if len(b)-i < 17 {
+			return d.ShortRun(b, i, "ReplicaId:4 MaxWaitMs:4 MinBytes:4 MaxBytes:4 IsolationLevel:1")
 		}
-		m.ReplicaId = int32(binary.BigEndian.Uint32(b[i:]))
-		i += 4
-	} else {
-		m.ReplicaId = -1
-	}
-	if version <= 11 {
+		p := b[i : i+17]
+		m.ReplicaId = int32(binary.BigEndian.Uint32(p))
+		m.MaxWaitMs = int32(binary.BigEndian.Uint32(p[4:]))
+		m.MinBytes = int32(binary.BigEndian.Uint32(p[8:]))
+		m.MaxBytes = int32(binary.BigEndian.Uint32(p[12:]))
+		m.IsolationLevel = int8(p[16])
+		i += 17
 		m.ReplicaState = nil
-	}
-	if len(b)-i < 13 {
-		return d.ShortRun(b, i, "MaxWaitMs:4 MinBytes:4 MaxBytes:4 IsolationLevel:1")
-	}
-	p := b[i : i+13]
-	m.MaxWaitMs = int32(binary.BigEndian.Uint32(p))
-	m.MinBytes = int32(binary.BigEndian.Uint32(p[4:]))
-	m.MaxBytes = int32(binary.BigEndian.Uint32(p[8:]))
-	m.IsolationLevel = int8(p[12])
-	i += 13
-	if version >= 7 {
-		if len(b)-i < 8 {
-			return d.ShortRun(b, i, "SessionId:4 SessionEpoch:4")
+		if version >= 7 {
+			if len(b)-i < 8 {
+				return d.ShortRun(b, i, "SessionId:4 SessionEpoch:4")
+			}
+			p = b[i : i+8]
+			m.SessionId = int32(binary.BigEndian.Uint32(p))
+			m.SessionEpoch = int32(binary.BigEndian.Uint32(p[4:]))
+			i += 8
+		} else {
+			m.SessionId = 0
+			m.SessionEpoch = -1
 		}
-		p = b[i : i+8]
-		m.SessionId = int32(binary.BigEndian.Uint32(p))
-		m.SessionEpoch = int32(binary.BigEndian.Uint32(p[4:]))
-		i += 8
-	} else {
-		m.SessionId = 0
-		m.SessionEpoch = -1
-	}
-	if version <= 11 {
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
 		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
@@ -579,85 +573,96 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 				return d.InElement(i, "Topics", j)
 			}
 		}
-	} else {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
-		d.ExpectTopics(n)
-		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = codec.MakeOuter[FetchRequestTopic](n, &slabs.fetchRequestPartitionList)
-		} else if n > len(m.Topics) {
-			clear(m.Topics[len(m.Topics):n])
-		}
-		m.Topics = m.Topics[:n]
-		for j := range m.Topics {
-			if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-				return d.InElement(i, "Topics", j)
+		if version >= 7 {
+			n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "ForgottenTopicsData")
+			if n > cap(m.ForgottenTopicsData) || m.ForgottenTopicsData == nil {
+				m.ForgottenTopicsData = make([]FetchRequestForgottenTopic, n)
+			} else if n > len(m.ForgottenTopicsData) {
+				clear(m.ForgottenTopicsData[len(m.ForgottenTopicsData):n])
 			}
-		}
-	}
-	if version >= 7 && version <= 11 {
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "ForgottenTopicsData")
-		if n > cap(m.ForgottenTopicsData) || m.ForgottenTopicsData == nil {
-			m.ForgottenTopicsData = make([]FetchRequestForgottenTopic, n)
-		} else if n > len(m.ForgottenTopicsData) {
-			clear(m.ForgottenTopicsData[len(m.ForgottenTopicsData):n])
-		}
-		m.ForgottenTopicsData = m.ForgottenTopicsData[:n]
-		for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
-			elem := &list[j]
-			i = d.ClassicString(b, i, &elem.Topic, "Topic")
-			elem.TopicId = kwire.UUID{}
-			i = d.ClassicInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.ForgottenTopicsData)-j, "Partitions")
-			elem.UnknownTags = kwire.Tags{}
-			if i < 0 {
-				return d.InElement(i, "ForgottenTopicsData", j)
-			}
-		}
-	}
-	if version >= 12 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "ForgottenTopicsData")
-		if n > cap(m.ForgottenTopicsData) || m.ForgottenTopicsData == nil {
-			m.ForgottenTopicsData = make([]FetchRequestForgottenTopic, n)
-		} else if n > len(m.ForgottenTopicsData) {
-			clear(m.ForgottenTopicsData[len(m.ForgottenTopicsData):n])
-		}
-		m.ForgottenTopicsData = m.ForgottenTopicsData[:n]
-		for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
-			elem := &list[j]
-			if version <= 12 {
-				i = d.CompactString(b, i, &elem.Topic, "Topic")
+			m.ForgottenTopicsData = m.ForgottenTopicsData[:n]
+			for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
+				elem := &list[j]
+				i = d.ClassicString(b, i, &elem.Topic, "Topic")
 				elem.TopicId = kwire.UUID{}
-			} else {
-				elem.Topic = ""
-				if i < 0 || len(b)-i < 16 {
-					return d.InElement(d.ShortRun(b, i, "TopicId:16"), "ForgottenTopicsData", j)
+				i = d.ClassicInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.ForgottenTopicsData)-j, "Partitions")
+				elem.UnknownTags = kwire.Tags{}
+				if i < 0 {
+					return d.InElement(i, "ForgottenTopicsData", j)
 				}
-				elem.TopicId = kwire.UUID(b[i:])
-				i += 16
 			}
-			i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.ForgottenTopicsData)-j, "Partitions")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
-			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
-				return d.InElement(i, "ForgottenTopicsData", j)
-			}
+		} else {
+			m.ForgottenTopicsData = nil
 		}
-	}
-	if version <= 6 {
-		m.ForgottenTopicsData = nil
-	}
-	if version == 11 {
-		i = d.ClassicString(b, i, &m.RackId, "RackId")
-	}
-	if version >= 12 {
-		i = d.CompactString(b, i, &m.RackId, "RackId")
-	}
-	if version <= 10 {
-		m.RackId = ""
-	}
-	if version <= 11 {
+		if version >= 11 {
+			i = d.ClassicString(b, i, &m.RackId, "RackId")
+		} else {
+			m.RackId = ""
+		}
 		m.UnknownTags = kwire.Tags{}
 		return i
 	}
+	if version <= 14 {
+		if len(b)-i < 4 {
+			return d.ShortRun(b, i, "ReplicaId:4")
+		}
+		m.ReplicaId = int32(binary.BigEndian.Uint32(b[i:]))
+		i += 4
+	} else {
+		m.ReplicaId = -1
+	}
+	if len(b)-i < 21 {
+		return d.ShortRun(b, i, "MaxWaitMs:4 MinBytes:4 MaxBytes:4 IsolationLevel:1 SessionId:4 SessionEpoch:4")
+	}
+	p := b[i : i+21]
+	m.MaxWaitMs = int32(binary.BigEndian.Uint32(p))
+	m.MinBytes = int32(binary.BigEndian.Uint32(p[4:]))
+	m.MaxBytes = int32(binary.BigEndian.Uint32(p[8:]))
+	m.IsolationLevel = int8(p[12])
+	m.SessionId = int32(binary.BigEndian.Uint32(p[13:]))
+	m.SessionEpoch = int32(binary.BigEndian.Uint32(p[17:]))
+	i += 21
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
+	d.ExpectTopics(n)
+	if n > cap(m.Topics) || m.Topics == nil {
+		m.Topics = codec.MakeOuter[FetchRequestTopic](n, &slabs.fetchRequestPartitionList)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
+	}
+	m.Topics = m.Topics[:n]
+	for j := range m.Topics {
+		if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+			return d.InElement(i, "Topics", j)
+		}
+	}
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "ForgottenTopicsData")
+	if n > cap(m.ForgottenTopicsData) || m.ForgottenTopicsData == nil {
+		m.ForgottenTopicsData = make([]FetchRequestForgottenTopic, n)
+	} else if n > len(m.ForgottenTopicsData) {
+		clear(m.ForgottenTopicsData[len(m.ForgottenTopicsData):n])
+	}
+	m.ForgottenTopicsData = m.ForgottenTopicsData[:n]
+	for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
+		elem := &list[j]
+		if version <= 12 {
+			i = d.CompactString(b, i, &elem.Topic, "Topic")
+			elem.TopicId = kwire.UUID{}
+		} else {
+			elem.Topic = ""
+			if i < 0 || len(b)-i < 16 {
+				return d.InElement(d.ShortRun(b, i, "TopicId:16"), "ForgottenTopicsData", j)
+			}
+			elem.TopicId = kwire.UUID(b[i:])
+			i += 16
+		}
+		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.ForgottenTopicsData)-j, "Partitions")
+		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			i++
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
+			return d.InElement(i, "ForgottenTopicsData", j)
+		}
+	}
+	i = d.CompactString(b, i, &m.RackId, "RackId")
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.ClusterId = kwire.NullString{}
 		m.ReplicaState = nil
@@ -746,7 +751,9 @@ func (m *FetchRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version in
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -149,7 +149,7 @@ func (m *LeaveGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []
 			for j, list := 0, m.Members; j < len(list); j++ {
 				elem := &list[j]
 				b = append(e.ClassicStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
-				b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
+				b = e.ClassicNullString(b, elem.GroupInstanceId, "GroupInstanceId")
 				if !elem.UnknownTags.IsEmpty() {
 					return e.InElement(e.NotFlexible(), "Members", j)
 				}
@@ -161,9 +161,9 @@ func (m *LeaveGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []
 			for j, list := 0, m.Members; j < len(list); j++ {
 				elem := &list[j]
 				b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
-				b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
+				b = e.CompactNullString(b, elem.GroupInstanceId, "GroupInstanceId")
 				if version >= 5 {
-					b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Reason), "Reason"), elem.Reason)
+					b = e.CompactNullString(b, elem.Reason, "Reason")
 				}
 				b = e.UnknownTags(b, elem.UnknownTags)
 				if e.Failed() {

@@ -376,7 +376,7 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 func (m *OffsetFetchRequestGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	if version >= 9 {
-		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.MemberId), "MemberId"), m.MemberId)
+		b = e.CompactNullString(b, m.MemberId, "MemberId")
 		b = binary.BigEndian.AppendUint32(b, uint32(m.MemberEpoch))
 	}
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Topics))

@@ -117,22 +117,41 @@ func (m *RequestHeader) DecodePrefix(src []byte, version int16, flags kwire.Deco
 }
 
 func (m *RequestHeader) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
+	if version <= 1 {
+		b = codec.Extend(b, 8)
+		p := b[len(b)-8:]
+		binary.BigEndian.PutUint16(p, uint16(m.RequestApiKey))
+		binary.BigEndian.PutUint16(p[2:], uint16(m.RequestApiVersion))
+		binary.BigEndian.PutUint32(p[4:], uint32(m.CorrelationId))
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ClientId), "ClientId"), m.ClientId)
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
 	b = codec.Extend(b, 8)
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint16(p, uint16(m.RequestApiKey))
 	binary.BigEndian.PutUint16(p[2:], uint16(m.RequestApiVersion))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.CorrelationId))
 	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ClientId), "ClientId"), m.ClientId)
-	if form == codec.Classic {
-		e.NoTags(m.UnknownTags)
-		return b
-	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *RequestHeader) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	form := codec.FormOf(version >= 2)
+	if version <= 1 {
+		if len(b)-i < 8 {
+			return d.ShortRun(b, i, "RequestApiKey:2 RequestApiVersion:2 CorrelationId:4")
+		}
+		p := b[i : i+8]
+		m.RequestApiKey = int16(binary.BigEndian.Uint16(p))
+		m.RequestApiVersion = int16(binary.BigEndian.Uint16(p[2:]))
+		m.CorrelationId = int32(binary.BigEndian.Uint32(p[4:]))
+		i += 8
+		i = d.ClassicNullString(b, i, &m.ClientId, "ClientId")
+		m.UnknownTags = kwire.Tags{}
+		return i
+	}
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "RequestApiKey:2 RequestApiVersion:2 CorrelationId:4")
 	}
@@ -142,5 +161,5 @@ func (m *RequestHeader) decode(d *codec.Decoder, b []byte, i int, version int16)
 	m.CorrelationId = int32(binary.BigEndian.Uint32(p[4:]))
 	i += 8
 	i = d.ClassicNullString(b, i, &m.ClientId, "ClientId")
-	return d.Tags(b, i, form, &m.UnknownTags)
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }
