@@ -160,7 +160,7 @@ func (opts *generateOptions) Complete(packages []string) error {
 	case modes == 0 && len(packages) > 0:
 		return fmt.Errorf("unexpected argument %q; to read schemas from it, write -schemas %[1]s", packages[0])
 	case opts.update && len(packages) == 0:
-		return errors.New("-update needs packages, such as ./...")
+		return errors.New("-update needs packages; use ./... for all")
 	case opts.out == "":
 		return errors.New("-out is empty")
 	case opts.diff && opts.report != "":
