@@ -2,6 +2,8 @@ package gogen
 
 import (
 	"fmt"
+	"path"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -37,12 +39,38 @@ func TestImports(t *testing.T) {
 	set := buildSet(t, &archive)
 	for _, side := range []Side{BothSides, ClientSide} {
 		for _, f := range generate(t, set, side) {
-			text := string(f.Content)
-			for name, path := range map[string]string{"binary": "encoding/binary", "math": "math", "kerror": modulePath + "kerror", "codec": modulePath + "kwire/codec"} {
-				if imported, used := strings.Contains(text, `"`+path+`"`), strings.Contains(text, name+"."); imported != used {
-					t.Errorf("side %q: imports %s: %v, uses it: %v\n%s", side, path, imported, used, text)
-				}
-			}
+			checkImports(t, f)
+		}
+	}
+}
+
+// An override may use the plan for both layouts, which needs fewer packages.
+func TestImportsOfHotMessageThatIsOnlyDecoded(t *testing.T) {
+	set := buildSet(t, txtar.Parse([]byte(`-- HeartbeatResponse.json --
+{ "type": "response", "apiKey": 12, "name": "HeartbeatResponse", "validVersions": "0-1", "flexibleVersions": "1+",
+  "fields": [ { "name": "Load", "type": "float64", "versions": "0+", "about": "Not binary.Size or math.Pi." } ] }
+`)))
+	const unsplit = `{{define "decode split"}}{{template "declare form" .}}{{template "decode blocks" .Body.Decode}}{{end}}`
+	for _, overrides := range []map[string]string{nil, {"unsplit.tmpl": unsplit}} {
+		r, err := newRenderer(overrides)
+		if err != nil {
+			t.Fatal(err)
+		}
+		f, err := r.messageFile(set.Messages[0], Options{Package: "p", Side: ClientSide, Overrides: overrides})
+		if err != nil {
+			t.Fatal(err)
+		}
+		checkImports(t, f)
+	}
+}
+
+func checkImports(t *testing.T, f File) {
+	t.Helper()
+	code := regexp.MustCompile(`//.*`).ReplaceAllString(string(f.Content), "")
+	for _, pkg := range []string{"encoding/binary", "math", modulePath + "kerror", modulePath + "kwire/codec"} {
+		imported, used := strings.Contains(code, `"`+pkg+`"`), strings.Contains(code, path.Base(pkg)+".")
+		if imported != used {
+			t.Errorf("%s imports %s: %v, uses it: %v\n%s", f.Name, pkg, imported, used, f.Content)
 		}
 	}
 }

@@ -56,39 +56,13 @@ func (r renderer) messageFile(m *model.Message, opts Options) (File, error) {
 	g.omitAbsent = opts.OmitAbsent
 	g.needsIsDefault = g.comparedStructs()
 	d := g.data()
-	h := header{Package: opts.Package, From: m.File, Standard: g.standardPackages(d), Codec: true, Codes: g.hasErrorCodes()}
+	h := header{Package: opts.Package, From: m.File, Standard: g.standardPackages(), Codec: true, Codes: g.hasErrorCodes()}
+	h.dropUnused = !g.encodes
 	file, err := r.goFile(fileName(m.Name), h, "message", d)
 	if err != nil || len(opts.Overrides) == 0 {
 		return file, err // the built-in templates already put the codec last
 	}
 	return moveCodecLast(file, d.SlabsType)
-}
-
-// standardPackages returns the packages of the standard library that the code
-// of the message uses.
-func (g *messageGen) standardPackages(d *messageData) []string {
-	var usesBinary, usesMath bool
-	for _, s := range g.all() {
-		for _, f := range liveFields(s) {
-			switch f.Type.Kind {
-			case model.Int16, model.Uint16, model.Int32, model.Uint32, model.Int64:
-				usesBinary = true
-			case model.Float64:
-				usesBinary, usesMath = true, true
-			}
-		}
-	}
-	if !g.encodes {
-		usesBinary, usesMath = d.decodingPackages()
-	}
-	var packages []string
-	if usesBinary {
-		packages = append(packages, "encoding/binary")
-	}
-	if usesMath {
-		packages = append(packages, "math")
-	}
-	return packages
 }
 
 // hasErrorCodes reports whether any struct of the message has a field for an

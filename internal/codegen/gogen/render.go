@@ -90,20 +90,25 @@ type header struct {
 	Standard []string // packages to import from the standard library
 	Codec    bool     // whether to import package codec
 	Codes    bool     // whether to import package kerror
+
+	dropUnused bool // whether Standard may list packages that the declarations do not use
 }
 
 // goFile renders and formats a file. Without overrides, it only fails if kgen's
 // own templates are wrong, which any test detects.
 func (r renderer) goFile(name string, h header, declarations string, data any) (File, error) {
-	var b bytes.Buffer
+	var head, body bytes.Buffer
+	if err := r.ExecuteTemplate(&body, declarations, data); err != nil {
+		return File{Name: name}, err
+	}
+	if h.dropUnused {
+		h.Standard = slices.DeleteFunc(h.Standard, func(path string) bool { return !refersTo(body.Bytes(), path) })
+	}
 	h.From = safeText(h.From)
-	if err := r.ExecuteTemplate(&b, "header", h); err != nil {
+	if err := r.ExecuteTemplate(&head, "header", h); err != nil {
 		return File{Name: name}, err
 	}
-	if err := r.ExecuteTemplate(&b, declarations, data); err != nil {
-		return File{Name: name}, err
-	}
-	return formatSource(name, b.Bytes())
+	return formatSource(name, append(head.Bytes(), body.Bytes()...))
 }
 
 // formatSource formats source, which a template has written. If the source is

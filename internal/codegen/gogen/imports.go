@@ -1,0 +1,43 @@
+package gogen
+
+import (
+	"go/scanner"
+	"go/token"
+	"path"
+
+	"github.com/kgen-go/kgen/internal/model"
+)
+
+// standardPackages returns the standard packages that encoding the message uses.
+// Decoding may use fewer, because it can leave fields to package codec.
+func (g *messageGen) standardPackages() []string {
+	var packages []string
+	for _, s := range g.all() {
+		for _, f := range liveFields(s) {
+			switch f.Type.Kind {
+			case model.Int16, model.Uint16, model.Int32, model.Uint32, model.Int64:
+				packages = []string{"encoding/binary"}
+			case model.Float64:
+				return []string{"encoding/binary", "math"}
+			}
+		}
+	}
+	return packages
+}
+
+// refersTo reports whether source uses a name from the package with the given path.
+func refersTo(source []byte, importPath string) bool {
+	var s scanner.Scanner
+	s.Init(token.NewFileSet().AddFile("", -1, len(source)), source, nil, 0)
+	name, previous := path.Base(importPath), ""
+	for {
+		_, tok, text := s.Scan()
+		if tok == token.EOF {
+			return false
+		}
+		if tok == token.PERIOD && previous == name {
+			return true
+		}
+		previous = text
+	}
+}
