@@ -16,11 +16,7 @@ func wantsAllPages(req kwire.Message) bool {
 	return cursor.IsValid() && !isSet(cursor) && (limit == 0 || limit == defaultPageLimit(req))
 }
 
-func defaultPageLimit(req kwire.Message) int64 {
-	req = shallowCopy(req)
-	req.SetDefaults()
-	return intValue(field(req, pageLimitField))
-}
+func defaultPageLimit(req kwire.Message) int64 { return intValue(field(newLike(req), pageLimitField)) }
 
 // askPages fetches all pages of DescribeTopicPartitions and merges them.
 func (s *session) askPages(ctx context.Context, req, resp kwire.Message) (kwire.Message, error) {

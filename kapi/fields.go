@@ -4,7 +4,6 @@ import (
 	"reflect"
 	"strings"
 
-	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -102,31 +101,46 @@ func push(list, elem reflect.Value) reflect.Value {
 	return list.Index(n)
 }
 
-// newLike returns a new message of the same type as m.
+// newLike returns a new message of the same type as m, which may be a nil pointer. A struct
+// that embeds a message keeps its other fields.
 func newLike(m kwire.Message) kwire.Message {
-	created := reflect.New(reflect.TypeOf(m).Elem()).Interface().(kwire.Message)
+	created := shallowCopy(m)
 	created.SetDefaults()
 	return created
 }
 
 // shallowCopy returns a copy of m whose fields can be set without affecting m.
 func shallowCopy(m kwire.Message) kwire.Message {
-	if embedsStruct(body(m)) {
-		return kreflect.Clone(m) // the fields may be behind a pointer
-	}
-	p := reflect.New(reflect.TypeOf(m).Elem())
-	p.Elem().Set(body(m))
-	return p.Interface().(kwire.Message)
+	return copyStruct(reflect.ValueOf(m)).Interface().(kwire.Message)
 }
 
-func embedsStruct(v reflect.Value) bool {
+// copyStruct returns a pointer to a copy of *p, or to a zero value if p is nil.
+func copyStruct(p reflect.Value) reflect.Value {
+	copied := reflect.New(p.Type().Elem())
+	if !p.IsNil() {
+		copied.Elem().Set(p.Elem())
+		unshareEmbedded(copied.Elem())
+	}
+	return copied
+}
+
+// unshareEmbedded replaces the messages that v embeds through pointers with copies.
+func unshareEmbedded(v reflect.Value) {
+	if v.Kind() != reflect.Struct {
+		return
+	}
 	for i := range v.NumField() {
-		kind := v.Field(i).Kind()
-		if (kind == reflect.Struct || kind == reflect.Pointer) && v.Type().Field(i).Anonymous {
-			return true
+		f := v.Field(i)
+		if reflect.Indirect(f).Kind() != reflect.Struct || !v.Type().Field(i).Anonymous {
+			continue
+		}
+		f = reflect.NewAt(f.Type(), f.Addr().UnsafePointer()).Elem() // it may be unexported
+		if f.Kind() == reflect.Struct {
+			unshareEmbedded(f)
+		} else if f.Type().Implements(reflect.TypeFor[kwire.Message]()) {
+			f.Set(copyStruct(f))
 		}
 	}
-	return false
 }
 
 // newElement returns a new element for the given slice, with all fields set to

@@ -1,6 +1,7 @@
 package kapi_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -39,5 +40,61 @@ func TestStructsThatEmbedMessages(t *testing.T) {
 	}{kafka.NewDescribeTopicPartitionsRequest()}
 	if resp := must(kapi.Ask(t.Context(), c, paged)); len(resp.Topics) != 2 || paged.Cursor != nil {
 		t.Errorf("got %d topics and cursor %v in the request, want 2 and nil", len(resp.Topics), paged.Cursor)
+	}
+}
+
+// A batch and its requests refer to each other.
+type batch struct {
+	Requests []*batchedRequest
+	Encoded  chan *batch
+}
+
+type batchedRequest struct {
+	kafka.DeleteGroupsRequest
+	Batch *batch
+}
+
+func (r *batchedRequest) Encode(dst []byte, version int16) ([]byte, error) {
+	r.Batch.Encoded <- r.Batch
+	return r.DeleteGroupsRequest.Encode(dst, version)
+}
+
+func TestSplitSharesFieldsBesideEmbeddedRequest(t *testing.T) {
+	n := newNetwork()
+	on(n, func(int32, *kafka.DeleteGroupsRequest, *kafka.DeleteGroupsResponse) error { return nil })
+	b := &batch{Encoded: make(chan *batch, 2)}
+	req := &batchedRequest{kafka.DeleteGroupsRequest{GroupsNames: []string{"g0", "g1"}}, b}
+	b.Requests = append(b.Requests, req)
+	must(kapi.Ask(t.Context(), n.connect(t, 0), req))
+	if <-b.Encoded != b || <-b.Encoded != b {
+		t.Error("a part of the request refers to a copy of the batch")
+	}
+}
+
+type tracedRequest struct{ *kafka.DeleteGroupsRequest }
+
+type tracedResponse struct {
+	trace string
+	*kafka.DeleteGroupsResponse
+}
+
+func (*tracedRequest) NewResponse() *tracedResponse {
+	return &tracedResponse{"x", kafka.NewDeleteGroupsResponse()}
+}
+
+func TestAskFillsResponseThatEmbedsMessage(t *testing.T) {
+	n := newNetwork()
+	on(n, func(int32, *kafka.DeleteGroupsRequest, *kafka.DeleteGroupsResponse) error { return nil })
+	c := n.connect(t, 0)
+	for _, groups := range [][]string{{"g0"}, {"g0", "g1", "forbidden"}} {
+		req := &struct{ *tracedRequest }{&tracedRequest{&kafka.DeleteGroupsRequest{GroupsNames: groups}}}
+		resp, _ := kapi.Ask(t.Context(), c, req)
+		var got []string
+		for _, result := range resp.Results {
+			got = append(got, result.GroupId)
+		}
+		if resp.trace != "x" || !slices.Equal(got, groups) || !slices.Equal(req.GroupsNames, groups) {
+			t.Errorf("groups %q: got trace %q, results for %q and request for %q", groups, resp.trace, got, req.GroupsNames)
+		}
 	}
 }
