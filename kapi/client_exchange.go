@@ -239,9 +239,8 @@ func (c *Conn) reusable() bool {
 // probe reports whether an idle connection is still open. Where possible it asks the
 // kernel, because waiting for a read to time out adds a millisecond to the call.
 func (c *Conn) probe() bool {
-	drained := c.buffered == nil || c.buffered.Buffered() == 0
-	if drained && isQuiet(c.Conn) {
-		return true
+	if isQuiet(c.Conn) {
+		return c.watch(0) == nil // data or the end of a TLS session may already be buffered
 	}
 	return c.watch(time.Millisecond) == nil
 }

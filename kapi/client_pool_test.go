@@ -1,7 +1,9 @@
 package kapi_test
 
 import (
+	"bytes"
 	"context"
+	"crypto/tls"
 	"fmt"
 	"io"
 	"math"
@@ -258,4 +260,61 @@ func TestQueueForDeadHostFailsTogether(t *testing.T) {
 			t.Error("got a response from a dead host")
 		}
 	})()
+}
+
+// A corkedConn holds back writes while held is not nil.
+type corkedConn struct {
+	net.Conn
+	held *bytes.Buffer
+}
+
+func (c *corkedConn) Write(b []byte) (int, error) {
+	if c.held != nil {
+		return c.held.Write(b)
+	}
+	return c.Conn.Write(b)
+}
+
+// A lastResponseConn ends the TLS session after the write that follows the corking of raw.
+// It sends both in one segment and leaves the socket open.
+type lastResponseConn struct {
+	*tls.Conn
+	raw *corkedConn
+}
+
+func (c lastResponseConn) Write(b []byte) (int, error) {
+	n, err := c.Conn.Write(b)
+	if c.raw.held != nil {
+		c.CloseWrite()
+		c.raw.SetWriteDeadline(time.Time{}) // CloseWrite leaves it expired
+		c.raw.held.WriteTo(c.raw.Conn)
+	}
+	return n, err
+}
+
+func TestIdleConnWithClosedTLSSessionIsReplaced(t *testing.T) {
+	cert, roots := certificate(t)
+	l := must(net.Listen("tcp", "127.0.0.1:0"))
+	defer l.Close()
+	serve := func(raw *corkedConn) {
+		defer raw.Close()
+		var s kapi.Server
+		kapi.Handle(&s, func(*header, *kafka.CreateDelegationTokenRequest, *kafka.CreateDelegationTokenResponse) error {
+			raw.held = new(bytes.Buffer)
+			return nil
+		})
+		s.ServeConn(lastResponseConn{tls.Server(raw, &tls.Config{Certificates: []tls.Certificate{cert}}), raw})
+	}
+	go func() {
+		for conn, err := l.Accept(); err == nil; conn, err = l.Accept() {
+			go serve(&corkedConn{Conn: conn})
+		}
+	}()
+	config := kapi.Config{Addrs: []string{l.Addr().String()}, TLS: &tls.Config{RootCAs: roots}}
+	c := must(config.Connect(t.Context()))
+	defer c.Close()
+	for range 2 {
+		wantError(t, errOf(kapi.Ask(t.Context(), c, kafka.NewCreateDelegationTokenRequest())), nil)
+		c.MakeIdle(time.Second)
+	}
 }
