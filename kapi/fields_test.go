@@ -66,7 +66,8 @@ func TestSplitSharesFieldsBesideEmbeddedRequest(t *testing.T) {
 	req := &batchedRequest{kafka.DeleteGroupsRequest{GroupsNames: []string{"g0", "g1"}}, b}
 	b.Requests = append(b.Requests, req)
 	must(kapi.Ask(t.Context(), n.connect(t, 0), req))
-	if <-b.Encoded != b || <-b.Encoded != b {
+	first, second := <-b.Encoded, <-b.Encoded
+	if first != b || second != b {
 		t.Error("a part of the request refers to a copy of the batch")
 	}
 }
