@@ -265,7 +265,7 @@ func (m *ConsumerGroupMemberMetadataValue) decode(d *codec.Decoder, b []byte, i 
 		if m.ClassicMemberMetadata == nil {
 			m.ClassicMemberMetadata = new(ConsumerGroupMemberMetadataValueClassicMemberMetadata)
 		} else {
-			m.ClassicMemberMetadata.SetDefaults()
+			*m.ClassicMemberMetadata = ConsumerGroupMemberMetadataValueClassicMemberMetadata{}
 		}
 		return i + 1
 	}
@@ -299,7 +299,7 @@ func (m *ConsumerGroupMemberMetadataValue) decodeTags(d *codec.Decoder, b []byte
 		if m.ClassicMemberMetadata == nil {
 			m.ClassicMemberMetadata = new(ConsumerGroupMemberMetadataValueClassicMemberMetadata)
 		} else {
-			m.ClassicMemberMetadata.SetDefaults()
+			*m.ClassicMemberMetadata = ConsumerGroupMemberMetadataValueClassicMemberMetadata{}
 		}
 	}
 	return t.End(d)

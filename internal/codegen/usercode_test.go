@@ -77,3 +77,22 @@ func TestUnrelatedCodeDoesNotAffectOutput(t *testing.T) {
 		}
 	}
 }
+
+func TestDecodeDoesNotCallUsersSetDefaults(t *testing.T) {
+	// Decoding version 0 resets Tray to a struct that is not nil.
+	file, _ := schema.Parse("Box.json", "Box.json", []byte(`{
+		"type": "data", "name": "Box", "validVersions": "0-1", "flexibleVersions": "0+", "fields": [
+			{"name": "Tray", "type": "Tray", "versions": "1+", "nullableVersions": "1+", "fields": [
+				{"name": "Size", "type": "int8", "versions": "1+"}]}]}`))
+	set, _ := model.Build([]*schema.File{file}, model.Options{})
+	user := []output.File{{Name: "mine.go", Content: []byte("package p\nfunc (t *BoxTray) SetDefaults() { t.Size = 9 }")}}
+	files, diagnostics, err := Generate(set, Config{Package: "p", UserFiles: user})
+	if err != nil || len(diagnostics) > 0 {
+		t.Fatal(err, diagnostics)
+	}
+	for _, f := range files {
+		if strings.Contains(string(f.Content), "Tray.SetDefaults()") {
+			t.Errorf("%s calls the user's SetDefaults", f.Name)
+		}
+	}
+}
