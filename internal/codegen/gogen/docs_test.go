@@ -69,7 +69,7 @@ func TestEveryNoteMatchesKafkaField(t *testing.T) {
 				return f != nil && group.contains(m, f)
 			}
 			if !slices.ContainsFunc(set.Messages, matches) {
-				t.Errorf("%s matches no field: check its path, its kind and kafkaKeys", path)
+				t.Errorf("%s matches no field: check its path and its kind", path)
 			}
 		}
 	}

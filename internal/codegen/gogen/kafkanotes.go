@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kgen-go/kgen/internal/kafkadata/releases"
 	"github.com/kgen-go/kgen/internal/model"
 )
 
@@ -142,39 +143,6 @@ var enumFields = map[string]fieldGroup{
 	}},
 }
 
-// kafkaKeys holds the keys of the APIs that have notes.
-var kafkaKeys = map[string]int16{
-	"Produce":                      0,
-	"Fetch":                        1,
-	"ListOffsets":                  2,
-	"Metadata":                     3,
-	"OffsetFetch":                  9,
-	"FindCoordinator":              10,
-	"DescribeGroups":               15,
-	"ListGroups":                   16,
-	"CreateTopics":                 19,
-	"InitProducerId":               22,
-	"DescribeAcls":                 29,
-	"CreateAcls":                   30,
-	"DeleteAcls":                   31,
-	"DescribeConfigs":              32,
-	"AlterConfigs":                 33,
-	"DescribeLogDirs":              35,
-	"CreatePartitions":             37,
-	"DescribeDelegationToken":      41,
-	"ElectLeaders":                 43,
-	"IncrementalAlterConfigs":      44,
-	"DescribeUserScramCredentials": 50,
-	"AlterUserScramCredentials":    51,
-	"DescribeTransactions":         65,
-	"ListTransactions":             66,
-	"ConsumerGroupDescribe":        69,
-	"ListConfigResources":          74,
-	"ShareGroupDescribe":           77,
-	"StreamsGroupDescribe":         89,
-	"DescribeShareGroupOffsets":    90,
-}
-
 // adviceFor explains why callers must set f, or returns "" if its default is fine.
 func (g *messageGen) adviceFor(f *model.Field) string {
 	if f.Default.Null || f.Default.Int != 0 || f.Default.String != "" {
@@ -204,15 +172,19 @@ func (g *messageGen) enumOf(f *model.Field) string {
 // contains reports whether field f of m is in the group. A private schema may reuse
 // Kafka's names, so the API key and the field's type must match as well.
 func (group fieldGroup) contains(m *model.Message, f *model.Field) bool {
-	key, hasNotes := kafkaKeys[m.APIName()]
-	if !hasNotes || m.APIKey != key {
-		return false
-	}
 	kind := f.Type.Kind
 	if kind == model.Array {
 		kind = f.Type.Elem.Kind
 	}
-	return kind == group.kind && slices.ContainsFunc(group.paths, func(path string) bool { return fieldAt(m, path) == f })
+	leadsToField := func(path string) bool { return fieldAt(m, path) == f }
+	return kind == group.kind && slices.ContainsFunc(group.paths, leadsToField) && isKafkaAPI(m)
+}
+
+// isKafkaAPI reports whether m has the name and key of an API in a Kafka release.
+func isKafkaAPI(m *model.Message) bool {
+	return slices.ContainsFunc(releases.APIs(), func(api releases.API) bool {
+		return api.Key == m.APIKey && api.Name == m.APIName()
+	})
 }
 
 // fieldAt returns the field of m at path, or nil if there is none.
