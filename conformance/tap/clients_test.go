@@ -152,4 +152,5 @@ func workConsole(t *testing.T, address string, side *recorder) {
 	if text := run("", "consumer.group.ConsumerGroupCommand", "--describe", "--group", "console"); strings.Count(text, " console ") < partitions {
 		t.Errorf("the description of the group must have %d partitions; it is\n%s", partitions, text)
 	}
+	side.idle(t) // the second tap must forward all that it has recorded
 }

@@ -1,7 +1,6 @@
 package tap_test
 
 import (
-	"bytes"
 	"context"
 	"encoding/binary"
 	"fmt"
@@ -69,6 +68,13 @@ func (r *recorder) sent(c *connection, byClient bool, data []byte) {
 	}
 }
 
+// unsent takes back the last n bytes of the requests.
+func (r *recorder) unsent(c *connection, n int) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	c.requests = c.requests[:len(c.requests)-n]
+}
+
 func (r *recorder) closed(c *connection) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -128,7 +134,9 @@ type recordedConn struct {
 func (c *recordedConn) Write(b []byte) (int, error) {
 	// Record it first, because the response may arrive before Write returns.
 	c.r.sent(c.data, true, b)
-	return c.Conn.Write(b)
+	n, err := c.Conn.Write(b)
+	c.r.unsent(c.data, len(b)-n)
+	return n, err
 }
 
 func (c *recordedConn) Read(b []byte) (int, error) {
@@ -223,18 +231,24 @@ func frames(stream []byte) [][]byte {
 	return list
 }
 
-// used returns the connections with at least one request. They are sorted by
-// content, so that both sides of the tap have the same order.
-func (r *recorder) used(t *testing.T) []*connection {
-	t.Helper()
+// used returns the connections with at least one request.
+func (r *recorder) used() []connection {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	var list []*connection
+	var list []connection
 	for _, c := range r.connections {
 		if len(c.requests) > 0 {
-			list = append(list, c)
+			list = append(list, *c)
 		}
 	}
-	slices.SortFunc(list, func(a, b *connection) int { return bytes.Compare(a.requests, b.requests) })
 	return list
+}
+
+// requestBytes returns the total size of the recorded requests.
+func (r *recorder) requestBytes() int {
+	n := 0
+	for _, c := range r.used() {
+		n += len(c.requests)
+	}
+	return n
 }

@@ -10,13 +10,8 @@
 package tap_test
 
 import (
-	"bytes"
-	"encoding/binary"
 	"fmt"
-	"net"
 	"os"
-	"reflect"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -27,7 +22,7 @@ import (
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/inspect/tap"
 	"github.com/kgen-go/kgen/kapi"
-	"github.com/kgen-go/kgen/kwire"
+	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/schemas"
 )
 
@@ -126,6 +121,7 @@ func TestClients(t *testing.T) {
 			}
 			clientSide := &recorder{}
 			client.work(t, tapped.Addr().String(), clientSide)
+			awaitRequests(t, clientSide, brokerSide)
 			tapped.Close()
 			brokerSide.idle(t)
 			if found.notes != nil {
@@ -136,152 +132,67 @@ func TestClients(t *testing.T) {
 					t.Errorf("no calls to broker %s; calls by broker: %v", broker, found.servers)
 				}
 			}
-			compareSides(t, clientSide.used(t), brokerSide.used(t), found.brokers)
+			compareSides(t, clientSide.used(), brokerSide.used(), found.brokers)
 		})
 	}
 }
 
-// compareSides compares the frames on both sides of the tap.
-func compareSides(t *testing.T, client, broker []*connection, brokers map[string]string) {
+// awaitRequests waits until the brokers have received as many bytes as the clients have
+// sent. A client may exit while its last request is still inside the tap.
+func awaitRequests(t *testing.T, clients, brokers *recorder) {
 	t.Helper()
-	if len(client) != len(broker) {
-		t.Fatalf("%d connections to the tap, but %d to brokers", len(client), len(broker))
-	}
-	requests, responses, changed := 0, 0, map[string]int{}
-	for i, c := range client {
-		b := broker[i]
-		if !bytes.Equal(c.requests, b.requests) {
-			t.Errorf("connection to %s: the broker received different requests: %d bytes, want the %d bytes from the client",
-				b.server, len(b.requests), len(c.requests))
-			continue
-		}
-		keys := map[int32]kafka.Key{}
-		versions := map[int32]int16{}
-		for _, frame := range frames(c.requests) {
-			id := int32(binary.BigEndian.Uint32(frame[8:]))
-			keys[id], versions[id] = kafka.Key(binary.BigEndian.Uint16(frame[4:])), int16(binary.BigEndian.Uint16(frame[6:]))
-			requests++
-		}
-		got, sent := frames(c.responses), frames(b.responses)
-		// A client may close its connection without reading the last response.
-		if len(got) > len(sent) || len(got)+1 < len(sent) {
-			t.Errorf("connection to %s: the client received %d responses, but the broker sent %d",
-				b.server, len(got), len(sent))
-			continue
-		}
-		for j, frame := range got {
-			responses++
-			if bytes.Equal(frame, sent[j]) {
-				continue
-			}
-			id := int32(binary.BigEndian.Uint32(frame[4:]))
-			changed[keys[id].String()]++
-			if original := withAddresses(t, frame, keys[id], versions[id], brokers); !bytes.Equal(original, sent[j]) {
-				t.Errorf("%s v%d: the response differs not only in addresses:\n%x\nthe broker sent\n%x",
-					keys[id], versions[id], frame, sent[j])
-			}
-		}
-	}
-	if requests < 30 || responses < 30 || changed["Metadata"] == 0 {
-		t.Errorf("compared %d requests and %d responses, want at least 30 of each; responses with changed addresses: %v, want some of Metadata",
-			requests, responses, changed)
-	}
-	t.Logf("%d connections, %d requests, %d responses; responses with changed addresses: %v",
-		len(client), requests, responses, changed)
-}
-
-// withAddresses replaces the tap's addresses in a response with those of the
-// brokers. It uses the generated code. The result must be the response that the
-// broker has sent.
-func withAddresses(t *testing.T, frame []byte, key kafka.Key, version int16, brokers map[string]string) []byte {
-	t.Helper()
-	m, err := kafka.NewResponse(key)
-	if err != nil {
-		t.Fatal(err)
-	}
-	header, err := kafka.DecodeResponse(frame[4:], m, version)
-	if err != nil {
-		t.Fatalf("%s v%d: %v", key, version, err)
-	}
-	eachAddress(reflect.ValueOf(m), func(host, port reflect.Value) {
-		own := net.JoinHostPort(host.String(), strconv.FormatInt(port.Int(), 10))
-		broker := brokers[own]
-		if broker == "" {
-			t.Errorf("%s v%d has the address %s, which is not one of the tap's: %v", key, version, own, brokers)
-			return
-		}
-		name, number, _ := net.SplitHostPort(broker)
-		n, err := strconv.ParseInt(number, 10, 32)
-		if err != nil {
-			t.Fatal(err)
-		}
-		host.SetString(name)
-		port.SetInt(n)
-	})
-	original, err := kafka.AppendResponse(nil, header.CorrelationId, m, version)
-	if err != nil {
-		t.Fatalf("%s v%d: %v", key, version, err)
-	}
-	return original
-}
-
-// eachAddress calls visit for each struct in v that has a host and a port.
-func eachAddress(v reflect.Value, visit func(host, port reflect.Value)) {
-	switch v.Kind() {
-	case reflect.Pointer:
-		if !v.IsNil() {
-			eachAddress(v.Elem(), visit)
-		}
-	case reflect.Slice:
-		for i := range v.Len() {
-			eachAddress(v.Index(i), visit)
-		}
-	case reflect.Struct:
-		host, port := v.FieldByName("Host"), v.FieldByName("Port")
-		if host.IsValid() && host.Kind() == reflect.String && host.String() != "" && port.IsValid() {
-			visit(host, port)
-		}
-		for i := range v.NumField() {
-			if v.Type().Field(i).IsExported() {
-				eachAddress(v.Field(i), visit)
-			}
-		}
-	}
-}
-
-// createTopic creates a topic and waits until each broker leads some of its
-// partitions.
-func createTopic(t *testing.T, name string) {
-	t.Helper()
-	c, err := kapi.Dial(t.Context(), kafkas.Brokers[0].Addr, "test")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer c.Close()
-	req := kafka.NewCreateTopicsRequest()
-	req.Topics = []kafka.CreateTopicsRequestCreatableTopic{{Name: name, NumPartitions: partitions, ReplicationFactor: nodes}}
-	if _, err := kapi.Call(c, req); err != nil {
-		t.Fatal(err)
-	}
-	leaders := map[int32]bool{}
-	err = cluster.Within(func() error {
-		req := kafka.NewMetadataRequest()
-		req.Topics = []kafka.MetadataRequestTopic{{Name: kwire.StringOf(name)}}
-		resp, err := kapi.Do(c, req)
-		if err != nil {
-			return err
-		}
-		for _, topic := range resp.Topics {
-			for _, p := range topic.Partitions {
-				leaders[p.LeaderId] = p.LeaderId >= 0
-			}
-		}
-		if len(leaders) < nodes {
-			return fmt.Errorf("only these brokers lead partitions: %v", leaders)
+	err := cluster.Within(func() error {
+		if sent, received := clients.requestBytes(), brokers.requestBytes(); received < sent {
+			return fmt.Errorf("the brokers received %d of %d bytes", received, sent)
 		}
 		return nil
 	})
 	if err != nil {
-		t.Fatal(err)
+		t.Error(err)
 	}
+}
+
+// createTopic creates a topic and waits until all brokers know it and all leaders serve it.
+func createTopic(t *testing.T, name string) {
+	t.Helper()
+	req := kafka.NewCreateTopicsRequest()
+	req.Topics = []kafka.CreateTopicsRequestCreatableTopic{{Name: name, NumPartitions: partitions, ReplicationFactor: nodes}}
+	for i, broker := range kafkas.Brokers {
+		conn, err := kapi.Dial(t.Context(), broker.Addr, "test")
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer conn.Close()
+		if i == 0 {
+			if _, err := kapi.Call(conn, req); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if err := cluster.Within(func() error { return checkLeader(conn, name) }); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// checkLeader returns an error unless a broker serves its share of a topic's partitions.
+func checkLeader(conn *kapi.Conn, name string) error {
+	topic := kafka.ListOffsetsRequestTopic{Name: name}
+	for i := range int32(partitions) {
+		p := kafka.ListOffsetsRequestPartition{PartitionIndex: i, CurrentLeaderEpoch: -1, Timestamp: -1}
+		topic.Partitions = append(topic.Partitions, p)
+	}
+	resp, err := kapi.Do(conn, &kafka.ListOffsetsRequest{ReplicaId: -1, Topics: []kafka.ListOffsetsRequestTopic{topic}})
+	if err != nil {
+		return err
+	}
+	served := 0
+	for _, p := range resp.Topics[0].Partitions {
+		if p.ErrorCode == kerror.None {
+			served++
+		}
+	}
+	if served != partitions/nodes {
+		return fmt.Errorf("the broker serves %d partitions of %s, want %d", served, name, partitions/nodes)
+	}
+	return nil
 }
