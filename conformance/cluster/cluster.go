@@ -114,9 +114,14 @@ func Start(n int, advertised func(addr string) string) (*Cluster, error) {
 // broker. They override earlier ones.
 func StartWith(n int, advertised func(addr string) string, settings string) (*Cluster, error) {
 	const listeners = 3
-	addrs, err := freeAddrs(n * listeners)
-	if err != nil {
-		return nil, err
+	var addrs []string
+	for range n * listeners {
+		addr, release, err := reserveAddr()
+		if err != nil {
+			return nil, err
+		}
+		defer release()
+		addrs = append(addrs, addr)
 	}
 	if advertised == nil {
 		advertised = func(addr string) string { return addr }
@@ -226,20 +231,6 @@ func (b *Broker) run(properties, log string) error {
 		removeFiles()
 	}
 	return nil
-}
-
-// freeAddrs returns n free loopback addresses.
-func freeAddrs(n int) ([]string, error) {
-	var addrs []string
-	for range n {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			return nil, err
-		}
-		defer l.Close() // not before the last one is found, so that all differ
-		addrs = append(addrs, l.Addr().String())
-	}
-	return addrs, nil
 }
 
 // ready waits until the broker's metadata lists n brokers.
