@@ -55,8 +55,7 @@
 //	kgen generate -check|-diff|-update [flags] PACKAGE...
 //
 // Generate reads message schemas and writes a Go package with one file per message.
-// It removes generated files that are no longer needed and touches no others. If a
-// schema has errors, it writes nothing. See "kgen help output" for details, and
+// See "kgen help output" for the files that it writes and removes, and
 // "kgen help packages" for checking and updating several packages at once.
 //
 // The word generate is optional:
@@ -72,13 +71,15 @@
 // The -only, -listener, -since and -versions flags omit APIs and versions, along with
 // the fields and structs that only they use. The remaining versions encode the same
 // bytes. A field that is nullable only in omitted versions is no longer nullable,
-// which may change its Go type.
+// which may change its Go type. Naming an API or a version that the result lacks is
+// reported as a warning or an error.
 //
 //	kgen -out wire -only ApiVersions,Metadata,Produce,Fetch -since 2.8
 //
 // -since assumes that peers negotiate the highest common version. Use -versions for
-// brokers that are pinned to older versions, as during a rolling upgrade. ApiVersions
-// keeps all its versions, because brokers respond to an unknown one with version 0.
+// brokers that are pinned to older versions, as during a rolling upgrade. With -since,
+// ApiVersions keeps all its versions, because brokers respond to an unknown one with
+// version 0.
 //
 // Flags:
 //
@@ -166,7 +167,8 @@
 //
 // Init creates a generated package in DIR, a new directory in a Go module. It writes
 // a go:generate directive to doc.go, generates the code, and adds kgen to go.mod as
-// a tool. It accepts the flags of generate and copies them into the directive.
+// a tool. It accepts the flags of generate that determine the code, and copies them
+// into the directive.
 //
 //	kgen init wire -only Fetch,Metadata
 //	kgen init wire -schemas schemas,embedded:headers
@@ -247,8 +249,7 @@
 //	kgen vet [flags] [PACKAGES]
 //
 // Vet reports Go code that compiles but is likely to send the wrong message or fail
-// at run time. Run it after regenerating: when a schema gains a field with a non-zero
-// default, existing struct literals silently set that field to zero. The rules are:
+// at run time. The rules are:
 //
 //	default  A field is left at zero although its default is not zero.
 //	unset    A request keeps a default that Kafka rejects or misinterprets.
@@ -256,14 +257,21 @@
 //	version  A constant version is outside the range of the message.
 //	absent   A field is set, but the constant version being encoded lacks it.
 //
+// The default rule checks the numbers, bools and non-nullable strings in a literal,
+// var, new or make. The absent rule skips ignorable fields and packages generated
+// with -omit-absent. See docs/generated-code.md for the defaults that unset reports,
+// and docs/vet.md for what vet can miss.
+//
 // Packages are named as for go vet, and default to the current directory. A directory
-// pattern may point into another module. Set build tags with GOFLAGS=-tags=LIST.
+// pattern may point into another module. Vet skips generated files and selects the
+// others as go build does, so use GOOS and GOFLAGS=-tags=LIST to check other
+// configurations. Workspaces, vendoring and cgo are supported.
 //
 //	kgen vet ./...
 //	kgen vet -fix ./...
 //
-// If zero is what you mean, set the field explicitly. To silence any diagnostic, name
-// its rule in a comment at the end of the line or on the line above:
+// To silence a diagnostic, name its rule and a reason in a comment at the end of the
+// line or on the line above. Separate several rules with commas.
 //
 //	// kgen:allow version the peer must reject this
 //
@@ -337,14 +345,18 @@
 //	added   something is new, or differs only in versions of one set
 //	words   only metadata changes, with no effect on the encoding or on Go code
 //
-// Encodings are compared version by version, so renaming a field is not a wire change,
-// and neither is moving it past fields from other versions. A version that the old set
-// marks as unstable may change. Descriptions and comments are ignored. A new field with
-// a non-zero default keeps its class, but the summary lists it because existing struct
-// literals set it to zero; "kgen vet" finds those literals.
+// For example, changing the type of a field in a shared version is a wire change.
+// Source changes include a field with a new name, Go type or default, a field that the
+// latest version lacks, a removed method, and a struct that is no longer comparable.
 //
-// Each set is a comma-separated list of sources, as for "kgen generate -schemas", or
-// a directory in a Git revision, written REVISION:DIR.
+// Encodings are compared version by version, so renaming a field is not a wire change,
+// and neither is moving it past fields from other versions. Changes to a version that
+// the old set marks as unstable are never classed as wire or drops. Descriptions and
+// comments are ignored. A new field with a non-zero default keeps its class, but the
+// summary lists it because existing struct literals set it to zero; "kgen vet" finds
+// those literals.
+//
+// Each set is a comma-separated list of sources; see "kgen help schemas".
 //
 //	kgen compare kafka-clients-4.3.1.jar kafka-clients-4.4.0.jar   two releases
 //	kgen compare -only Fetch,Produce OLD.jar NEW.jar               two APIs
@@ -463,7 +475,7 @@
 //
 // With -format json, decode prints messages in Kafka's JSON format, extended with
 // unknown tagged fields and record data. "kgen encode" converts that output back to
-// the original bytes.
+// the original bytes. A broker's files print only as text, except with -summary.
 //
 // The exit code is 1 if any data is malformed, missing or skipped.
 //
@@ -501,8 +513,8 @@
 //	    load each source in the comma-separated LIST as a schema set; may be
 //	    repeated (default all built-in sets)
 //	-summary
-//	    summarize a capture or log segment: calls and latencies by API,
-//	    errors by code, and batches by codec
+//	    summarize a capture or log segment: calls and latencies by API and
+//	    version, errors by code, and batches by codec
 //	-topic TOPIC
 //	    decode records as those of this topic, overriding the directory
 //	    name: __consumer_offsets, __transaction_state, __share_group_state,
@@ -607,8 +619,8 @@
 // that clients reach the whole cluster through it. Everything else is forwarded
 // unchanged, including TLS, which tap cannot decode.
 //
-// Printing never blocks forwarding. If the output falls more than 256 MiB behind,
-// tap skips calls and reports the number of bytes skipped.
+// Printing never blocks forwarding. If the output falls too far behind, tap skips
+// calls and reports the number of bytes skipped; see docs/limits.md.
 //
 //	kgen tap -listen :19092 -to broker:9092
 //	kgen tap -to localhost:9092 -only Fetch,Produce -v
@@ -717,20 +729,29 @@
 // # Schema sources, overlays and accepted errors
 //
 // The -schemas flag takes a comma-separated list of sources, in any order, and may
-// be repeated. Escape a comma in a path with a backslash.
+// be repeated. Escape a comma in a path with a backslash. Kgen downloads nothing.
 //
-//	schemas                      the *.json files directly in a directory
+//	schemas                      the *.json files directly in a directory,
+//	                             except hidden ones
 //	schemas/Fetch*.json          a file, or the files that match a pattern
 //	kafka-clients-4.4.0.jar      the client schemas of a Kafka release
-//	../kafka                     the same, from a checkout or a libs directory
+//	../kafka                     the same, from a checkout, an extracted
+//	                             distribution or its libs directory
 //	kafka_2.13-4.4.0.tgz         the same, from a binary or source archive
+//	libs/kafka-clients-*.jar     the one archive or directory that matches
+//	fork.zip                     the only directory with schemas in any other
+//	                             .jar, .zip, .tar, .tgz or .tar.gz file
 //	fork.zip!protocol            a directory, file or jar in an archive
-//	main:schemas                 a directory or file in a git revision
-//	embedded:kafka               a built-in set
+//	main:schemas                 a directory or file in a revision of the current
+//	                             git repository, even if marked export-ignore
+//	embedded:kafka               a built-in set; the others are the directories
+//	                             under schemas in kgen's source
 //	embedded:headers             only Kafka's headers, to frame a private protocol
 //
-// kgen prints which schemas it picked from a checkout or distribution. If the choice
-// is ambiguous, it lists the sources to choose from.
+// Kgen reads clients/src/main/resources/common/message from Kafka's source, and the
+// kafka-clients jar from a binary distribution, and prints what it picked. If the
+// choice is ambiguous, it lists the sources to choose from. See docs/limits.md for
+// the maximum sizes.
 //
 // The -overlay flag replaces schemas with others of the same file name, so that a
 // fork need only keep the files that it changes.
@@ -759,13 +780,27 @@
 // a workspace covers its modules.
 //
 // A check exits with status 1 if generated code is stale, and 2 if a kgen directive is
-// broken. It prints a warning for anything that it cannot verify, such as another
-// tool's failing directive.
+// broken. It prints a warning for anything that it cannot verify. What it does with a
+// directive depends on the command:
 //
-// Directives that invoke kgen directly are interpreted, not run. One that may start
-// kgen through a script or makefile runs in a temporary copy of the repository, with
-// KGEN_CHECK set so that kgen writes only to the copy. The script's other commands do
-// run, and versions of kgen that predate the variable ignore it. See docs/generating.md.
+//   - It interprets kgen and "go tool kgen", using the running kgen.
+//   - It does the same for kgen started through env, "go -C", "go tool -modfile" or
+//     "go run", but treats that as a script if it selects another version of kgen.
+//   - It runs a command, script or makefile that mentions kgen in a temporary copy
+//     of the repository, without node_modules, and compares the result.
+//   - In a generated package with no direct invocation, it also runs other tools in
+//     the copy, since they may wrap kgen. A failure is a warning.
+//   - Elsewhere it skips other tools, with a warning if they mention the schemas or
+//     may have edited the output.
+//
+// A directive that a build tag excludes gets a warning; set GOFLAGS=-tags=TAG to
+// include it.
+//
+// A kgen that a script starts sees KGEN_CHECK in its environment and writes only to
+// the copy, whatever -out says. Variables that hold a path in the repository point to
+// the copy too. But the script's other commands do run, and can reach real files
+// through an absolute path or a replaced module. So can a kgen that predates
+// KGEN_CHECK.
 //
 // With -schemas, the packages are compared with other schemas, such as a new Kafka
 // release, and -update moves those that have no directive. A package that you name gets
@@ -777,21 +812,24 @@
 // With -report, generate compares the new Go code with the code that it replaces and
 // explains the effect on your program: what no longer interoperates, what no longer
 // compiles, what compiles but behaves differently, and what is new. It then lists every
-// difference, classified as in "kgen help compare".
+// difference, classified as in "kgen help compare". It does not need the old schemas.
 //
 // If you publish the package, the report recommends a version bump: major for wire,
-// drops and source, minor for added, and patch for changes to function bodies or comments.
+// drops and source, minor for added, and patch for words, which here includes changes to
+// function bodies or comments. Before v1, a minor bump takes the place of a major one.
 //
 //	kgen -check -report text ./...
 //	kgen -check -report text -schemas kafka-clients-4.5.0.jar ./...
 //	go tool kgen -update -report markdown ./... >changes.md
 //
 // With -check, nothing is written, the list of files goes to standard error, and the
-// positions in a text report refer to the files on disk.
+// positions in a text report refer to the files on disk. With -update or in a
+// directive, the report describes the files that were just written.
 //
-// Each package that changes gets a report. If its old files were edited and cannot be
-// compared, kgen says so and continues. In JSON, the first line has the package, the
-// level and the reason, and the remaining lines are those of compare.
+// Each package that changes gets a report. If its old files cannot be compared, because
+// they were edited or have no schema metadata, kgen says so and continues. In JSON, the
+// first line has the package, the level and the reason, and the remaining lines are
+// those of compare.
 //
 // # Which files kgen writes and removes
 //

@@ -8,20 +8,29 @@ var schemasTopic = base.Command{
 	Usage: "schemas",
 	Short: "schema sources, overlays and accepted errors",
 	Long: `The -schemas flag takes a comma-separated list of sources, in any order, and may
-be repeated. Escape a comma in a path with a backslash.
+be repeated. Escape a comma in a path with a backslash. Kgen downloads nothing.
 
-	schemas                      the *.json files directly in a directory
+	schemas                      the *.json files directly in a directory,
+	                             except hidden ones
 	schemas/Fetch*.json          a file, or the files that match a pattern
 	kafka-clients-4.4.0.jar      the client schemas of a Kafka release
-	../kafka                     the same, from a checkout or a libs directory
+	../kafka                     the same, from a checkout, an extracted
+	                             distribution or its libs directory
 	kafka_2.13-4.4.0.tgz         the same, from a binary or source archive
+	libs/kafka-clients-*.jar     the one archive or directory that matches
+	fork.zip                     the only directory with schemas in any other
+	                             .jar, .zip, .tar, .tgz or .tar.gz file
 	fork.zip!protocol            a directory, file or jar in an archive
-	main:schemas                 a directory or file in a git revision
-	embedded:kafka               a built-in set
+	main:schemas                 a directory or file in a revision of the current
+	                             git repository, even if marked export-ignore
+	embedded:kafka               a built-in set; the others are the directories
+	                             under schemas in kgen's source
 	embedded:headers             only Kafka's headers, to frame a private protocol
 
-kgen prints which schemas it picked from a checkout or distribution. If the choice
-is ambiguous, it lists the sources to choose from.
+Kgen reads clients/src/main/resources/common/message from Kafka's source, and the
+kafka-clients jar from a binary distribution, and prints what it picked. If the
+choice is ambiguous, it lists the sources to choose from. See docs/limits.md for
+the maximum sizes.
 
 The -overlay flag replaces schemas with others of the same file name, so that a
 fork need only keep the files that it changes.
@@ -53,13 +62,27 @@ wildcards and "work". A directory may be in another module, and ./... at the roo
 a workspace covers its modules.
 
 A check exits with status 1 if generated code is stale, and 2 if a kgen directive is
-broken. It prints a warning for anything that it cannot verify, such as another
-tool's failing directive.
+broken. It prints a warning for anything that it cannot verify. What it does with a
+directive depends on the command:
 
-Directives that invoke kgen directly are interpreted, not run. One that may start
-kgen through a script or makefile runs in a temporary copy of the repository, with
-KGEN_CHECK set so that kgen writes only to the copy. The script's other commands do
-run, and versions of kgen that predate the variable ignore it. See docs/generating.md.
+  - It interprets kgen and "go tool kgen", using the running kgen.
+  - It does the same for kgen started through env, "go -C", "go tool -modfile" or
+    "go run", but treats that as a script if it selects another version of kgen.
+  - It runs a command, script or makefile that mentions kgen in a temporary copy
+    of the repository, without node_modules, and compares the result.
+  - In a generated package with no direct invocation, it also runs other tools in
+    the copy, since they may wrap kgen. A failure is a warning.
+  - Elsewhere it skips other tools, with a warning if they mention the schemas or
+    may have edited the output.
+
+A directive that a build tag excludes gets a warning; set GOFLAGS=-tags=TAG to
+include it.
+
+A kgen that a script starts sees KGEN_CHECK in its environment and writes only to
+the copy, whatever -out says. Variables that hold a path in the repository point to
+the copy too. But the script's other commands do run, and can reach real files
+through an absolute path or a replaced module. So can a kgen that predates
+KGEN_CHECK.
 
 With -schemas, the packages are compared with other schemas, such as a new Kafka
 release, and -update moves those that have no directive. A package that you name gets
@@ -74,21 +97,24 @@ var reportTopic = base.Command{
 	Long: `With -report, generate compares the new Go code with the code that it replaces and
 explains the effect on your program: what no longer interoperates, what no longer
 compiles, what compiles but behaves differently, and what is new. It then lists every
-difference, classified as in "kgen help compare".
+difference, classified as in "kgen help compare". It does not need the old schemas.
 
 If you publish the package, the report recommends a version bump: major for wire,
-drops and source, minor for added, and patch for changes to function bodies or comments.
+drops and source, minor for added, and patch for words, which here includes changes to
+function bodies or comments. Before v1, a minor bump takes the place of a major one.
 
 	kgen -check -report text ./...
 	kgen -check -report text -schemas kafka-clients-4.5.0.jar ./...
 	go tool kgen -update -report markdown ./... >changes.md
 
 With -check, nothing is written, the list of files goes to standard error, and the
-positions in a text report refer to the files on disk.
+positions in a text report refer to the files on disk. With -update or in a
+directive, the report describes the files that were just written.
 
-Each package that changes gets a report. If its old files were edited and cannot be
-compared, kgen says so and continues. In JSON, the first line has the package, the
-level and the reason, and the remaining lines are those of compare.
+Each package that changes gets a report. If its old files cannot be compared, because
+they were edited or have no schema metadata, kgen says so and continues. In JSON, the
+first line has the package, the level and the reason, and the remaining lines are
+those of compare.
 `,
 }
 

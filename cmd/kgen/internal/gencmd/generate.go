@@ -23,8 +23,7 @@ var GenerateCommand = base.Command{
 generate -check|-diff|-update [flags] PACKAGE...`,
 	Short: "generate Go code",
 	Long: `Generate reads message schemas and writes a Go package with one file per message.
-It removes generated files that are no longer needed and touches no others. If a
-schema has errors, it writes nothing. See "kgen help output" for details, and
+See "kgen help output" for the files that it writes and removes, and
 "kgen help packages" for checking and updating several packages at once.
 
 The word generate is optional:
@@ -40,13 +39,15 @@ The word generate is optional:
 The -only, -listener, -since and -versions flags omit APIs and versions, along with
 the fields and structs that only they use. The remaining versions encode the same
 bytes. A field that is nullable only in omitted versions is no longer nullable,
-which may change its Go type.
+which may change its Go type. Naming an API or a version that the result lacks is
+reported as a warning or an error.
 
 	kgen -out wire -only ApiVersions,Metadata,Produce,Fetch -since 2.8
 
 -since assumes that peers negotiate the highest common version. Use -versions for
-brokers that are pinned to older versions, as during a rolling upgrade. ApiVersions
-keeps all its versions, because brokers respond to an unknown one with version 0.
+brokers that are pinned to older versions, as during a rolling upgrade. With -since,
+ApiVersions keeps all its versions, because brokers respond to an unknown one with
+version 0.
 `,
 	Options: func() base.Options { return &generateOptions{} },
 }

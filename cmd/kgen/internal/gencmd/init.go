@@ -19,7 +19,8 @@ var InitCommand = base.Command{
 	Short: "create a package of generated code",
 	Long: `Init creates a generated package in DIR, a new directory in a Go module. It writes
 a go:generate directive to doc.go, generates the code, and adds kgen to go.mod as
-a tool. It accepts the flags of generate and copies them into the directive.
+a tool. It accepts the flags of generate that determine the code, and copies them
+into the directive.
 
 	kgen init wire -only Fetch,Metadata
 	kgen init wire -schemas schemas,embedded:headers

@@ -39,7 +39,7 @@ topics are decoded too; the topic comes from the directory name or from -topic.
 
 With -format json, decode prints messages in Kafka's JSON format, extended with
 unknown tagged fields and record data. "kgen encode" converts that output back to
-the original bytes.
+the original bytes. A broker's files print only as text, except with -summary.
 
 The exit code is 1 if any data is malformed, missing or skipped.
 `,
@@ -75,7 +75,8 @@ func (opts *decodeOptions) AddFlags(flags *flag.FlagSet) {
 		"__consumer_offsets", "__transaction_state", "__share_group_state", layout.MetadataTopic, "__remote_log_metadata")
 	flags.BoolVar(&opts.verbose, "v", false, "print every message of a capture or batch of a log segment as a tree")
 	flags.BoolVar(&opts.summary, "summary", false,
-		"summarize a capture or log segment: calls and latencies by API, errors by code, and batches by codec")
+		"summarize a capture or log segment: calls and latencies by API and version, "+
+			"errors by code, and batches by codec")
 	flags.StringVar(&opts.message, "message", "", "decode the body of message `NAME` (default: detect request frames)")
 	flags.Var(&opts.version, "version", "decode version `N` (default: from the request header)")
 	flags.BoolVar(&opts.header, "header", false, "the input has a header before the body")

@@ -26,8 +26,8 @@ opens a port for every broker and rewrites the broker addresses in responses, so
 that clients reach the whole cluster through it. Everything else is forwarded
 unchanged, including TLS, which tap cannot decode.
 
-Printing never blocks forwarding. If the output falls more than 256 MiB behind,
-tap skips calls and reports the number of bytes skipped.
+Printing never blocks forwarding. If the output falls too far behind, tap skips
+calls and reports the number of bytes skipped; see docs/limits.md.
 
 	kgen tap -listen :19092 -to broker:9092
 	kgen tap -to localhost:9092 -only Fetch,Produce -v

@@ -28,14 +28,18 @@ something else, and what is new. It then lists every difference under the first
 class that applies:
 
 ` + describeClasses() + `
-Encodings are compared version by version, so renaming a field is not a wire change,
-and neither is moving it past fields from other versions. A version that the old set
-marks as unstable may change. Descriptions and comments are ignored. A new field with
-a non-zero default keeps its class, but the summary lists it because existing struct
-literals set it to zero; "kgen vet" finds those literals.
+For example, changing the type of a field in a shared version is a wire change.
+Source changes include a field with a new name, Go type or default, a field that the
+latest version lacks, a removed method, and a struct that is no longer comparable.
 
-Each set is a comma-separated list of sources, as for "kgen generate -schemas", or
-a directory in a Git revision, written REVISION:DIR.
+Encodings are compared version by version, so renaming a field is not a wire change,
+and neither is moving it past fields from other versions. Changes to a version that
+the old set marks as unstable are never classed as wire or drops. Descriptions and
+comments are ignored. A new field with a non-zero default keeps its class, but the
+summary lists it because existing struct literals set it to zero; "kgen vet" finds
+those literals.
+
+Each set is a comma-separated list of sources; see "kgen help schemas".
 
 	kgen compare kafka-clients-4.3.1.jar kafka-clients-4.4.0.jar   two releases
 	kgen compare -only Fetch,Produce OLD.jar NEW.jar               two APIs

@@ -20,18 +20,24 @@ var VetCommand = base.Command{
 	Usage: "vet [flags] [PACKAGES]",
 	Short: "report likely bugs in code that uses generated packages",
 	Long: `Vet reports Go code that compiles but is likely to send the wrong message or fail
-at run time. Run it after regenerating: when a schema gains a field with a non-zero
-default, existing struct literals silently set that field to zero. The rules are:
+at run time. The rules are:
 
 ` + describeRules() + `
+The default rule checks the numbers, bools and non-nullable strings in a literal,
+var, new or make. The absent rule skips ignorable fields and packages generated
+with -omit-absent. See docs/generated-code.md for the defaults that unset reports,
+and docs/vet.md for what vet can miss.
+
 Packages are named as for go vet, and default to the current directory. A directory
-pattern may point into another module. Set build tags with GOFLAGS=-tags=LIST.
+pattern may point into another module. Vet skips generated files and selects the
+others as go build does, so use GOOS and GOFLAGS=-tags=LIST to check other
+configurations. Workspaces, vendoring and cgo are supported.
 
 	kgen vet ./...
 	kgen vet -fix ./...
 
-If zero is what you mean, set the field explicitly. To silence any diagnostic, name
-its rule in a comment at the end of the line or on the line above:
+To silence a diagnostic, name its rule and a reason in a comment at the end of the
+line or on the line above. Separate several rules with commas.
 
 	// kgen:allow version the peer must reject this
 
