@@ -130,13 +130,15 @@ func (r *jsonReader) structureAfter(first json.Token, t *model.Struct) (*Struct,
 			return nil, inField(f.Name, err)
 		}
 	}
+	if _, err := r.d.Token(); err != nil { // the closing brace
+		return nil, err
+	}
 	for i, f := range t.Fields {
 		if !seen[i] && !r.handWritten() && r.required(f) {
 			return nil, inField(f.Name, fmt.Errorf("key %q is missing", jsonName(f.Name)))
 		}
 	}
-	_, err := r.d.Token() // the closing brace
-	return s, err
+	return s, nil
 }
 
 // fieldByKey returns the index of the field with the given JSON key, or -1.
