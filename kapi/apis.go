@@ -18,6 +18,7 @@ type api struct {
 	broadcast bool      // Ask sends the request to every broker
 	uniqueBy  string    // the field that identifies duplicates in broadcast results
 	paged     bool      // Ask follows NextCursor
+	fillNames bool      // Ask looks up topic names for a request that lists no topics
 
 	// Retries; see mayRetry.
 	readOnly   bool // executing a request twice is harmless
@@ -110,7 +111,7 @@ var apis = [...]*api{
 
 	kafka.KeyOffsetCommit: {target: GroupCoordinator, throttleFrom: 4},
 	kafka.KeyOffsetFetch: {
-		target: GroupCoordinator, readOnly: true, throttleFrom: 4, legacy: &legacyOffsetFetch,
+		target: GroupCoordinator, readOnly: true, throttleFrom: 4, legacy: &legacyOffsetFetch, fillNames: true,
 		items:   byName("Groups.GroupId", "Groups.GroupId"),
 		unknown: []string{"CommittedOffset"},
 	},

@@ -35,6 +35,10 @@ import (
 // Ask fetches all pages of DescribeTopicPartitions if Cursor is nil and
 // ResponsePartitionLimit is 0 or the default.
 //
+// For an OffsetFetch request for all topics, Ask looks up the names that version 10 and
+// later omit. A name stays empty if the topic has just been deleted, or if Metadata is
+// limited to versions below 12.
+//
 // # Retries
 //
 // Ask retries temporary failures with backoff for up to [Cluster.Patience], resending

@@ -170,7 +170,7 @@ func (c *splitCall) sendPart(ctx context.Context, addr string, items []*item) {
 		}
 		for ; len(items) > 0; items = items[n:] {
 			resp := newLike(c.resp)
-			if err := conn.roundTrip(ctx, c.requestFor(items[:n]), resp); err != nil {
+			if err := c.roundTrip(ctx, conn, c.requestFor(items[:n]), resp); err != nil {
 				return err
 			}
 			c.record(items[:n], resp, addr)
@@ -180,6 +180,16 @@ func (c *splitCall) sendPart(ctx context.Context, addr string, items []*item) {
 	for _, it := range items {
 		it.outcome = failure(err)
 	}
+}
+
+func (c *splitCall) roundTrip(ctx context.Context, conn *Conn, req, resp kwire.Message) error {
+	if err := conn.roundTrip(ctx, req, resp); err != nil {
+		return err
+	}
+	if c.api.fillNames && wantsAllTopics(req) {
+		return fillTopicNames(ctx, conn, resp)
+	}
+	return nil
 }
 
 func (c *splitCall) needsOneRequestPerItem(conn *Conn) bool {

@@ -84,8 +84,6 @@ func run(ctx context.Context, w io.Writer, config kapi.Config, args []string) er
 		return err
 	}
 	defer c.Close()
-	// A request for all topics names none, and later versions would respond with IDs only.
-	c.Limits = kapi.Versions{kafka.KeyOffsetFetch: {Lowest: 0, Highest: 9}}
 	switch args[1] {
 	case "topics":
 		return topics(ctx, w, c)

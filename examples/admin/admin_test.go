@@ -49,7 +49,8 @@ func TestAdmin(t *testing.T) {
 			t.Error("OffsetFetch does not ask for all topics")
 		}
 		resp.Groups = []kafka.OffsetFetchResponseGroup{{Topics: []kafka.OffsetFetchResponseTopics{{
-			Name: "orders", Partitions: []kafka.OffsetFetchResponsePartitions{{PartitionIndex: 1, CommittedOffset: 7, CommittedLeaderEpoch: -1}},
+			Name: "orders", TopicId: kwire.UUID{15: 1},
+			Partitions: []kafka.OffsetFetchResponsePartitions{{PartitionIndex: 1, CommittedOffset: 7, CommittedLeaderEpoch: -1}},
 		}}}}
 		return nil
 	})

@@ -1,0 +1,76 @@
+package kapi_test
+
+import (
+	"slices"
+	"sync/atomic"
+	"testing"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+func TestAskNamesAllTopicsOfAGroup(t *testing.T) {
+	type topic struct {
+		name string
+		id   kwire.UUID
+	}
+	orders, deleted := kwire.UUID{1}, kwire.UUID{2}
+	named, unnamed := []topic{{"orders", orders}, {"", deleted}}, []topic{{"", orders}, {"", deleted}}
+	for name, test := range map[string]struct {
+		topics           []kafka.OffsetFetchRequestTopics
+		limits           kapi.Versions
+		hangUps, lookups int32
+		want             []topic
+	}{
+		"all topics":      {lookups: 1, want: named},
+		"lost connection": {hangUps: 1, lookups: 2, want: named},
+		"by ID":           {topics: []kafka.OffsetFetchRequestTopics{{TopicId: orders}, {TopicId: deleted}}, want: unnamed},
+		"old Metadata":    {limits: kapi.Versions{kafka.KeyMetadata: {Highest: 11}}, want: unnamed},
+		"old OffsetFetch": {limits: kapi.Versions{kafka.KeyOffsetFetch: {Highest: 9}}, want: []topic{{name: "orders"}, {name: "old"}}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := newNetwork()
+			on(n, func(_ int32, _ *kafka.OffsetFetchRequest, resp *kafka.OffsetFetchResponse) error {
+				for i := range resp.Groups {
+					resp.Groups[i].Topics = []kafka.OffsetFetchResponseTopics{{Name: "orders", TopicId: orders}, {Name: "old", TopicId: deleted}}
+				}
+				return nil
+			})
+			var lookups atomic.Int32
+			coordinator := &n.brokers[1] // no other broker knows the IDs
+			kapi.Handle(coordinator, func(_ *header, req *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+				if lookups.Add(1) <= test.hangUps {
+					return errHangUp
+				}
+				if len(req.Topics) != 2 {
+					t.Errorf("looked up %d topics, want 2", len(req.Topics))
+				}
+				resp.Topics = []kafka.MetadataResponseTopic{
+					{TopicId: deleted, ErrorCode: kerror.UnknownTopicId},
+					{TopicId: orders, Name: kwire.StringOf("orders")},
+				}
+				return nil
+			})
+			c := n.connect(t, 1)
+			c.Limits = test.limits
+			req := &kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{
+				{GroupId: "a1", Topics: test.topics}, {GroupId: "b1", Topics: test.topics},
+			}}
+			resp := must(kapi.Ask(t.Context(), c, req))
+			for i := range req.Groups {
+				var got []topic
+				for _, result := range resp.Groups[i].Topics {
+					got = append(got, topic{result.Name, result.TopicId})
+				}
+				if !slices.Equal(got, test.want) {
+					t.Errorf("group %d has topics %v, want %v", i, got, test.want)
+				}
+			}
+			if got := lookups.Load(); got != test.lookups {
+				t.Errorf("got %d lookups, want %d", got, test.lookups)
+			}
+		})
+	}
+}
