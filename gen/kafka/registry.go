@@ -1292,7 +1292,7 @@ func DecodeRequestHeader(frame []byte) (*RequestHeader, int, error) {
 	}
 	header := new(RequestHeader)
 	n, err := header.DecodePrefix(frame, requestHeaderVersion(key, version), 0)
-	return header, n, err
+	return header, n, codec.FrameError(frame, err)
 }
 
 // DecodeRequest decodes a request. The frame must not include the size prefix,
@@ -1306,9 +1306,9 @@ func DecodeRequest(frame []byte) (*RequestHeader, kwire.Message, error) {
 	}
 	body, err := NewRequest(Key(header.RequestApiKey))
 	if err != nil {
-		return header, nil, err
+		return header, nil, codec.FrameError(frame, err)
 	}
-	return header, body, body.Decode(frame[n:], header.RequestApiVersion)
+	return header, body, codec.FrameError(frame, body.Decode(frame[n:], header.RequestApiVersion))
 }
 
 // DecodeResponse decodes a response into body. A frame does not contain the
@@ -1323,9 +1323,9 @@ func DecodeResponse(frame []byte, body kwire.Message, version int16) (*ResponseH
 	header := new(ResponseHeader)
 	n, err := header.DecodePrefix(frame, body.Info().HeaderVersion(version), 0)
 	if err != nil {
-		return nil, err
+		return nil, codec.FrameError(frame, err)
 	}
-	return header, body.Decode(frame[n:], version)
+	return header, codec.FrameError(frame, body.Decode(frame[n:], version))
 }
 
 func requestHeaderVersion(key, version int16) int16 {

@@ -1,6 +1,7 @@
 package codec
 
 import (
+	"encoding/binary"
 	"fmt"
 
 	"github.com/kgen-go/kgen/kwire"
@@ -10,7 +11,8 @@ import (
 // compile.
 const Generation3 = true
 
-// Generation4 is like Generation3, for code that needs [MakeOuter] and [AppendValue].
+// Generation4 is like Generation3, for code that needs [MakeOuter], [AppendValue] or
+// [FrameError].
 const Generation4 = true
 
 // UnknownKeyName returns the text for an unknown API key.
@@ -25,4 +27,30 @@ func UnknownKey(kind string, key int16) error {
 // removed.
 func NoVersionLeft(name string, key int16) error {
 	return fmt.Errorf("%w: %s (key %d) has no versions any more", kwire.ErrUnsupportedVersion, name, key)
+}
+
+// FrameError returns err, the result of decoding frame, with a hint if frame starts with
+// its own size. A valid frame can do so by chance, so that alone is not an error.
+func FrameError(frame []byte, err error) error {
+	if err == nil {
+		return nil
+	}
+	return withSizeHint(frame, err) // separate, so that FrameError is inlined
+}
+
+func withSizeHint(frame []byte, err error) error {
+	const hint = " (does the frame still have its 4-byte size prefix?)"
+	if len(frame) <= 4 || int64(binary.BigEndian.Uint32(frame)) != int64(len(frame)-4) {
+		return err
+	}
+	e, ok := err.(*kwire.Error)
+	if !ok {
+		return fmt.Errorf("%w"+hint, err)
+	}
+	hinted := *e
+	if hinted.Detail == "" {
+		hinted.Detail = e.Err.Error()
+	}
+	hinted.Detail += hint
+	return &hinted
 }

@@ -1,0 +1,48 @@
+package wire
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+func hintsAtSize(err error) bool { return err != nil && strings.Count(err.Error(), "size prefix") == 1 }
+
+func TestRequestWithSizePrefixGetsAHint(t *testing.T) {
+	// The size is read as a key and a version, and the correlation ID as the length of the
+	// client ID. These values fail in the header, at the key and in the body.
+	for _, size := range []int{0, 100, 1 << 16, 4 << 16, 200 << 16} {
+		for _, id := range []int32{1, -1 << 20} {
+			frame, err := kafka.AppendRequest(nil, id, "c", &kafka.SaslAuthenticateRequest{AuthBytes: make([]byte, size)}, 1)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if _, _, err := kafka.DecodeRequest(frame); !hintsAtSize(err) {
+				t.Errorf("size %d, ID %d: got error %v, want a hint", size, id, err)
+			}
+			if _, _, err := kafka.DecodeRequest(frame[4 : len(frame)-1]); err == nil || hintsAtSize(err) {
+				t.Errorf("size %d, ID %d, truncated: got error %v, want one without a hint", size, id, err)
+			}
+		}
+	}
+}
+
+func TestResponseWithSizePrefixGetsAHint(t *testing.T) {
+	frame := []byte{0, 0, 0, 8, 0x7f, 0, 0, 0, 0, 0, 0, 0} // size, correlation ID, no groups
+	for _, version := range []int16{0, 5} {                // fails in the body and in the header's tags
+		_, err := kafka.DecodeResponse(frame, new(kafka.DescribeGroupsResponse), version)
+		if _, ok := err.(*kwire.Error); !ok || !errors.Is(err, kwire.ErrBadLength) || !hintsAtSize(err) {
+			t.Errorf("v%d: got error %#v, want ErrBadLength with a hint", version, err)
+		}
+	}
+}
+
+func TestFrameMayStartWithItsSizeByChance(t *testing.T) {
+	frame := []byte{0, 0, 0, 2, 0, 0} // correlation ID 2, no error
+	if _, err := kafka.DecodeResponse(frame, new(kafka.HeartbeatResponse), 0); err != nil {
+		t.Error(err)
+	}
+}
