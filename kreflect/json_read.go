@@ -79,13 +79,15 @@ func (r *jsonReader) structure(first json.Token, s *Struct, v reflect.Value) err
 			return prefixPath(printable.Line(key), err)
 		}
 	}
+	if _, err := r.d.Token(); err != nil { // the closing brace
+		return err
+	}
 	for _, f := range s.Fields {
 		if !seen[jsonName(f.Name)] && f.Versions.Contains(r.version) && !f.Tagged.Contains(r.version) {
 			return prefixPath(jsonName(f.Name), errors.New("required field is missing"))
 		}
 	}
-	_, err := r.d.Token() // the closing brace
-	return err
+	return nil
 }
 
 // member reads the value of a key into the matching field of v.

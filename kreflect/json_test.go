@@ -106,6 +106,7 @@ func TestParseJSONErrors(t *testing.T) {
 		{`[]`, `line 1: DeleteRecordsRequest v2: want an object, found "["`},
 		{"{\"topics\":[],\n\"timeoutMs\":2147483648}", "line 2: DeleteRecordsRequest v2: timeoutMs: want an integer from -2147483648 to 2147483647, found 2147483648"},
 		{`{"topics":[]}`, "line 1: DeleteRecordsRequest v2: timeoutMs: required field is missing"},
+		{`{"topics":[]`, "line 1: DeleteRecordsRequest v2: unexpected EOF"},
 		{`{"topics":null}`, "line 1: DeleteRecordsRequest v2: topics: this field cannot be null"},
 		{`{"topics":[],"topics":[]}`, "line 1: DeleteRecordsRequest v2: topics: duplicate key"},
 		{`{"topics":[{"name":"a","partitions":[]},{"name":7}]}`, "line 1: DeleteRecordsRequest v2: topics[1].name: want a string, found 7"},
