@@ -71,7 +71,10 @@ func (cfg Config) dialer() dialFunc {
 	if cfg.Dial == nil {
 		return dialTCP
 	}
-	return cfg.Dial
+	return func(ctx context.Context, addr string) (net.Conn, error) {
+		nc, err := cfg.Dial(ctx, addr)
+		return nc, dialError(ctx, err)
+	}
 }
 
 // connector returns a connector that adds TLS and SASL to dial.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -168,5 +169,25 @@ func TestInvalidResponse(t *testing.T) {
 			t.Errorf("%s: got %+v, %v, want %q", response, resp, err, want)
 		}
 		ours.Close()
+	}
+}
+
+func TestSocketTimeoutOfDialMatchesContext(t *testing.T) {
+	timeout := &net.OpError{Op: "dial", Err: os.ErrDeadlineExceeded}
+	config := kapi.Config{Dial: func(ctx context.Context, addr string) (net.Conn, error) {
+		if addr == "slow" {
+			<-ctx.Done()
+		}
+		return nil, timeout
+	}}
+	_, err := config.Open(shortContext(t), "slow")
+	if !errors.Is(err, context.DeadlineExceeded) || !os.IsTimeout(err) {
+		t.Errorf("got error %v, want a timeout that matches context.DeadlineExceeded", err)
+	}
+
+	distant, cancel := context.WithTimeout(t.Context(), time.Hour)
+	defer cancel()
+	for _, ctx := range []context.Context{t.Context(), distant} {
+		wantError(t, errOf(config.Open(ctx, "impatient")), os.ErrDeadlineExceeded) // the dialer's own limit
 	}
 }

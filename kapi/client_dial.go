@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"os"
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -55,7 +56,21 @@ type identity struct {
 }
 
 func dialTCP(ctx context.Context, addr string) (net.Conn, error) {
-	return new(net.Dialer).DialContext(ctx, "tcp", addr)
+	nc, err := new(net.Dialer).DialContext(ctx, "tcp", addr)
+	return nc, dialError(ctx, err)
+}
+
+// dialError makes a dial that ran into the deadline of ctx match [context.DeadlineExceeded].
+// Package net copies the deadline to the socket and reports whichever timer fires first.
+func dialError(ctx context.Context, err error) error {
+	op, isOp := err.(*net.OpError)
+	deadline, limited := ctx.Deadline()
+	if !isOp || op.Err != os.ErrDeadlineExceeded || !limited || time.Now().Before(deadline) {
+		return err
+	}
+	expired := *op
+	expired.Err = context.DeadlineExceeded
+	return &expired
 }
 
 var errClosedEarly = errors.New(
