@@ -36,8 +36,8 @@ import (
 // ResponsePartitionLimit is 0 or the default.
 //
 // For an OffsetFetch request for all topics, Ask looks up the names that version 10 and
-// later omit. A name stays empty if the topic has just been deleted, or if Metadata is
-// limited to versions below 12.
+// later omit. A name stays empty if the topic has just been deleted, or if the lookup,
+// which needs Metadata version 12, fails.
 //
 // # Retries
 //

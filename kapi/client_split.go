@@ -93,6 +93,9 @@ func (c *splitCall) runParts(ctx context.Context, parts []part, start backoff) {
 func (c *splitCall) attempt(ctx context.Context, p part, b *backoff) (pending []*item) {
 	if !p.unrouted {
 		c.sendPart(ctx, p.addr, p.items)
+		if c.api.fillNames && wantsAllTopics(c.requestFor(p.items)) {
+			c.fillTopicNames(ctx, p)
+		}
 	}
 	for _, it := range p.items {
 		if it.retry {
@@ -170,7 +173,7 @@ func (c *splitCall) sendPart(ctx context.Context, addr string, items []*item) {
 		}
 		for ; len(items) > 0; items = items[n:] {
 			resp := newLike(c.resp)
-			if err := c.roundTrip(ctx, conn, c.requestFor(items[:n]), resp); err != nil {
+			if err := conn.roundTrip(ctx, c.requestFor(items[:n]), resp); err != nil {
 				return err
 			}
 			c.record(items[:n], resp, addr)
@@ -180,16 +183,6 @@ func (c *splitCall) sendPart(ctx context.Context, addr string, items []*item) {
 	for _, it := range items {
 		it.outcome = failure(err)
 	}
-}
-
-func (c *splitCall) roundTrip(ctx context.Context, conn *Conn, req, resp kwire.Message) error {
-	if err := conn.roundTrip(ctx, req, resp); err != nil {
-		return err
-	}
-	if c.api.fillNames && wantsAllTopics(req) {
-		return fillTopicNames(ctx, conn, resp)
-	}
-	return nil
 }
 
 func (c *splitCall) needsOneRequestPerItem(conn *Conn) bool {

@@ -2,10 +2,10 @@ package kapi
 
 import (
 	"context"
-	"fmt"
 	"reflect"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -17,39 +17,52 @@ func wantsAllTopics(req kwire.Message) (all bool) {
 	return all
 }
 
-// fillTopicNames adds names to the topics of an OffsetFetch response that has only IDs.
-// It asks the broker that sent resp, because another one may not know a new topic yet.
-func fillTopicNames(ctx context.Context, conn *Conn, resp kwire.Message) error {
-	var lookup kafka.MetadataRequest
-	unnamed := map[kwire.UUID][]*string{}
-	forEach(body(resp), "Groups.Topics", func(topic reflect.Value) {
-		name, id := fieldPointer[string](topic, "Name"), uuidValue(topic.FieldByName("TopicId"))
-		if name == nil || *name != "" || id == (kwire.UUID{}) {
-			return
-		}
-		if unnamed[id] == nil {
-			lookup.Topics = append(lookup.Topics, kafka.MetadataRequestTopic{TopicId: id})
-		}
-		unnamed[id] = append(unnamed[id], name)
-	})
+// fillTopicNames adds names to the OffsetFetch results in p that have only topic IDs. The
+// offsets are useful without names, so a failed lookup fails them only if the call is
+// interrupted.
+func (c *splitCall) fillTopicNames(ctx context.Context, p part) {
+	unnamed := unnamedTopics(p.items)
 	if len(unnamed) == 0 {
-		return nil
+		return
 	}
-	if _, err := conn.Version(&lookup); err != nil {
-		return nil // the limits or the server allow no lookup by ID
+	var req kafka.MetadataRequest
+	for id := range unnamed {
+		req.Topics = append(req.Topics, kafka.MetadataRequestTopic{TopicId: id})
 	}
-	found := lookup.NewResponse()
-	err := conn.roundTrip(ctx, &lookup, found)
-	if err == nil {
-		err = found.ErrorCode.Err()
+	// The coordinator comes first, because another broker may not know a new topic yet.
+	for _, addr := range []string{p.addr, anyAddr} {
+		resp := req.NewResponse()
+		err := c.session.send(ctx, route{addr: addr}, &req, resp)
+		if err != nil || resp.ErrorCode != kerror.None {
+			continue
+		}
+		for _, topic := range resp.Topics {
+			for _, name := range unnamed[topic.TopicId] {
+				*name = topic.Name.Value
+			}
+		}
+		return
 	}
-	if err != nil {
-		return fmt.Errorf("looking up topic names: %w", err)
-	}
-	for _, topic := range found.Topics {
-		for _, name := range unnamed[topic.TopicId] {
-			*name = topic.Name.Value
+	if err := c.session.interrupted(ctx); err != nil {
+		for _, it := range p.items {
+			it.outcome = failure(err)
 		}
 	}
-	return nil
+}
+
+// unnamedTopics returns the empty Name fields in the results for groups, by topic ID.
+func unnamedTopics(groups []*item) map[kwire.UUID][]*string {
+	unnamed := map[kwire.UUID][]*string{}
+	for _, group := range groups {
+		if group.err != nil {
+			continue
+		}
+		forEach(group.result.value, "Topics", func(topic reflect.Value) {
+			name, id := fieldPointer[string](topic, "Name"), uuidValue(topic.FieldByName("TopicId"))
+			if name != nil && *name == "" && id != (kwire.UUID{}) {
+				unnamed[id] = append(unnamed[id], name)
+			}
+		})
+	}
+	return unnamed
 }

@@ -1,6 +1,7 @@
 package kapi_test
 
 import (
+	"context"
 	"slices"
 	"sync/atomic"
 	"testing"
@@ -26,6 +27,7 @@ func TestAskNamesAllTopicsOfAGroup(t *testing.T) {
 	}{
 		"all topics":      {lookups: 1, want: named},
 		"lost connection": {hangUps: 1, lookups: 2, want: named},
+		"failed lookup":   {hangUps: 100, lookups: 4, want: unnamed},
 		"by ID":           {topics: []kafka.OffsetFetchRequestTopics{{TopicId: orders}, {TopicId: deleted}}, want: unnamed},
 		"old Metadata":    {limits: kapi.Versions{kafka.KeyMetadata: {Highest: 11}}, want: unnamed},
 		"old OffsetFetch": {limits: kapi.Versions{kafka.KeyOffsetFetch: {Highest: 9}}, want: []topic{{name: "orders"}, {name: "old"}}},
@@ -73,4 +75,33 @@ func TestAskNamesAllTopicsOfAGroup(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestTopicNamesAfterCoordinatorFails(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, _ *kafka.OffsetFetchRequest, resp *kafka.OffsetFetchResponse) error {
+		resp.Groups[0].Topics = []kafka.OffsetFetchResponseTopics{{TopicId: kwire.UUID{1}}}
+		return nil
+	})
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	on(n, func(node int32, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+		switch node {
+		case 0:
+			resp.Topics[0].Name = kwire.StringOf("orders")
+		case 1:
+			resp.ErrorCode = kerror.UnknownServerError
+		case 2:
+			cancel()
+			return errHangUp
+		}
+		return nil
+	})
+	c := n.connect(t, 0)
+	req := &kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{{GroupId: "g1"}}}
+	if got := must(kapi.Ask(ctx, c, req)).Groups[0].Topics[0].Name; got != "orders" {
+		t.Errorf("got name %q, want orders from another broker", got)
+	}
+	req.Groups[0].GroupId = "g2"
+	wantError(t, errOf(kapi.Ask(ctx, c, req)), context.Canceled)
 }
