@@ -68,6 +68,8 @@ directive depends on the command:
   - It interprets kgen and "go tool kgen", using the running kgen.
   - It does the same for kgen started through env, "go -C", "go tool -modfile" or
     "go run", but treats that as a script if it selects another version of kgen.
+    After env or "go -C", directives in the generated package that fetch schemas
+    or edit the output also run as scripts.
   - It runs a command, script or makefile that mentions kgen in a temporary copy
     of the repository, without node_modules, and compares the result.
   - In a generated package with no direct invocation, it also runs other tools in
@@ -79,9 +81,9 @@ A directive that a build tag excludes gets a warning; set GOFLAGS=-tags=TAG to
 include it.
 
 A kgen that a script starts sees KGEN_CHECK in its environment and writes only to
-the copy, whatever -out says. Variables that hold a path in the repository point to
-the copy too. But the script's other commands do run, and can reach real files
-through an absolute path or a replaced module. So can a kgen that predates
+the copy, whatever -out says. Variables whose whole value is a path in the repository
+point to the copy too. But the script's other commands do run, and can reach real
+files through an absolute path or a replaced module. So can a kgen that predates
 KGEN_CHECK.
 
 With -schemas, the packages are compared with other schemas, such as a new Kafka
