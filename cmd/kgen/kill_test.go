@@ -45,6 +45,8 @@ func TestKilled(t *testing.T) {
 		}
 		if isMixed {
 			interrupted++
+		} else {
+			writing = max(writing/2, time.Millisecond) // too late: the first run may have been slow
 		}
 	}
 	if interrupted == 0 {
