@@ -69,26 +69,43 @@ type tappedConn struct {
 	net.Conn
 	tap                  *tap
 	clientSeq, serverSeq uint32
+	unread               []byte // recorded, but not yet returned by Read
 }
 
+// Write records only what was sent, because the client may cancel a request. It holds the
+// lock throughout, so that the response cannot be recorded first.
 func (c *tappedConn) Write(b []byte) (int, error) {
-	// Record it first, because the response may arrive before Write returns.
-	c.record(true, b)
-	return c.Conn.Write(b)
+	c.tap.mu.Lock()
+	defer c.tap.mu.Unlock()
+	n, err := c.Conn.Write(b)
+	c.record(true, b[:n])
+	return n, err
 }
 
+// Read records all that has arrived, because the client may hang up after reading only the
+// size of a response.
 func (c *tappedConn) Read(b []byte) (int, error) {
-	n, err := c.Conn.Read(b)
-	c.record(false, b[:n])
-	return n, err
+	if len(c.unread) == 0 {
+		arrived := make([]byte, maxSegment)
+		n, err := c.Conn.Read(arrived)
+		if n == 0 {
+			return 0, err
+		}
+		c.unread = arrived[:n]
+		c.tap.mu.Lock()
+		c.record(false, c.unread)
+		c.tap.mu.Unlock()
+	}
+	n := copy(b, c.unread)
+	c.unread = c.unread[n:]
+	return n, nil
 }
 
 // maxSegment is a size that fits into an IP packet together with the headers.
 const maxSegment = 60_000
 
+// record writes b as packets. The caller must hold tap.mu.
 func (c *tappedConn) record(fromClient bool, b []byte) {
-	c.tap.mu.Lock()
-	defer c.tap.mu.Unlock()
 	for len(b) > 0 && c.tap.w != nil {
 		n := min(len(b), maxSegment)
 		c.segment(fromClient, layers.TCP{ACK: true, PSH: true}, b[:n])
