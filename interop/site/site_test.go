@@ -30,6 +30,9 @@ import (
 // browserNames lists the programs that the tests can use.
 var browserNames = []string{"chromium", "chromium-browser", "google-chrome", "chrome"}
 
+// patience limits how long a test may use the browser, including its start.
+const patience = 5 * time.Minute
+
 // A browser is a running browser. It records errors and requests of the pages.
 type browser struct {
 	context.Context
@@ -64,7 +67,8 @@ func open(t *testing.T, flags ...string) *browser {
 	server := httptest.NewServer(http.FileServer(http.Dir(filepath.Join(dir, "site"))))
 	t.Cleanup(server.Close)
 
-	options := append(slices.Clone(chromedp.DefaultExecAllocatorOptions[:]), chromedp.ExecPath(program), chromedp.NoSandbox, chromedp.DisableGPU)
+	options := append(slices.Clone(chromedp.DefaultExecAllocatorOptions[:]), chromedp.ExecPath(program),
+		chromedp.NoSandbox, chromedp.DisableGPU, chromedp.WSURLReadTimeout(patience))
 	allocator, stop := chromedp.NewExecAllocator(context.Background(), options...)
 	t.Cleanup(stop)
 	ctx, closeTab := chromedp.NewContext(allocator)
@@ -73,8 +77,7 @@ func open(t *testing.T, flags ...string) *browser {
 	if err := chromedp.Listen(ctx, b.listen); err != nil {
 		t.Fatal(err)
 	}
-	// If the browser hangs, the test fails after two minutes.
-	limited, cancel := context.WithTimeout(ctx, 2*time.Minute)
+	limited, cancel := context.WithTimeout(ctx, patience)
 	t.Cleanup(cancel)
 	b.Context = limited
 	call(t, b, network.Enable, network.EnableParams{})
@@ -262,7 +265,7 @@ func TestSearch(t *testing.T) {
 	if got := search("offsetdelete"); !cmp.Equal(got, []string{"OffsetDelete"}) {
 		t.Errorf("offsetdelete finds %q", got)
 	}
-	b.run(t, chromedp.KeyEvent(kb.Enter), chromedp.WaitVisible(chromedp.CSS("h1")))
+	b.run(t, chromedp.KeyEvent(kb.Enter), chromedp.WaitVisible(chromedp.CSS(".version"))) // not on the index page
 	if title := eval[string](t, b, "document.title"); title != "OffsetDelete" {
 		t.Errorf("Enter opens the page %q, want OffsetDelete", title)
 	}
