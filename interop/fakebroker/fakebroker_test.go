@@ -45,11 +45,13 @@ func startProxy(t *testing.T, b *fakebroker.Broker, prefix string) (string, func
 	t.Helper()
 	var mu sync.Mutex
 	var seen strings.Builder
+	closed := false
 	p := &proxy.Proxy{Prefix: prefix, Log: func(m kreflect.LogText, err error) {
 		mu.Lock()
 		defer mu.Unlock()
 		fmt.Fprintln(&seen, m)
-		if err != nil && !strings.Contains(err.Error(), "reset by peer") {
+		// Connections outlive the proxy, and a late one finds the broker closed.
+		if err != nil && !closed && !strings.Contains(err.Error(), "reset by peer") {
 			t.Error(err)
 		}
 	}}
@@ -57,7 +59,12 @@ func startProxy(t *testing.T, b *fakebroker.Broker, prefix string) (string, func
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(p.Close)
+	t.Cleanup(func() {
+		p.Close()
+		mu.Lock()
+		defer mu.Unlock()
+		closed = true
+	})
 	return addr.String(), func() string {
 		mu.Lock()
 		defer mu.Unlock()
