@@ -69,13 +69,23 @@ func (f *fixtures) startBroker(t *testing.T) string {
 	return addr
 }
 
-// freeAddress returns a loopback address for a program on a page to listen on.
-func freeAddress(t *testing.T) string {
+// reserveAddress returns a loopback address for a program on a page to listen on. An
+// accepted connection occupies the port, so the system assigns it to no other test, but
+// the program can still ask for it by number.
+func reserveAddress(t *testing.T) string {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer listener.Close()
+	hold := func(conn net.Conn, err error) {
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { conn.Close() })
+	}
+	hold(net.Dial("tcp", listener.Addr().String()))
+	hold(listener.Accept())
 	return listener.Addr().String()
 }

@@ -70,7 +70,7 @@ func (r *reader) prepare(code string) {
 		r.substitutions = append(r.substitutions, brokerAddr, r.shared.startBroker(r.t))
 	}
 	if strings.Contains(code, listenAddr) {
-		r.substitutions = append(r.substitutions, listenAddr, freeAddress(r.t))
+		r.substitutions = append(r.substitutions, listenAddr, reserveAddress(r.t))
 	}
 	if strings.Contains(code, "mkdir "+modulePath) {
 		return
