@@ -273,11 +273,35 @@ func testTransactions(t *testing.T, addr string, java func(string) string) {
 				t.Fatal(err)
 			}
 		}
-		// Brokers learn the new version after the controller.
+		awaitTransactionVersion(t, connect(t.Context(), t, addr), level)
+		// The leader may not know the transaction coordinator yet.
 		err := cluster.Within(func() error {
 			return transaction(t, connect(t.Context(), t, addr), fmt.Sprint("tx", level, time.Now().UnixNano()))
 		})
 		same(t, java, fmt.Sprintf("transactional.id=java%d transaction t", level), "committed", err)
+	}
+}
+
+// awaitTransactionVersion waits until all brokers have learned the level from the controller.
+func awaitTransactionVersion(t *testing.T, c *kapi.Cluster, want int16) {
+	t.Helper()
+	req := &kafka.ApiVersionsRequest{ClientSoftwareName: "kgen", ClientSoftwareVersion: "1", NodeId: -1}
+	err := cluster.Within(func() error {
+		all, err := kapi.AskAll(t.Context(), c, req)
+		if err != nil {
+			return err
+		}
+		for node, resp := range all {
+			for _, f := range resp.FinalizedFeatures { // omits features at level 0
+				if f.Name == "transaction.version" && f.MaxVersionLevel != want {
+					return fmt.Errorf("broker %d has %s %d, want %d", node, f.Name, f.MaxVersionLevel, want)
+				}
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
 }
 

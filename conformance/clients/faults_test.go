@@ -59,7 +59,7 @@ func testSilentBroker(t *testing.T, relays []*relay, java func(string) string) {
 		command := fmt.Sprintf("bootstrap.servers=%s,%s request.timeout.ms=1000 topics", relays[0].addr, relays[1].addr)
 		same(t, java, command, got, err)
 
-		ctx, cancel := context.WithTimeout(t.Context(), 4*time.Second)
+		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second) // half of it for the silent broker
 		defer cancel()
 		got, err = topics(t.Context(), connect(ctx, t, relays[0].addr, relays[1].addr))
 		same(t, java, command, got, err)
@@ -170,7 +170,7 @@ func testStoppedBroker(t *testing.T, c *kapi.Cluster, brokers *cluster.Cluster, 
 // A new member of a group waits for the others, up to their rebalance timeout. This
 // can take longer than the timeout for other requests.
 func testRebalance(t *testing.T, addr string, java func(string) string) {
-	const rebalance = 2 * time.Second
+	const rebalance = 5 * time.Second // also the time that a member has to send SyncGroup
 	// join adds a member that then ignores the group. It returns the time that the
 	// member has waited.
 	join := func(group string, timeout time.Duration) time.Duration {
@@ -202,7 +202,7 @@ func testRebalance(t *testing.T, addr string, java func(string) string) {
 		}
 		return waited
 	}
-	const timeout = time.Second
+	const timeout = 3 * time.Second
 	join("slow1", 0)
 	if waited := join("slow1", timeout); waited < timeout {
 		t.Errorf("kapi has waited only %v", waited)

@@ -15,6 +15,7 @@ import (
 	"encoding/pem"
 	"errors"
 	"fmt"
+	"io"
 	"math/big"
 	"net"
 	"os"
@@ -30,14 +31,21 @@ import (
 	"github.com/kgen-go/kgen/kerror"
 )
 
-// secured makes the listener for clients use TLS and SASL. %s is a file with a key
-// and a certificate. Sessions end after three seconds.
+// These limits apply to every connection, so they must outlast any pause of a busy broker.
+const (
+	sessionLifetime = 8 * time.Second
+	maxIdle         = 20 * time.Second
+)
+
+// secured makes the listener for clients use TLS and SASL. %s is a file with a key and a
+// certificate. With one network thread, the broker closes idle connections in order.
 const secured = `
 listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:SASL_SSL,BROKER:PLAINTEXT
 ssl.keystore.type=PEM
 ssl.keystore.location=%s
-connections.max.reauth.ms=3000
-connections.max.idle.ms=2000
+connections.max.reauth.ms=%d
+connections.max.idle.ms=%d
+num.network.threads=1
 authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
 delegation.token.secret.key=test
 super.users=User:ANONYMOUS
@@ -104,6 +112,22 @@ func addUser(t *testing.T, internal string) {
 	}
 }
 
+// awaitUser waits until the broker has learned alice's credentials from the controller.
+func awaitUser(t *testing.T, config kapi.Config) {
+	t.Helper()
+	for _, mechanism := range []string{"SCRAM-SHA-256", "SCRAM-SHA-512"} {
+		config.SASL = kapi.SASL{Mechanism: mechanism, User: "alice", Password: "secret"}
+		err := cluster.Within(func() error {
+			c, err := config.Connect(t.Context())
+			c.Close()
+			return err
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
 // token returns an unsigned token for alice.
 func token(context.Context) (string, error) {
 	part := base64.RawURLEncoding.EncodeToString
@@ -124,7 +148,16 @@ func testIdle(t *testing.T, config kapi.Config) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	time.Sleep(6 * time.Second)
+	// Once the broker closes a younger connection, it has closed those of c.
+	younger, err := config.Open(t.Context(), config.Addrs[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer younger.Close()
+	younger.SetReadDeadline(time.Now().Add(cluster.Patience))
+	if _, err := younger.Read(make([]byte, 1)); err != io.EOF {
+		t.Fatalf("reading from an idle connection: got error %v, want EOF", err)
+	}
 	if _, err := c.Metadata(t.Context()); err != nil {
 		t.Errorf("after a pause: %v", err)
 	}
@@ -192,6 +225,15 @@ func testWithheldConfig(t *testing.T, internal string, config kapi.Config) {
 	defer c.Close()
 	create := kafka.NewCreateTopicsRequest()
 	create.Topics = []kafka.CreateTopicsRequestCreatableTopic{{Name: "withheld", NumPartitions: 1, ReplicationFactor: 1}}
+	dryRun := *create
+	dryRun.ValidateOnly = true
+	err = cluster.Within(func() error { // until the ACL is in effect
+		_, err := kapi.Ask(t.Context(), c, &dryRun)
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
 	resp, err := kapi.Ask(t.Context(), c, create)
 	if err != nil || resp.Topics[0].TopicConfigErrorCode != kerror.TopicAuthorizationFailed {
 		t.Errorf("creating a topic: got %+v, %v, want no error, and TOPIC_AUTHORIZATION_FAILED for the configuration", resp, err)
@@ -200,7 +242,8 @@ func testWithheldConfig(t *testing.T, internal string, config kapi.Config) {
 
 func TestSecured(t *testing.T) {
 	keys, trusted, pool := certificate(t)
-	brokers, err := cluster.StartWith(1, nil, fmt.Sprintf(secured, keys))
+	settings := fmt.Sprintf(secured, keys, sessionLifetime.Milliseconds(), maxIdle.Milliseconds())
+	brokers, err := cluster.StartWith(1, nil, settings)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -209,6 +252,8 @@ func TestSecured(t *testing.T) {
 	addUser(t, broker.Internal)
 
 	config := kapi.Config{Addrs: []string{broker.Addr}, ClientID: "kapi", TLS: &tls.Config{RootCAs: pool}}
+	awaitUser(t, config)
+	sessions := map[string]*kapi.Conn{}
 	for _, login := range []kapi.SASL{
 		{Mechanism: "PLAIN", User: "alice", Password: "secret"},
 		{Mechanism: "SCRAM-SHA-256", User: "alice", Password: "secret"},
@@ -226,11 +271,13 @@ func TestSecured(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		// The session ends in the meantime.
-		for end := time.Now().Add(4 * time.Second); time.Now().Before(end); time.Sleep(700 * time.Millisecond) {
+		sessions[login.Mechanism] = conn
+	}
+	for _, pause := range []time.Duration{0, sessionLifetime + time.Second} {
+		time.Sleep(pause)
+		for mechanism, conn := range sessions {
 			if _, err := kapi.Call(conn, kafka.NewMetadataRequest()); err != nil {
-				t.Errorf("%s: %v", login.Mechanism, err)
-				break
+				t.Errorf("%s after %v: %v", mechanism, pause, err)
 			}
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/kgen-go/kgen/conformance/cluster"
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/records"
 )
@@ -133,6 +134,15 @@ func fill(t *testing.T, c *cluster.Cluster) {
 	if _, err := kapi.Ask(t.Context(), client, create); err != nil {
 		t.Fatal(err)
 	}
+	metadata := kafka.NewMetadataRequest()
+	metadata.Topics = []kafka.MetadataRequestTopic{{Name: kwire.StringOf("tiered")}, {Name: kwire.StringOf("compacted")}}
+	err = cluster.Within(func() error { // until all brokers know the topics
+		_, err := kapi.AskAll(t.Context(), client, metadata)
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
 	noise := rand.NewChaCha8([32]byte{})
 	for i := range 8 {
 		value := make([]byte, 400_000)
@@ -191,7 +201,16 @@ func transaction(t *testing.T, c *kapi.Cluster, topic string, commit bool, rec r
 		Name: topic, TopicId: described.Topics[0].TopicId,
 		PartitionData: []kafka.ProduceRequestPartitionProduceData{{Index: described.Topics[0].Partitions[0].PartitionIndex, Records: data}},
 	}}
-	if _, err := kapi.Call(leader, produce); err != nil {
+	// The leader may not know the transaction coordinator yet. It discards duplicate batches.
+	err = cluster.Within(func() error {
+		_, err := kapi.Call(leader, produce)
+		var failure *kerror.Error
+		if err != nil && !(errors.As(err, &failure) && failure.Code.Retriable()) {
+			t.Fatal(err)
+		}
+		return err
+	})
+	if err != nil {
 		t.Fatal(err)
 	}
 	end := kafka.NewEndTxnRequest()

@@ -118,6 +118,16 @@ func prepare(t *testing.T, c *kapi.Cluster) kwire.UUID {
 	if err != nil {
 		t.Fatal(err)
 	}
+	// Until a broker learns of the topic, it rejects requests with a different code.
+	metadata := kafka.NewMetadataRequest()
+	metadata.Topics = []kafka.MetadataRequestTopic{{Name: kwire.StringOf(topic)}}
+	err = cluster.Within(func() error {
+		_, err := kapi.AskAll(ctx, c, metadata)
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
 	batch, err := records.Build(nil, records.Record{Value: []byte("v")})
 	if err != nil {
 		t.Fatal(err)
