@@ -74,9 +74,10 @@ func unusualBatch(t *testing.T, random *rand.Rand) (batch records.Batch, isCorru
 		script[i] = byte(random.Uint32())
 	}
 	recs := make([]records.Record, 1+random.IntN(3))
+	now := time.Now().UnixMilli() // once, so that the payload depends only on the seed
 	for i := range recs {
 		value := bytes.Repeat(fmt.Appendf(nil, "%o", random.Uint64()), random.IntN(3)*random.IntN(8))
-		recs[i] = records.Record{Timestamp: time.Now().UnixMilli(), Value: value, Headers: []records.Header{{Key: "h"}}}
+		recs[i] = records.Record{Timestamp: now, Value: value, Headers: []records.Header{{Key: "h"}}}
 	}
 	data, err := records.Build(nil, recs...)
 	if err != nil {
