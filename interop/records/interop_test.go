@@ -6,6 +6,7 @@ package records_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"testing"
 	"time"
@@ -140,22 +141,22 @@ func TestReadsKgo(t *testing.T) {
 			client, err := kgo.NewClient(
 				kgo.SeedBrokers(cluster.ListenAddrs()...),
 				kgo.ProducerBatchCompression(kgoCodec(codec)),
-				kgo.ProducerLinger(50*time.Millisecond),
+				kgo.ManualFlushing(), // kgo would not compress a tiny batch
 			)
 			if err != nil {
 				t.Fatal(err)
 			}
 			defer client.Close()
 			want := interopRecords()
-			var batch []*kgo.Record
+			ctx, produced := deadline(t), kgo.AbortingFirstErrPromise(client)
 			for _, rec := range want {
 				r := &kgo.Record{Topic: topic, Key: rec.Key, Value: rec.Value, Timestamp: time.UnixMilli(rec.Timestamp)}
 				for _, h := range rec.Headers {
 					r.Headers = append(r.Headers, kgo.RecordHeader{Key: h.Key, Value: h.Value})
 				}
-				batch = append(batch, r)
+				client.Produce(ctx, r, produced.Promise())
 			}
-			if err := client.ProduceSync(deadline(t), batch...).FirstErr(); err != nil {
+			if err := errors.Join(client.Flush(ctx), produced.Err()); err != nil {
 				t.Fatal(err)
 			}
 			if d := cmp.Diff(want, readAll(t, fetchRaw(t, client), codec)); d != "" {
