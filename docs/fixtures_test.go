@@ -3,13 +3,14 @@ package docs_test
 import (
 	"bufio"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"sync"
 	"testing"
+
+	"github.com/kgen-go/kgen/internal/testing/ports"
 )
 
 // fixtures holds what the pages share. Programs are built on first use, so that testing a single page is cheap.
@@ -69,23 +70,13 @@ func (f *fixtures) startBroker(t *testing.T) string {
 	return addr
 }
 
-// reserveAddress returns a loopback address for a program on a page to listen on. An
-// accepted connection occupies the port, so the system assigns it to no other test, but
-// the program can still ask for it by number.
+// reserveAddress returns a loopback address for a program on a page to listen on.
 func reserveAddress(t *testing.T) string {
 	t.Helper()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	addr, release, err := ports.Reserve()
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer listener.Close()
-	hold := func(conn net.Conn, err error) {
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { conn.Close() })
-	}
-	hold(net.Dial("tcp", listener.Addr().String()))
-	hold(listener.Accept())
-	return listener.Addr().String()
+	t.Cleanup(release)
+	return addr
 }

@@ -16,6 +16,7 @@ import (
 
 	"github.com/kgen-go/kgen/conformance/java"
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/ports"
 	"github.com/kgen-go/kgen/kapi"
 )
 
@@ -116,7 +117,7 @@ func StartWith(n int, advertised func(addr string) string, settings string) (*Cl
 	const listeners = 3
 	var addrs []string
 	for range n * listeners {
-		addr, release, err := reserveAddr()
+		addr, release, err := ports.Reserve()
 		if err != nil {
 			return nil, err
 		}

@@ -1,12 +1,13 @@
-package cluster
+// Package ports reserves loopback ports for the processes that tests start.
+package ports
 
 import "net"
 
-// reserveAddr returns a loopback address for another process to listen on. A broker takes
+// Reserve returns a loopback address for another process to listen on. A broker takes
 // seconds to start, and a port that is merely free may go to another test in that time.
 // Until release is called, an accepted connection occupies the port: the system does not
 // assign it to anyone, but a listener can still ask for it by number.
-func reserveAddr() (addr string, release func(), err error) {
+func Reserve() (addr string, release func(), err error) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return "", nil, err
