@@ -109,3 +109,12 @@ func TestAskAllSharedAddress(t *testing.T) {
 		t.Errorf("got %+v, %v, want the groups a and b", resp, err)
 	}
 }
+
+func TestAskAllReportsUnknownNodeAsMinusOne(t *testing.T) {
+	n := new(network) // without Metadata
+	on(n, func(int32, *kafka.ListGroupsRequest, *kafka.ListGroupsResponse) error { return nil })
+	all := must(kapi.AskAll(t.Context(), n.connect(t, 0), kafka.NewListGroupsRequest()))
+	if len(all) != 1 || all[-1] == nil {
+		t.Errorf("got %v, want one response under node ID -1", all)
+	}
+}

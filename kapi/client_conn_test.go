@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"os"
 	"strings"
@@ -13,6 +14,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kapi/internal/pruned/private"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -190,4 +192,25 @@ func TestSocketTimeoutOfDialMatchesContext(t *testing.T) {
 	for _, ctx := range []context.Context{t.Context(), distant} {
 		wantError(t, errOf(config.Open(ctx, "impatient")), os.ErrDeadlineExceeded) // the dialer's own limit
 	}
+}
+
+func TestDoContextReturnsErrors(t *testing.T) {
+	n := newNetwork()
+	n.onLookup = func() error { return errHangUp }
+	conn := must(n.config().Open(t.Context(), "memory:0"))
+	defer conn.Close()
+	wantError(t, errOf(kapi.DoContext(t.Context(), conn, heartbeat)), kwire.ErrUnsupportedVersion)
+	// That request was never sent, so the connection can carry another.
+	resp, err := kapi.DoContext(t.Context(), conn, kafka.NewMetadataRequest())
+	if resp != nil || !errors.Is(err, io.EOF) {
+		t.Errorf("got %v, %v; want nil, EOF", resp, err)
+	}
+	wantErrorText(t, errOf(kapi.DoContext(t.Context(), new(kapi.Conn), heartbeat)), "not created by Dial")
+}
+
+func TestErrLooksInsideNullableStruct(t *testing.T) {
+	resp := new(private.LocateResponse)
+	wantError(t, kapi.Err(resp), nil)
+	resp.Leader = &private.LocateResponseNode{ErrorCode: kerror.LeaderNotAvailable}
+	wantError(t, kapi.Err(resp), kerror.LeaderNotAvailable.Err())
 }

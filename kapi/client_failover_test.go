@@ -2,6 +2,7 @@ package kapi_test
 
 import (
 	"context"
+	"io"
 	"net"
 	"os"
 	"sync/atomic"
@@ -52,7 +53,8 @@ func TestSlowBrokerDoesNotDelayOtherRetries(t *testing.T) {
 	wantLog(t, resp, `{Results: [{GroupId: "g0"}, {GroupId: "g1"}]}`)
 }
 
-// A dialer or the operating system can give up long before Cluster.Timeout.
+// A dialer or the operating system can give up long before Cluster.Timeout or the
+// caller's deadline.
 func TestQueuedCallsShareDialersTimeout(t *testing.T) {
 	const calls = 20
 	n, g := newNetwork(), newGate(t)
@@ -69,9 +71,12 @@ func TestQueuedCallsShareDialersTimeout(t *testing.T) {
 	defer c.Close()
 	c.Close()
 	n.down[0].Store(true)
+	c.Timeout = 2 * time.Hour
+	limited, cancel := context.WithTimeout(t.Context(), time.Hour)
+	defer cancel()
 	var queued [calls]atomic.Bool
 	wait := background(t, calls, func(i int) {
-		ctx := observedContext{t.Context(), func() { queued[i].Store(true) }}
+		ctx := observedContext{limited, func() { queued[i].Store(true) }}
 		wantError(t, errOf(c.Metadata(ctx)), os.ErrDeadlineExceeded)
 	})
 	for i := range queued {
@@ -106,6 +111,30 @@ func TestAbandonedDialSparesQueuedCall(t *testing.T) {
 	wait := background(t, 1, func(int) { wantError(t, errOf(c.Metadata(impatient)), context.Canceled) })
 	g.await(t, 1)
 	giveUp()
+	wantError(t, errOf(c.Metadata(observedContext{t.Context(), g.open})), nil)
+	wait()
+}
+
+func TestCallQueuedDuringOutageDialsAfterRecovery(t *testing.T) {
+	n, g := newNetwork(), newGate(t)
+	n.down[0].Store(true)
+	config := kapi.Config{Addrs: []string{"memory:0"}, MaxConnsPerBroker: 1}
+	config.Dial = func(ctx context.Context, addr string) (net.Conn, error) {
+		if n.down[0].Swap(false) {
+			return nil, os.ErrDeadlineExceeded
+		}
+		g.hold()
+		return n.dial(ctx, addr)
+	}
+	on(n, func(int32, *kafka.CreateAclsRequest, *kafka.CreateAclsResponse) error { return errHangUp })
+	c, err := config.Connect(t.Context())
+	wantError(t, err, os.ErrDeadlineExceeded)
+	defer c.Close()
+	// This call ends the outage but leaves no connection to reuse.
+	wait := background(t, 1, func(int) {
+		wantError(t, errOf(kapi.Ask(t.Context(), c, kafka.NewCreateAclsRequest())), io.EOF)
+	})
+	g.await(t, 1)
 	wantError(t, errOf(c.Metadata(observedContext{t.Context(), g.open})), nil)
 	wait()
 }

@@ -147,3 +147,54 @@ func TestPartsWithoutBroker(t *testing.T) {
 		t.Errorf("got error %v, want one about the broker's name", err)
 	}
 }
+
+func TestRoutesAreCachedUntilBrokersChange(t *testing.T) {
+	n, g := gatedNetwork(t)
+	g.open()
+	brokers := []kafka.MetadataResponseBroker{{Host: "memory"}}
+	on(n, func(_ int32, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+		resp.Brokers = brokers
+		return nil
+	})
+	c := n.connect(t, 0)
+	must(kapi.Ask(t.Context(), c, heartbeat))
+	refresh := func(what string, wantLookups int32) {
+		t.Helper()
+		must(c.Metadata(t.Context()))
+		must(kapi.Ask(t.Context(), c, heartbeat))
+		if got := n.lookups.Load(); got != wantLookups {
+			t.Errorf("%s: %d coordinator lookups, want %d", what, got, wantLookups)
+		}
+	}
+	refresh("first metadata", 1)
+	refresh("same brokers", 1)
+	brokers = append(brokers, kafka.MetadataResponseBroker{NodeId: 1, Host: "memory", Port: 1})
+	refresh("new broker", 2)
+}
+
+func TestMetadataWithoutTopicsMeansAll(t *testing.T) {
+	n := newNetwork()
+	var all bool
+	on(n, func(_ int32, req *kafka.MetadataRequest, _ *kafka.MetadataResponse) error {
+		all = req.Topics == nil
+		return nil
+	})
+	c := n.connect(t, 0)
+	for _, topics := range [][]string{nil, {}, {"a"}} {
+		must(c.Metadata(t.Context(), topics...))
+		if want := len(topics) == 0; all != want {
+			t.Errorf("%#v: requested all topics = %v, want %v", topics, all, want)
+		}
+	}
+}
+
+func TestTopicErrorOverridesListedPartitions(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+		resp.Brokers = []kafka.MetadataResponseBroker{{Host: "memory"}}
+		resp.Topics[0].ErrorCode = kerror.TopicAuthorizationFailed
+		resp.Topics[0].Partitions = make([]kafka.MetadataResponsePartition, 1)
+		return nil
+	})
+	wantError(t, errOf(n.connect(t, 0).Fetch(t.Context(), "t", 0, 0)), kerror.TopicAuthorizationFailed.Err())
+}

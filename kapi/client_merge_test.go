@@ -1,7 +1,9 @@
 package kapi_test
 
 import (
+	"errors"
 	"fmt"
+	"io"
 	"reflect"
 	"slices"
 	"sync/atomic"
@@ -147,26 +149,88 @@ func TestStuckCursorIsAnError(t *testing.T) {
 	wantErrorText(t, err, "does not advance past a-2")
 }
 
-func TestRepeatedItemKeepsBothResults(t *testing.T) {
+func TestTopicDeletedBetweenPagesFailsAlone(t *testing.T) {
+	n := newNetwork()
+	on(n, func(node int32, req *kafka.DescribeTopicPartitionsRequest, resp *kafka.DescribeTopicPartitionsResponse) error {
+		err := describeInPages(node, req, resp)
+		if req.Cursor != nil && req.Cursor.TopicName == "a" {
+			resp.Topics[0].ErrorCode, resp.Topics[0].Partitions = kerror.UnknownTopicOrPartition, nil
+		}
+		return err
+	})
+	resp, err := kapi.Ask(t.Context(), n.connect(t, 0), kafka.NewDescribeTopicPartitionsRequest())
+	wantError(t, err, kerror.UnknownTopicOrPartition.Err())
+	if got := resp.Topics; len(got) != 2 || len(got[0].Partitions) != 0 || len(got[1].Partitions) != 3 {
+		t.Errorf("got %v, want no partitions of a and all three of b", kapi.Log(resp))
+	}
+}
+
+func TestLostPageYieldsNoPartialResponse(t *testing.T) {
+	n := newNetwork()
+	on(n, func(node int32, req *kafka.DescribeTopicPartitionsRequest, resp *kafka.DescribeTopicPartitionsResponse) error {
+		if req.Cursor != nil {
+			return errHangUp
+		}
+		return describeInPages(node, req, resp)
+	})
+	resp, err := kapi.Ask(t.Context(), n.connect(t, 0), kafka.NewDescribeTopicPartitionsRequest())
+	if resp != nil || !errors.Is(err, io.EOF) {
+		t.Errorf("got %v, %v; want nil, EOF", kapi.Log(resp), err)
+	}
+}
+
+func TestResultsMatchByNameWithOrWithoutTopicID(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, _ *kafka.DeleteTopicsRequest, resp *kafka.DeleteTopicsResponse) error {
+		resp.Responses = []kafka.DeleteTopicsResponseDeletableTopicResult{
+			{Name: kwire.StringOf("b"), TopicId: kwire.UUID{2}}, {Name: kwire.StringOf("a")},
+		}
+		return nil
+	})
+	req := &kafka.DeleteTopicsRequest{Topics: []kafka.DeleteTopicsRequestDeleteTopicState{
+		{Name: kwire.StringOf("a"), TopicId: kwire.UUID{1}}, {Name: kwire.StringOf("b")},
+	}}
+	c := n.connect(t, 0)
+	wantError(t, errOf(kapi.Ask(t.Context(), c, req)), nil)
+	req.Topics[0].Name = kwire.NullString{}
+	wantErrorText(t, errOf(kapi.Ask(t.Context(), c, req)), "no result for "+kwire.UUID{1}.String())
+}
+
+func TestResultForOtherPartitionIsAnError(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, _ *kafka.DescribeProducersRequest, resp *kafka.DescribeProducersResponse) error {
+		resp.Topics[0].Partitions[0].PartitionIndex++
+		return nil
+	})
+	_, err := kapi.Ask(t.Context(), n.connect(t, 0), &kafka.DescribeProducersRequest{
+		Topics: []kafka.DescribeProducersRequestTopicRequest{{Name: "a", PartitionIndexes: []int32{4}}},
+	})
+	wantErrorText(t, err, "no result for a-4")
+}
+
+func TestRepeatedItemKeepsAllResults(t *testing.T) {
 	n := newNetwork()
 	on(n, func(_ int32, req *kafka.DescribeConfigsRequest, resp *kafka.DescribeConfigsResponse) error {
 		for i, r := range req.Resources {
 			resp.Results[i].ErrorMessage = kwire.StringOf(r.ConfigurationKeys[0])
 		}
-		resp.Results = append(resp.Results[1:], resp.Results[0]) // Kafka lists forbidden resources last
+		if r := resp.Results; len(r) > 1 {
+			resp.Results = slices.Concat(r[:1], r[2:], r[1:2]) // Kafka lists forbidden resources last
+		}
 		return nil
 	})
 	req := &kafka.DescribeConfigsRequest{Resources: []kafka.DescribeConfigsRequestResource{
-		{ResourceType: 2, ResourceName: "forbidden", ConfigurationKeys: []string{"a"}},
-		{ResourceType: 2, ResourceName: "orders", ConfigurationKeys: []string{"b"}},
+		{ResourceType: 2, ResourceName: "orders", ConfigurationKeys: []string{"a"}},
+		{ResourceType: 2, ResourceName: "forbidden", ConfigurationKeys: []string{"b"}},
 		{ResourceType: 2, ResourceName: "orders", ConfigurationKeys: []string{"c"}},
-		{ResourceType: 4, ResourceName: "1", ConfigurationKeys: []string{"d"}},
+		{ResourceType: 2, ResourceName: "orders", ConfigurationKeys: []string{"d"}},
+		{ResourceType: 4, ResourceName: "1", ConfigurationKeys: []string{"e"}},
 	}}
 	got := ""
 	for _, r := range must(kapi.Ask(t.Context(), n.connect(t, 0), req)).Results {
 		got += r.ErrorMessage.Value
 	}
-	if got != "abcd" {
-		t.Errorf("got results for keys %q, want abcd", got)
+	if got != "abcde" {
+		t.Errorf("got results for keys %q, want abcde", got)
 	}
 }

@@ -1,6 +1,7 @@
 package kapi_test
 
 import (
+	"fmt"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -143,5 +144,34 @@ func TestNoAddresses(t *testing.T) {
 	}
 	if _, err := c.Metadata(t.Context()); err == nil {
 		t.Error("Metadata: no error")
+	}
+}
+
+// Broker 1 demands a rebootstrap after the bootstrap server, broker 0, was briefly down.
+// Broker 2 would be next in line, but its address is just as stale.
+func TestAskReturnsToBootstrapServer(t *testing.T) {
+	for _, stage := range []string{"handshake", "response"} {
+		n := newNetwork()
+		on(n, func(node int32, _ *kafka.DescribeClusterRequest, resp *kafka.DescribeClusterResponse) error {
+			resp.ClusterId = fmt.Sprint("from ", node)
+			if node == 1 {
+				resp.ErrorCode = kerror.RebootstrapRequired
+			}
+			return nil
+		})
+		if stage == "handshake" {
+			kapi.Handle(&n.brokers[1], func(*header, *kafka.ApiVersionsRequest, *kafka.ApiVersionsResponse) error {
+				return kerror.RebootstrapRequired.Err()
+			})
+		}
+		c := must(kapi.Config{Addrs: []string{"memory:0"}, Dial: n.dial}.Connect(t.Context()))
+		defer c.Close()
+		n.down[0].Store(true)
+		wantErrorText(t, errOf(c.Broker(t.Context(), 0)), "connection refused")
+		n.down[0].Store(false)
+		resp, err := kapi.Ask(t.Context(), c, kafka.NewDescribeClusterRequest())
+		if err != nil || resp.ClusterId != "from 0" {
+			t.Errorf("%s: got %v, %v; want a response from broker 0", stage, kapi.Log(resp), err)
+		}
 	}
 }

@@ -66,6 +66,8 @@ func TestCanceledContextSendsNothing(t *testing.T) {
 	conn := must(c.Any(t.Context()))
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
+	wantError(t, errOf(c.Any(ctx)), context.Canceled)
+	wantError(t, errOf(n.config().Open(ctx, "memory:0")), context.Canceled)
 	for range 50 {
 		wantError(t, errOf(kapi.Ask(ctx, c, heartbeat)), context.Canceled)
 		wantError(t, errOf(kapi.DoContext(ctx, conn, heartbeat)), context.Canceled)
@@ -139,11 +141,13 @@ func TestLongPollsStarveNothing(t *testing.T) {
 func TestBrokerSharesBusyConnsButNotLongPolls(t *testing.T) {
 	n, g := gatedNetwork(t)
 	on(n, func(int32, *kafka.FetchRequest, *kafka.FetchResponse) error { return g.hold() })
+	on(n, func(int32, *kafka.SyncGroupRequest, *kafka.SyncGroupResponse) error { return nil })
 	c := n.connect(t, 1)
 	polling := must(c.Broker(t.Context(), 0))
 	go kapi.Do(polling, kafka.NewFetchRequest())
 	g.await(t, 1)
 	busy := must(c.Broker(t.Context(), 0))
+	must(kapi.DoContext(t.Context(), busy, kafka.NewSyncGroupRequest())) // a finished long poll does not count
 	go kapi.Do(busy, heartbeat)
 	g.await(t, 2)
 	if must(c.Broker(t.Context(), 0)) != busy {
@@ -222,6 +226,30 @@ func TestIdleConnsExpireWithoutCalls(t *testing.T) {
 	c.MakeIdle(10 * time.Minute)
 	c.SweepSoon()
 	eventually(t, "the connection is closed", n.allClosed)
+}
+
+func TestCancellationDuringRenewalSendsNothing(t *testing.T) {
+	n, g := gatedNetwork(t)
+	g.open()
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	var sessions atomic.Int32
+	on(n, acceptMechanism)
+	on(n, func(_ int32, _ *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
+		resp.SessionLifetimeMs = time.Hour.Milliseconds()
+		if sessions.Add(1) == 2 {
+			cancel()
+		}
+		return nil
+	})
+	conn := must(kapi.Config{Dial: n.dial, SASL: plainSASL}.Open(t.Context(), "memory:0"))
+	defer conn.Close()
+	conn.MakeIdle(time.Hour)
+	wantError(t, errOf(kapi.DoContext(ctx, conn, heartbeat)), context.Canceled)
+	must(kapi.Do(conn, kafka.NewMetadataRequest())) // waits for the abandoned call
+	if g.arrived.Load() != 0 {
+		t.Error("the broker got the canceled request")
+	}
 }
 
 func TestEveryCallTriesEveryAddress(t *testing.T) {
@@ -316,5 +344,20 @@ func TestIdleConnWithClosedTLSSessionIsReplaced(t *testing.T) {
 	for range 2 {
 		wantError(t, errOf(kapi.Ask(t.Context(), c, kafka.NewCreateDelegationTokenRequest())), nil)
 		c.MakeIdle(time.Second)
+	}
+}
+
+// After a broker crashes, its idle connections may still look open.
+func TestBrokenConnClosesIdleConnsToSameBroker(t *testing.T) {
+	n, g := gatedNetwork(t)
+	on(n, func(int32, *kafka.OffsetDeleteRequest, *kafka.OffsetDeleteResponse) error { return errHangUp })
+	c := n.connect(t, 0)
+	wait := background(t, 3, func(int) { wantError(t, errOf(kapi.Ask(t.Context(), c, heartbeat)), nil) })
+	g.await(t, 3)
+	g.open()
+	wait()
+	wantError(t, errOf(kapi.Ask(t.Context(), c, &kafka.OffsetDeleteRequest{GroupId: "g0"})), io.EOF)
+	if open, _ := n.conns(); open != 0 {
+		t.Errorf("%d connections are open, want 0", open)
 	}
 }

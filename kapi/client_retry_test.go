@@ -133,3 +133,9 @@ func TestTopicInBothFieldsIsDeletedOnce(t *testing.T) {
 		t.Errorf("the broker got %q, want %q", received, want)
 	}
 }
+
+func TestLostFetchIsResent(t *testing.T) {
+	n, hangUp := newNetwork(), failOnce(1)
+	on(n, func(int32, *kafka.FetchRequest, *kafka.FetchResponse) error { return hangUp() })
+	wantError(t, errOf(n.connect(t, 0).Fetch(t.Context(), "t", 0, 0)), nil)
+}

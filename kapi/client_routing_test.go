@@ -2,6 +2,7 @@ package kapi_test
 
 import (
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 
@@ -193,4 +194,44 @@ func TestEmptyGroupIDHasCoordinator(t *testing.T) {
 	var s kapi.Server // without FindCoordinator
 	kapi.Handle(&s, func(*header, *kafka.OffsetCommitRequest, *kafka.OffsetCommitResponse) error { return nil })
 	wantError(t, errOf(kapi.Ask(t.Context(), start(t, &s), kafka.NewOffsetCommitRequest())), nil)
+}
+
+func TestGroupAndTransactionWithSameIDHaveOwnCoordinators(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, req *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
+		resp.Coordinators[0].Host = "memory"
+		resp.Coordinators[0].Port = 1 + int32(req.KeyType) // 0 is a group, 1 a transaction
+		return nil
+	})
+	var nodes []int32
+	record := func(node int32) error {
+		nodes = append(nodes, node)
+		return nil
+	}
+	on(n, func(node int32, _ *kafka.HeartbeatRequest, _ *kafka.HeartbeatResponse) error { return record(node) })
+	on(n, func(node int32, _ *kafka.AddPartitionsToTxnRequest, _ *kafka.AddPartitionsToTxnResponse) error {
+		return record(node)
+	})
+	c := n.connect(t, 0)
+	must(kapi.Ask(t.Context(), c, &kafka.HeartbeatRequest{GroupId: "app"}))
+	must(kapi.Ask(t.Context(), c, &kafka.AddPartitionsToTxnRequest{V3AndBelowTransactionalId: "app"}))
+	must(kapi.Ask(t.Context(), c, &kafka.AddPartitionsToTxnRequest{
+		Transactions: []kafka.AddPartitionsToTxnRequestTransaction{{TransactionalId: "app"}},
+	}))
+	if want := []int32{1, 2, 2}; !slices.Equal(nodes, want) {
+		t.Errorf("the requests went to brokers %v, want %v", nodes, want)
+	}
+}
+
+func TestEmptyGroupListNeedsNoCoordinator(t *testing.T) {
+	n := newNetwork()
+	n.onLookup = func() error { return kerror.GroupAuthorizationFailed.Err() }
+	on(n, func(int32, *kafka.DescribeGroupsRequest, *kafka.DescribeGroupsResponse) error { return nil })
+	wantError(t, errOf(kapi.Ask(t.Context(), n.connect(t, 0), &kafka.DescribeGroupsRequest{})), nil)
+}
+
+func TestBrokerResourceNameIsAnInt32(t *testing.T) {
+	c := newNetwork().connect(t, 0)
+	wantErrorText(t, errOf(kapi.Ask(t.Context(), c, changeConfigs("2147483647"))), "no broker with node ID 2147483647")
+	wantErrorText(t, errOf(kapi.Ask(t.Context(), c, changeConfigs("2147483648"))), "invalid broker")
 }

@@ -3,6 +3,7 @@ package kapi_test
 import (
 	"cmp"
 	"context"
+	"encoding/base64"
 	"errors"
 	"fmt"
 	"io"
@@ -376,7 +377,7 @@ func TestScramSendsNoProofForBadChallenge(t *testing.T) {
 // and the messages it gets.
 func acceptAnyone(sasl kapi.SASL, lifetimeMs int64) (kapi.Config, chan string) {
 	n, messages := newNetwork(), make(chan string, 10)
-	on(n, func(int32, *kafka.SaslHandshakeRequest, *kafka.SaslHandshakeResponse) error { return nil })
+	on(n, acceptMechanism)
 	on(n, func(_ int32, req *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
 		messages <- string(req.AuthBytes)
 		resp.SessionLifetimeMs = lifetimeMs
@@ -498,4 +499,93 @@ func TestStuckRenewalTimesOutAndClosesConn(t *testing.T) {
 		wantErrorText(t, errOf(kapi.Do(conn, kafka.NewMetadataRequest())), "SASL OAUTHBEARER")
 		wantError(t, errOf(kapi.Do(conn, kafka.NewMetadataRequest())), io.ErrClosedPipe)
 	})()
+}
+
+var plainSASL = kapi.SASL{Mechanism: "PLAIN", User: "u", Password: "p"}
+
+func acceptMechanism(int32, *kafka.SaslHandshakeRequest, *kafka.SaslHandshakeResponse) error {
+	return nil
+}
+
+func TestFailedHandshakeReportsCauseAndClosesConn(t *testing.T) {
+	for _, test := range []struct {
+		name    string
+		prepare func(*network)
+		want    error
+	}{
+		{"no SASL APIs", func(*network) {}, kwire.ErrUnsupportedVersion},
+		{"no SaslAuthenticate", func(n *network) { on(n, acceptMechanism) }, kwire.ErrUnsupportedVersion},
+		{"ApiVersions fails", func(n *network) {
+			on(n, func(int32, *kafka.ApiVersionsRequest, *kafka.ApiVersionsResponse) error {
+				return kerror.InvalidRequest.Err()
+			})
+		}, kerror.InvalidRequest.Err()},
+		{"broker hangs up", func(n *network) {
+			on(n, acceptMechanism)
+			on(n, func(int32, *kafka.SaslAuthenticateRequest, *kafka.SaslAuthenticateResponse) error { return errHangUp })
+		}, io.EOF},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			n := newNetwork()
+			test.prepare(n)
+			wantError(t, errOf(kapi.Config{Dial: n.dial, SASL: plainSASL}.Open(t.Context(), "memory:0")), test.want)
+			if !n.allClosed() {
+				t.Error("the connection is still open")
+			}
+		})
+	}
+}
+
+func TestRejectedPasswordIsNotRetried(t *testing.T) {
+	n := newNetwork()
+	on(n, acceptMechanism)
+	var attempts atomic.Int32
+	on(n, func(node int32, _ *kafka.SaslAuthenticateRequest, _ *kafka.SaslAuthenticateResponse) error {
+		if node == 1 && attempts.Add(1) == 1 {
+			return kerror.SaslAuthenticationFailed.Err()
+		}
+		return nil
+	})
+	config := n.config()
+	config.SASL = plainSASL
+	c := must(config.Connect(t.Context()))
+	defer c.Close()
+	_, err := kapi.Ask(t.Context(), c, &kafka.HeartbeatRequest{GroupId: "g1"})
+	wantError(t, err, kerror.SaslAuthenticationFailed.Err())
+}
+
+func TestScramUsesNamedHashAndReportsRejection(t *testing.T) {
+	for mechanism, bits := range map[string]int{"SCRAM-SHA-256": 256, "SCRAM-SHA-512": 512} {
+		n := newNetwork()
+		on(n, acceptMechanism)
+		var proof []byte
+		on(n, func(_ int32, req *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
+			if nonce, first := strings.CutPrefix(string(req.AuthBytes), "n,,n=u,r="); first {
+				resp.AuthBytes = []byte("r=" + nonce + "1,s=c2FsdA==,i=4096")
+				return nil
+			}
+			_, encoded, _ := strings.Cut(string(req.AuthBytes), ",p=")
+			proof, resp.AuthBytes = must(base64.StdEncoding.DecodeString(encoded)), []byte("e=invalid-proof")
+			return nil
+		})
+		config := kapi.Config{Dial: n.dial, SASL: kapi.SASL{Mechanism: mechanism, User: "u", Password: "p"}}
+		wantErrorText(t, errOf(config.Open(t.Context(), "memory:0")), `rejected the proof: "invalid-proof"`)
+		if 8*len(proof) != bits {
+			t.Errorf("%s: the proof has %d bits", mechanism, 8*len(proof))
+		}
+	}
+}
+
+func TestConnectCopiesExtensions(t *testing.T) {
+	token := func(context.Context) (string, error) { return "abc", nil }
+	extensions := map[string]string{"pool": "a"}
+	config, messages := acceptAnyone(kapi.SASL{Mechanism: "OAUTHBEARER", Token: token, Extensions: extensions}, 0)
+	c := must(config.Connect(t.Context()))
+	defer c.Close()
+	extensions["pool"] = "b"
+	must(c.Broker(t.Context(), 1))
+	first, second := <-messages, <-messages
+	if second != first {
+		t.Errorf("the second connection sent %q, want %q", second, first)
+	}
 }

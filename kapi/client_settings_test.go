@@ -87,3 +87,12 @@ func TestUnknownAddresses(t *testing.T) {
 		t.Errorf("a nil response has the address %v", a)
 	}
 }
+
+func TestSettingsApplyToReusedSharedConn(t *testing.T) {
+	c := newNetwork().connect(t, 0)
+	must(c.Any(t.Context()))
+	c.Limits = kapi.Versions{kafka.KeyMetadata: {Highest: 4}}
+	if got := must(must(c.Any(t.Context())).Version(kafka.NewMetadataRequest())); got != 4 {
+		t.Errorf("got version %d, want 4", got)
+	}
+}

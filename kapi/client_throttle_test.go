@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kreflect"
 )
 
 // Clients must wait after the same versions of responses as Kafka's own. The file
@@ -35,9 +36,14 @@ func TestThrottledVersions(t *testing.T) {
 		if throttleTime(resp, int16(first)) == 0 {
 			t.Errorf("%s v%d: the client does not wait", key, first)
 		}
-		// In some APIs, older versions do not have the field at all.
-		if apiByKey(key).throttleFrom > 0 && throttleTime(resp, int16(first)-1) != 0 {
-			t.Errorf("%s v%d: the client waits, although the broker has waited before", key, first-1)
+		schema, err := kreflect.Of(resp)
+		if err != nil {
+			t.Fatal(err)
+		}
+		previous := int16(first) - 1
+		hasField := previous >= resp.Info().Lowest && schema.Body.Field("ThrottleTimeMs").Versions.Contains(previous)
+		if (hasField || apiByKey(key).throttleFrom > 0) && throttleTime(resp, previous) != 0 {
+			t.Errorf("%s v%d: the client waits, although the broker has waited before", key, previous)
 		}
 	}
 }

@@ -145,15 +145,18 @@ func TestProduceRefusesSecondBatch(t *testing.T) {
 
 // JoinGroup may take as long as the rebalance, in addition to Timeout.
 func TestTimeoutOfJoinGroup(t *testing.T) {
-	var s kapi.Server
-	handle(&s, func(*kafka.RequestHeader, *kafka.JoinGroupRequest, *kafka.JoinGroupResponse) error {
-		time.Sleep(100 * time.Millisecond)
-		return nil
-	})
-	conn := serve(t, &s)
-	conn.Timeout = 10 * time.Millisecond
-	if _, err := do(conn, &kafka.JoinGroupRequest{RebalanceTimeoutMs: 60_000}); err != nil {
-		t.Error(err)
+	const dayMs = 24 * 60 * 60 * 1000
+	n := newNetwork()
+	on(n, func(int32, *kafka.JoinGroupRequest, *kafka.JoinGroupResponse) error { return nil })
+	var allowed time.Duration
+	spy := deadlineSpy{must(n.dial(t.Context(), "memory:0")), func(left time.Duration) { allowed = left }}
+	conn := must(kapi.NewConn(spy, ""))
+	defer conn.Close()
+	for _, req := range []*kafka.JoinGroupRequest{{RebalanceTimeoutMs: dayMs}, {SessionTimeoutMs: dayMs}} {
+		must(do(conn, req))
+		if allowed < 23*time.Hour {
+			t.Errorf("%v may take %v, want about a day", kapi.Log(req), allowed)
+		}
 	}
 }
 
@@ -264,7 +267,7 @@ func TestTransactionVersion(t *testing.T) {
 			for _, key := range []kafka.Key{kafka.KeyProduce, kafka.KeyEndTxn, kafka.KeyTxnOffsetCommit} {
 				resp.ApiKeys = append(resp.ApiKeys, kafka.ApiVersionsResponseApiVersion{ApiKey: int16(key), MaxVersion: kapi.Ours()[key].Highest})
 			}
-			resp.FinalizedFeaturesEpoch = 7
+			resp.FinalizedFeaturesEpoch = 0 // the lowest valid epoch
 			if level >= 0 {
 				resp.FinalizedFeatures = []kafka.ApiVersionsResponseFinalizedFeatureKey{{Name: "transaction.version", MaxVersionLevel: level}}
 			}
@@ -323,5 +326,22 @@ func TestThrottledContext(t *testing.T) {
 	defer cancel()
 	if _, err := c.Metadata(ctx); !errors.Is(err, context.DeadlineExceeded) || requests != 1 {
 		t.Errorf("got error %v after %d requests, want context.DeadlineExceeded after one", err, requests)
+	}
+}
+
+func TestHandshakeThrottlesAndNeverShortensThrottle(t *testing.T) {
+	n := newNetwork()
+	throttles := []int32{300_000, 1}
+	kapi.Handle(&n.brokers[1], func(_ *header, _ *kafka.ApiVersionsRequest, resp *kafka.ApiVersionsResponse) error {
+		resp.ThrottleTimeMs, throttles = throttles[0], throttles[1:]
+		return nil
+	})
+	c := n.connect(t, 0)
+	for i := range 2 {
+		conn := must(c.Broker(t.Context(), 1))
+		if wait := conn.Throttled(); wait < time.Second {
+			t.Errorf("connection %d is throttled for %v, want about five minutes", i, wait)
+		}
+		conn.MakeIdle(time.Hour) // forces a new connection
 	}
 }

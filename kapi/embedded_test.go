@@ -132,7 +132,9 @@ func TestLogShowsEmbedded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m := &kafka.JoinGroupRequest{GroupId: "g", ProtocolType: "consumer", Protocols: []kafka.JoinGroupRequestProtocol{{Name: "range", Metadata: data}}}
+	m := &kafka.JoinGroupRequest{GroupId: "g", ProtocolType: "consumer", Protocols: []kafka.JoinGroupRequestProtocol{
+		{Name: "empty"}, {Name: "range", Metadata: data},
+	}}
 	const want = `{Name: "range", Metadata: ConsumerProtocolSubscription{Topics: ["orders"]}}`
 	if got := kapi.Log(sent(m)).String(); !strings.Contains(got, want) {
 		t.Errorf("got  %s\nwant it to contain %s", got, want)

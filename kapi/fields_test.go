@@ -51,11 +51,11 @@ type batch struct {
 
 type batchedRequest struct {
 	kafka.DeleteGroupsRequest
-	Batch *batch
+	*batch // embedded, but not a message
 }
 
 func (r *batchedRequest) Encode(dst []byte, version int16) ([]byte, error) {
-	r.Batch.Encoded <- r.Batch
+	r.Encoded <- r.batch
 	return r.DeleteGroupsRequest.Encode(dst, version)
 }
 

@@ -37,16 +37,22 @@ func wantAnswer(t *testing.T, s *kapi.Server, request, response string) {
 	}
 }
 
-// withHeaderV0 is like version 0 of ControlledShutdown.
-type withHeaderV0 struct{ kafka.ApiVersionsRequest }
+// withHeader overrides the header version of a request.
+type withHeader struct {
+	kafka.ApiVersionsRequest
+	version rune
+}
 
-func (r *withHeaderV0) Info() kwire.Info {
+func (r *withHeader) Info() kwire.Info {
 	info := r.ApiVersionsRequest.Info()
-	info.HeaderVersions = "\x00"
+	info.HeaderVersions = string(r.version)
 	return info
 }
 
-func TestHeaderV0IsRejected(t *testing.T) {
-	_, err := kapi.Do(serve(t, new(kapi.Server)), new(withHeaderV0))
-	wantErrorText(t, err, "uses request header v0, but kapi supports only v1 to v3")
+func TestUnsupportedHeaderIsRejected(t *testing.T) {
+	conn := serve(t, new(kapi.Server))
+	for _, version := range []rune{0, 4} { // ControlledShutdown v0 has header v0
+		_, err := kapi.Do(conn, &withHeader{version: version})
+		wantErrorText(t, err, fmt.Sprintf("uses request header v%d, but kapi supports only v1 to v3", version))
+	}
 }

@@ -72,6 +72,11 @@ func TestDescribeConfigsV0(t *testing.T) {
 	if got[0].ConfigSource != configs[0].ConfigSource || got[1].ConfigSource != configs[1].ConfigSource {
 		t.Errorf("got %+v, want the sources in %+v", got, configs)
 	}
+	req.Resources[0].ResourceType = int8(kenum.ConfigResourceTypeBroker)
+	got = must(kapi.Call(conn, req)).Results[0].Configs
+	if source := kenum.ConfigSource(got[1].ConfigSource); source != kenum.ConfigSourceStaticBrokerConfig {
+		t.Errorf("got source %v for a broker, want STATIC_BROKER_CONFIG", source)
+	}
 }
 
 func TestMessageSets(t *testing.T) {

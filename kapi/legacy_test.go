@@ -141,3 +141,21 @@ func TestOldFormMemory(t *testing.T) {
 		t.Errorf("got %q", names)
 	}
 }
+
+func TestConversionKeepsUnknownTags(t *testing.T) {
+	const topic = "0274 01 01 0901ff" // "t", no partitions, tag 9
+	wire := hextest.Bytes(t, "0267 02", topic, "00")
+	req := kafka.NewOffsetFetchRequest()
+	wantError(t, req.Decode(wire, 6), nil)
+	kapi.NewForm(req, 6)
+	if got := must(kapi.OldForm(req, 6).Encode(nil, 6)); !bytes.Equal(got, wire) {
+		t.Errorf("got %x, want %x", got, wire)
+	}
+}
+
+// In the legacy fields, this literal requests all topics of the group with the empty ID.
+func TestLegacyOffsetFetchIsNotSentAsEmptyList(t *testing.T) {
+	n := newNetwork()
+	on(n, func(int32, *kafka.OffsetFetchRequest, *kafka.OffsetFetchResponse) error { return nil })
+	wantError(t, errOf(kapi.Ask(t.Context(), n.connect(t, 0), &kafka.OffsetFetchRequest{})), kwire.ErrFieldNotInVersion)
+}

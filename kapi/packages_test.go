@@ -11,6 +11,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kapi/internal/pruned/clientside"
+	"github.com/kgen-go/kgen/kapi/internal/pruned/private"
 	"github.com/kgen-go/kgen/kapi/internal/pruned/serverside"
 	"github.com/kgen-go/kgen/kapi/internal/pruned/someapis"
 	"github.com/kgen-go/kgen/kapi/internal/pruned/someversions"
@@ -234,4 +235,23 @@ func TestWrongSide(t *testing.T) {
 	kapi.Handle(&s, func(*kafka.RequestHeader, *clientside.FindCoordinatorRequest, *clientside.FindCoordinatorResponse) error {
 		return nil
 	})
+}
+
+func TestHandlerErrorReachesClientOfPrivateProtocol(t *testing.T) {
+	n, want := newNetwork(), kerror.PolicyViolation.Err()
+	on(n, func(int32, *private.LocateRequest, *private.LocateResponse) error { return want })
+	wantError(t, errOf(kapi.Ask(t.Context(), n.connect(t, 0), new(private.LocateRequest))), want)
+}
+
+func TestHandlerErrorReachesEveryVersionOfLegacyOnlyPackage(t *testing.T) {
+	n, want := newNetwork(), kerror.GroupAuthorizationFailed.Err()
+	on(n, func(int32, *someversions.OffsetFetchRequest, *someversions.OffsetFetchResponse) error { return want })
+	c := n.connect(t, 0)
+	req := &kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{
+		{GroupId: "g0", Topics: []kafka.OffsetFetchRequestTopics{{Name: "t", PartitionIndexes: []int32{3}}}},
+	}}
+	for version := int16(1); version <= 7; version++ {
+		c.Limits = kapi.Versions{kafka.KeyOffsetFetch: {Highest: version}}
+		wantError(t, errOf(kapi.Ask(t.Context(), c, req)), want)
+	}
 }

@@ -2,10 +2,12 @@ package kapi_test
 
 import (
 	"reflect"
+	"slices"
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kapi/internal/pruned/private"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -75,5 +77,19 @@ func TestAddresses(t *testing.T) {
 			t.Errorf("host is %q, want a", *a.Host)
 		}
 		break
+	}
+}
+
+func TestAddressesContinuePastNullStructAndFirstList(t *testing.T) {
+	resp := &private.LocateResponse{
+		Followers: []private.LocateResponseNode{{Host: "a", Port: 1}},
+		Observers: []private.LocateResponseNode{{Host: "b", Port: 1}},
+	}
+	var hosts []string
+	for addr := range kapi.Addresses(resp, 0) {
+		hosts = append(hosts, *addr.Host)
+	}
+	if want := []string{"a", "b"}; !slices.Equal(hosts, want) {
+		t.Errorf("got hosts %q, want %q", hosts, want)
 	}
 }

@@ -149,6 +149,7 @@ func TestTopicNamesOfMembers(t *testing.T) {
 	}
 	join := &kafka.JoinGroupRequest{ProtocolType: "consumer", Protocols: []kafka.JoinGroupRequestProtocol{
 		{Name: "range", Metadata: subscription}, {Name: "other", Metadata: []byte{0, 0, 9}},
+		{Name: "truncated", Metadata: []byte{0}},
 	}}
 	connect := &kafka.JoinGroupRequest{ProtocolType: "connect", Protocols: join.Protocols}
 	groups := &kafka.DescribeGroupsResponse{Groups: []kafka.DescribeGroupsResponseDescribedGroup{{

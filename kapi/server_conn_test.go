@@ -230,3 +230,35 @@ func TestPrefilledRecordsAreNotNull(t *testing.T) {
 		t.Error("Records is null, want empty")
 	}
 }
+
+func TestProduceWithoutAcksWritesAndLogsNothing(t *testing.T) {
+	s := kapi.Server{Log: func(err error) { t.Errorf("logged %v", err) }}
+	kapi.Handle(&s, func(*header, *kafka.ProduceRequest, *kafka.ProduceResponse) error { return nil })
+	s.ServeConn(sendAndHangUp(&kafka.ProduceRequest{Acks: 0}))
+}
+
+func TestHandlerContextEndsIfClientLeftBeforeHandler(t *testing.T) {
+	var s kapi.Server
+	var got error
+	kapi.HandleContext(&s, func(ctx context.Context, _ *header, _ *kafka.HeartbeatRequest, _ *kafka.HeartbeatResponse) error {
+		<-ctx.Done()
+		got = ctx.Err()
+		return got
+	})
+	background(t, 1, func(int) { s.ServeConn(sendAndHangUp(heartbeat)) })()
+	wantError(t, got, context.Canceled)
+}
+
+// sendAndHangUp returns the server's end of a connection whose client has sent req and left.
+func sendAndHangUp(req kwire.Message) net.Conn {
+	client, server := net.Pipe()
+	client.Close()
+	return replayConn{server, bytes.NewReader(must(kafka.AppendRequest(nil, 1, "", req, req.Info().Lowest)))}
+}
+
+type replayConn struct {
+	net.Conn
+	data io.Reader
+}
+
+func (c replayConn) Read(b []byte) (int, error) { return c.data.Read(b) }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"os"
@@ -249,8 +250,9 @@ func TestHandleApiVersions(t *testing.T) {
 func TestHandleForeignRequest(t *testing.T) {
 	type request struct{ *kafka.MetadataRequest }
 	defer func() {
-		if recover() == nil {
-			t.Error("Handle accepted a request that is not of package kafka")
+		got := fmt.Sprint(recover())
+		if !strings.Contains(got, "no schema metadata") {
+			t.Errorf("got panic %q, want one about missing schema metadata", got)
 		}
 	}()
 	kapi.Handle(new(kapi.Server), func(*kafka.RequestHeader, request, *kafka.MetadataResponse) error { return nil })

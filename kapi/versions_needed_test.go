@@ -80,3 +80,16 @@ func TestTopicNameIsNotDropped(t *testing.T) {
 	req := &kafka.OffsetCommitRequest{Topics: []kafka.OffsetCommitRequestTopic{{Name: "orders"}}}
 	wantLog(t, must(kapi.Do(serve(t, &s), req)), `{Topics: [{Name: "orders"}]}`)
 }
+
+func TestLegacyFieldLowersVersionOnlyWithoutList(t *testing.T) {
+	broker := kapi.Versions{kafka.KeyDeleteTopics: {Highest: 6}}
+	for want, topics := range map[int16][]kafka.DeleteTopicsRequestDeleteTopicState{
+		5: nil,
+		6: {{Name: kwire.StringOf("a")}},
+	} {
+		req := &kafka.DeleteTopicsRequest{TopicNames: []string{"a"}, Topics: topics}
+		if got := must(broker.Pick(req, nil)); got != want {
+			t.Errorf("%v: got version %d, want %d", kapi.Log(req), got, want)
+		}
+	}
+}

@@ -1,4 +1,4 @@
-// Package private is a protocol that reuses Kafka's API key 0 and has request header v3.
+// Package private is a protocol that reuses Kafka's API keys and has request header v3.
 // The tests of package kapi use it.
 package private
 

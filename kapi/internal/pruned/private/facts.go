@@ -5,6 +5,23 @@ package private
 // The linker omits methods in this file that a program does not use.
 
 // SchemaFacts describes the fields for package kreflect.
+func (*LocateRequest) SchemaFacts() string {
+	return `
+LocateRequest:`
+}
+
+// NewResponse returns the response to this request: a LocateResponse with all
+// fields set to their defaults.
+func (*LocateRequest) NewResponse() *LocateResponse { return NewLocateResponse() }
+
+// SchemaFacts describes the fields for package kreflect.
+func (*LocateResponse) SchemaFacts() string {
+	return `
+LocateResponse: ErrorCode int16 1+; Leader Node 0+ null=0+; Followers []Node 0+; Observers []Node 0+
+Node: ErrorCode int16 0+; NodeId int32 0+ entity=brokerId; Host string 0+; Port int32 0+`
+}
+
+// SchemaFacts describes the fields for package kreflect.
 func (*PutRequest) SchemaFacts() string {
 	return `
 PutRequest: Acks int16 1+; Label string 1+`

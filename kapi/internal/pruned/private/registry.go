@@ -19,7 +19,8 @@ type Key int16
 
 // API keys.
 const (
-	KeyPut Key = 0
+	KeyPut    Key = 0
+	KeyLocate Key = 1
 )
 
 // Keys returns all API keys in ascending order. It includes the keys of APIs
@@ -27,6 +28,7 @@ const (
 func Keys() []Key {
 	return []Key{
 		KeyPut,
+		KeyLocate,
 	}
 }
 
@@ -35,6 +37,8 @@ func (k Key) String() string {
 	switch k {
 	case KeyPut:
 		return "Put"
+	case KeyLocate:
+		return "Locate"
 	}
 	return codec.UnknownKeyName(int16(k))
 }
@@ -47,6 +51,8 @@ func NewRequest(key Key) (kwire.Message, error) {
 	switch key {
 	case 0:
 		m = new(PutRequest)
+	case 1:
+		m = new(LocateRequest)
 	default:
 		return nil, codec.UnknownKey("request", int16(key))
 	}
@@ -62,6 +68,8 @@ func NewResponse(key Key) (kwire.Message, error) {
 	switch key {
 	case 0:
 		m = new(PutResponse)
+	case 1:
+		m = new(LocateResponse)
 	default:
 		return nil, codec.UnknownKey("response", int16(key))
 	}
@@ -74,6 +82,10 @@ func NewResponse(key Key) (kwire.Message, error) {
 func NewMessage(name string) kwire.Message {
 	var m kwire.Message
 	switch name {
+	case "LocateRequest":
+		m = new(LocateRequest)
+	case "LocateResponse":
+		m = new(LocateResponse)
 	case "PutRequest":
 		m = new(PutRequest)
 	case "PutResponse":
@@ -213,6 +225,8 @@ func RequestInfo[K ~int16](key K) (info kwire.Info, found bool) {
 // requestInfo is like RequestInfo but returns nil if there is no such request.
 func requestInfo(key int16) *kwire.Info {
 	switch Key(key) {
+	case KeyLocate:
+		return &locateRequestInfo
 	case KeyPut:
 		return &putRequestInfo
 	}
