@@ -98,11 +98,8 @@ func (s *session) send(ctx context.Context, r route, req, resp kwire.Message) er
 	return s.withConn(ctx, r.addr, apiOf(req), func(conn *Conn) error { return conn.roundTrip(ctx, req, resp) })
 }
 
-// runConcurrently calls f(0) to f(n-1) concurrently and waits for them.
+// runConcurrently calls f(0) to f(n-1) concurrently and waits for them. n must be positive.
 func runConcurrently(n int, f func(i int)) {
-	if n == 0 {
-		return
-	}
 	var wg sync.WaitGroup
 	for i := 1; i < n; i++ {
 		wg.Add(1)

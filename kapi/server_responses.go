@@ -28,8 +28,7 @@ var resultsText string
 func fillResults(resp, req kwire.Message, version int16, code kerror.Code) {
 	plan := resultPlanFor(resp, req)
 	if plan == nil {
-		// Handlers use the current fields if their package has them.
-		kreflect.Fail(resp, req, min(max(version, apiOf(req).listFrom()), req.Info().Highest), code)
+		kreflect.Fail(resp, req, version, code)
 		return
 	}
 	resp.SetDefaults()
