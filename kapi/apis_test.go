@@ -1,6 +1,7 @@
 package kapi
 
 import (
+	"regexp"
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -26,6 +27,16 @@ func TestRoute(t *testing.T) {
 	} {
 		if got := Route(key); got != want {
 			t.Errorf("%s: got %s, want %s", key, got, want)
+		}
+	}
+}
+
+// Ask resends read-only requests, so a change that is marked as one could be executed twice.
+func TestOnlyQueriesAreReadOnly(t *testing.T) {
+	query := regexp.MustCompile(`Describe|^(List|Read|Fetch|Find)|^(ApiVersions|Metadata|OffsetFetch|OffsetForLeaderEpoch)$`)
+	for _, key := range kafka.Keys() {
+		if got, want := apiByKey(key).readOnly, query.MatchString(key.String()); got != want {
+			t.Errorf("%s: readOnly is %v, want %v", key, got, want)
 		}
 	}
 }
