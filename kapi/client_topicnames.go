@@ -9,13 +9,8 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// wantsAllTopics reports whether an OffsetFetch request asks for all topics of any group.
-func wantsAllTopics(req kwire.Message) (all bool) {
-	forEach(body(req), "Groups", func(group reflect.Value) {
-		all = all || group.FieldByName("Topics").IsNil()
-	})
-	return all
-}
+// wantsAllTopics reports whether a group in an OffsetFetch request asks for all topics.
+func wantsAllTopics(group *item) bool { return group.value.FieldByName("Topics").IsNil() }
 
 // fillTopicNames adds names to the OffsetFetch results in p that have only topic IDs. The
 // offsets are useful without names, so a failed lookup fails them only if the call is
