@@ -39,14 +39,16 @@ func compareSides(t *testing.T, client, broker []connection, brokers map[string]
 
 // unmatched pairs the connections on both sides of the tap and returns those without a
 // partner. Requests alone do not identify a connection: all of Kafka's admin tools start
-// with the same bytes. A client may hang up without reading its last responses.
+// with the same bytes.
 func unmatched(client, broker []connection) (onlyClient, onlyBroker []connection) {
-	// A client that has read more has fewer possible partners, so it chooses first.
-	mostRead := func(a, b connection) int { return cmp.Compare(len(b.responses), len(a.responses)) }
-	onlyBroker = slices.Clone(broker)
-	for _, c := range slices.SortedFunc(slices.Values(client), mostRead) {
+	// Pair the longest first, so that no connection takes the only partner of another.
+	longestFirst := func(a, b connection) int { return cmp.Compare(len(b.responses), len(a.responses)) }
+	onlyBroker = slices.SortedFunc(slices.Values(broker), longestFirst)
+	for _, c := range slices.SortedFunc(slices.Values(client), longestFirst) {
 		i := slices.IndexFunc(onlyBroker, func(b connection) bool {
-			return bytes.Equal(b.requests, c.requests) && bytes.HasPrefix(b.responses, c.responses)
+			// A client may hang up without reading the last response.
+			unread, isPrefix := bytes.CutPrefix(b.responses, c.responses)
+			return bytes.Equal(b.requests, c.requests) && isPrefix && len(frames(unread)) <= 1
 		})
 		if i < 0 {
 			onlyClient = append(onlyClient, c)
@@ -61,7 +63,11 @@ func TestConnectionsMatchInAnyOrder(t *testing.T) {
 	parse := func(text string) (list []connection) {
 		for field := range strings.FieldsSeq(text) {
 			requests, responses, _ := strings.Cut(field, ":")
-			list = append(list, connection{requests: []byte(requests), responses: []byte(responses)})
+			c := connection{requests: []byte(requests)}
+			for _, letter := range []byte(responses) {
+				c.responses = append(c.responses, 0, 0, 0, 1, letter) // one frame each
+			}
+			list = append(list, c)
 		}
 		return list
 	}
@@ -71,6 +77,8 @@ func TestConnectionsMatchInAnyOrder(t *testing.T) {
 	}{
 		{"same requests", "q:a q:b", "q:b q:a", 0, 0},
 		{"unread response", "q:a q:ab", "q:ab q:ac", 0, 0},
+		{"unread response on both", "q:a q:ab", "q:ab q:abc", 0, 0},
+		{"two missing responses", "q:a", "q:abc", 1, 1},
 		{"changed request", "q:a", "r:a", 1, 1},
 		{"changed response", "q:a q:a", "q:a q:b", 1, 1},
 		{"added response", "q:ab", "q:a", 1, 1},
