@@ -18,6 +18,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/ports"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kwire"
 )
 
 // config is the configuration of a node that is both broker and controller. Logs
@@ -263,6 +264,18 @@ func Within(try func() error) error {
 			return err
 		}
 	}
+}
+
+// AwaitTopics waits until all brokers know the topics.
+func AwaitTopics(ctx context.Context, c *kapi.Cluster, topics ...string) error {
+	req := kafka.NewMetadataRequest()
+	for _, name := range topics {
+		req.Topics = append(req.Topics, kafka.MetadataRequestTopic{Name: kwire.StringOf(name)})
+	}
+	return Within(func() error {
+		_, err := kapi.AskAll(ctx, c, req)
+		return err
+	})
 }
 
 // Tool runs the main class of one of Kafka's tools and returns its output.

@@ -134,13 +134,7 @@ func fill(t *testing.T, c *cluster.Cluster) {
 	if _, err := kapi.Ask(t.Context(), client, create); err != nil {
 		t.Fatal(err)
 	}
-	metadata := kafka.NewMetadataRequest()
-	metadata.Topics = []kafka.MetadataRequestTopic{{Name: kwire.StringOf("tiered")}, {Name: kwire.StringOf("compacted")}}
-	err = cluster.Within(func() error { // until all brokers know the topics
-		_, err := kapi.AskAll(t.Context(), client, metadata)
-		return err
-	})
-	if err != nil {
+	if err := cluster.AwaitTopics(t.Context(), client, "tiered", "compacted"); err != nil {
 		t.Fatal(err)
 	}
 	noise := rand.NewChaCha8([32]byte{})

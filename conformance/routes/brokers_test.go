@@ -119,13 +119,7 @@ func prepare(t *testing.T, c *kapi.Cluster) kwire.UUID {
 		t.Fatal(err)
 	}
 	// Until a broker learns of the topic, it rejects requests with a different code.
-	metadata := kafka.NewMetadataRequest()
-	metadata.Topics = []kafka.MetadataRequestTopic{{Name: kwire.StringOf(topic)}}
-	err = cluster.Within(func() error {
-		_, err := kapi.AskAll(ctx, c, metadata)
-		return err
-	})
-	if err != nil {
+	if err := cluster.AwaitTopics(ctx, c, topic); err != nil {
 		t.Fatal(err)
 	}
 	batch, err := records.Build(nil, records.Record{Value: []byte("v")})
