@@ -187,7 +187,7 @@ func TestReplaceMemory(t *testing.T) {
 		return // sync.Pool drops items at random under the race detector
 	}
 	n := 0
-	if allocs := testing.AllocsPerRun(10, func() {
+	if allocs := testing.AllocsPerRun(20, func() {
 		for host := range hosts.All(f) {
 			n += len(host)
 		}
@@ -195,7 +195,7 @@ func TestReplaceMemory(t *testing.T) {
 		t.Errorf("%v allocations to read the hosts", allocs)
 	}
 	buf := make([]byte, 0, 2*len(before))
-	if n := testing.AllocsPerRun(10, func() {
+	if n := testing.AllocsPerRun(20, func() {
 		front, _, _ = hosts.Replace(buf, f, func(host *[]byte) { *host = before[:9] })
 	}); n > 0 || len(front) == 0 {
 		t.Errorf("%v allocations for %d bytes", n, len(front))

@@ -4,11 +4,11 @@ import (
 	"bytes"
 	"errors"
 	"io"
-	"runtime"
 	"strings"
 	"testing"
 	"testing/iotest"
 
+	"github.com/kgen-go/kgen/internal/testing/alloc"
 	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -191,13 +191,12 @@ func TestReadFrameGrows(t *testing.T) {
 	const stated = 1 << 30
 	for _, sent := range []int{0, 1, 1 << 20} {
 		stream := append(hextest.Bytes(t, "40000000"), content[:sent]...)
-		var before, after runtime.MemStats
-		runtime.ReadMemStats(&before)
-		if _, err := kwire.ReadFrame(bytes.NewReader(stream), nil, stated); !errors.Is(err, io.ErrUnexpectedEOF) {
-			t.Errorf("got error %v, want %v", err, io.ErrUnexpectedEOF)
-		}
-		runtime.ReadMemStats(&after)
-		if allocated := int(after.TotalAlloc - before.TotalAlloc); allocated > 3<<20+4*sent {
+		allocated := alloc.Bytes(func() {
+			if _, err := kwire.ReadFrame(bytes.NewReader(stream), nil, stated); !errors.Is(err, io.ErrUnexpectedEOF) {
+				t.Errorf("got error %v, want %v", err, io.ErrUnexpectedEOF)
+			}
+		})
+		if int(allocated) > 3<<20+4*sent {
 			t.Errorf("allocated %d bytes for a frame of which only %d bytes arrived", allocated, sent)
 		}
 	}

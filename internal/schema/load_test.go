@@ -14,6 +14,8 @@ import (
 	"testing/fstest"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kgen-go/kgen/internal/testing/alloc"
 )
 
 const aSchema = `{ "name": "A", "validVersions": "0" }`
@@ -328,14 +330,13 @@ func TestLoadExplodingArchive(t *testing.T) {
 func TestLoadDeepArchive(t *testing.T) {
 	t.Chdir(t.TempDir())
 	writeZip(t, "deep.zip", entry{strings.Repeat("a/", 30_000) + "A.json", aSchema}, entry{"m/A.json", aSchema})
-	var before, after runtime.MemStats
-	runtime.ReadMemStats(&before)
-	files, _, err := Load([]string{"deep.zip"}, nil)
-	runtime.ReadMemStats(&after)
-	if diff := cmp.Diff([]string{"deep.zip!m/A.json"}, paths(files)); err != nil || diff != "" {
-		t.Errorf("error %v, files differ (-want +got):\n%.500s", err, diff)
-	}
-	if took := after.TotalAlloc - before.TotalAlloc; took > 64<<20 {
+	took := alloc.Bytes(func() {
+		files, _, err := Load([]string{"deep.zip"}, nil)
+		if diff := cmp.Diff([]string{"deep.zip!m/A.json"}, paths(files)); err != nil || diff != "" {
+			t.Errorf("error %v, files differ (-want +got):\n%.500s", err, diff)
+		}
+	})
+	if took > 64<<20 {
 		t.Errorf("allocated %d MiB, want at most 64", took>>20)
 	}
 }

@@ -5,11 +5,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kgen-go/kgen/internal/testing/alloc"
 )
 
 // repository writes files to a new git repository, commits them and tags the
@@ -131,12 +132,10 @@ func TestLoadRevisionLink(t *testing.T) {
 // A file that is too large must not be read into memory.
 func TestLoadExplodingRevision(t *testing.T) {
 	repository(t, map[string]string{"L.json": strings.Repeat(" ", 64<<20)})
-	var before, after runtime.MemStats
-	runtime.ReadMemStats(&before)
-	_, _, err := Load([]string{"v1:L.json"}, nil)
-	runtime.ReadMemStats(&after)
-	if took := after.TotalAlloc - before.TotalAlloc; err == nil || took > 16<<20 {
-		t.Errorf("allocated %d MiB, want at most 16, and an error; got error %v", took>>20, err)
+	var err error
+	n := alloc.Bytes(func() { _, _, err = Load([]string{"v1:L.json"}, nil) })
+	if err == nil || n > 16<<20 {
+		t.Errorf("allocated %d MiB, want at most 16, and an error; got error %v", n>>20, err)
 	}
 }
 

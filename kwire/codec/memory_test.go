@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"reflect"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kgen-go/kgen/internal/testing/alloc"
 	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -20,21 +20,17 @@ import (
 // TestTextChunkBound: a chunk for strings must not be larger than the rest of
 // the input.
 func TestTextChunkBound(t *testing.T) {
-	const runs = 1000
 	input := append([]byte{0, 0, 0, 0, 9}, "content-"...)
-	var before, after runtime.MemStats
-	runtime.ReadMemStats(&before)
-	for range runs {
+	n := alloc.MinBytes(func() {
 		var d codec.Decoder
 		d.Begin(input, 0)
 		var s string
 		if i := d.CompactString(input, 4, &s, "Name"); i != len(input) || s != "content-" {
 			t.Fatal(i, s)
 		}
-	}
-	runtime.ReadMemStats(&after)
-	if perRun := (after.TotalAlloc - before.TotalAlloc) / runs; perRun > 64 {
-		t.Errorf("allocated %d bytes for a string of 8 bytes at the end of the input", perRun)
+	})
+	if n > 64 {
+		t.Errorf("allocated %d bytes for a string of 8 bytes at the end of the input", n)
 	}
 }
 

@@ -2,9 +2,9 @@ package codec_test
 
 import (
 	"math"
-	"runtime"
 	"testing"
 
+	"github.com/kgen-go/kgen/internal/testing/alloc"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
 
@@ -43,12 +43,10 @@ type element [100]byte
 func TestSlabBound(t *testing.T) {
 	size := len(element{})
 	allocated := func(n, groups, most int) int {
-		var before, after runtime.MemStats
-		runtime.ReadMemStats(&before)
-		var slab codec.Slab[element]
-		kept = slab.Make(n, groups, most)
-		runtime.ReadMemStats(&after)
-		return int(after.TotalAlloc - before.TotalAlloc)
+		return int(alloc.MinBytes(func() {
+			var slab codec.Slab[element]
+			kept = slab.Make(n, groups, most)
+		}))
 	}
 	if got := allocated(2, 1000, 5); got > 6*size {
 		t.Errorf("allocated %d bytes although the input can only contain 5 elements", got)

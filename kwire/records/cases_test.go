@@ -4,12 +4,12 @@ import (
 	"bytes"
 	"encoding/hex"
 	"errors"
-	"runtime"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kgen-go/kgen/internal/testing/alloc"
 	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -168,10 +168,8 @@ func TestHostileCounts(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			src := hextest.Bytes(t, c.hex)
-			var before, after runtime.MemStats
-			runtime.ReadMemStats(&before)
-			_, err := collect(src, nil)
-			runtime.ReadMemStats(&after)
+			var err error
+			n := alloc.Bytes(func() { _, err = collect(src, nil) })
 			if !errors.Is(err, kwire.ErrBadLength) {
 				t.Errorf("got error %v, want kwire.ErrBadLength", err)
 			}
@@ -179,7 +177,7 @@ func TestHostileCounts(t *testing.T) {
 			if !errors.As(err, &e) || e.Pos != c.pos {
 				t.Errorf("got error %v, want position %d", err, c.pos)
 			}
-			if n := after.TotalAlloc - before.TotalAlloc; n > 64<<10 {
+			if n > 64<<10 {
 				t.Errorf("allocated %d bytes", n)
 			}
 		})

@@ -13,6 +13,8 @@ import (
 	"github.com/klauspost/compress/gzip"
 	"github.com/klauspost/compress/zstd"
 	"github.com/pierrec/lz4/v4"
+
+	"github.com/kgen-go/kgen/internal/testing/alloc"
 )
 
 var codecs = []Codec{None, Gzip, Snappy, LZ4, Zstd}
@@ -111,14 +113,12 @@ func TestSizeLimit(t *testing.T) {
 			}
 			src := compressed(t, codec, 0, bomb)
 			runtime.GC()
-			var before, after runtime.MemStats
-			runtime.ReadMemStats(&before)
-			_, err := decompressed(codec, src, limit)
-			runtime.ReadMemStats(&after)
+			var err error
+			n := alloc.Bytes(func() { _, err = decompressed(codec, src, limit) })
 			if !errors.Is(err, ErrSizeLimit) {
 				t.Errorf("16 times the limit: got error %v, want ErrSizeLimit", err)
 			}
-			if n := after.TotalAlloc - before.TotalAlloc; n > 12*limit {
+			if n > 12*limit {
 				t.Errorf("allocated %d bytes with a limit of %d", n, limit)
 			}
 			if out, err := decompressed(codec, src, 0); err != nil || len(out) != len(bomb) {
@@ -143,15 +143,13 @@ func TestWrongSizes(t *testing.T) {
 		// with one raw byte.
 		{"zstd", Zstd, append(binary.LittleEndian.AppendUint32([]byte("\x28\xb5\x2f\xfd\xa0"), claim), 0x09, 0, 0, 'x')},
 	} {
-		var before, after runtime.MemStats
-		runtime.ReadMemStats(&before)
-		_, err := decompressed(c.codec, c.src, 0)
-		runtime.ReadMemStats(&after)
+		var err error
+		n := alloc.Bytes(func() { _, err = decompressed(c.codec, c.src, 0) })
 		if !errors.Is(err, ErrDecompress) {
 			t.Errorf("%s: got error %v", c.name, err)
 		}
 		// The first use of zstd allocates its tables.
-		if n := after.TotalAlloc - before.TotalAlloc; n > 4<<20 {
+		if n > 4<<20 {
 			t.Errorf("%s: allocated %d bytes", c.name, n)
 		}
 	}

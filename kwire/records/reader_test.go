@@ -3,12 +3,12 @@ package records
 import (
 	"encoding/binary"
 	"errors"
-	"runtime"
 	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kgen-go/kgen/internal/testing/alloc"
 	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -362,7 +362,7 @@ func TestHeadersShareKeys(t *testing.T) {
 			t.Fatalf("record %d (-want +got):\n%s", i, d)
 		}
 	}
-	got := testing.AllocsPerRun(10, func() {
+	got := testing.AllocsPerRun(20, func() {
 		for rec, err := range Iterate(src, nil) {
 			if err != nil {
 				t.Fatal(err)
@@ -454,14 +454,12 @@ func TestManyHeaders(t *testing.T) {
 		}
 	}
 	src := finish(t, b)
-	var before, after runtime.MemStats
-	runtime.ReadMemStats(&before)
-	recs := mustCollect(t, src)
-	runtime.ReadMemStats(&after)
+	var recs []Record
+	n := alloc.Bytes(func() { recs = mustCollect(t, src) })
 	if d := cmp.Diff(want, recs[0].Headers); d != "" {
 		t.Errorf("(-want +got):\n%s", d)
 	}
-	if n := after.TotalAlloc - before.TotalAlloc; n > 4<<20 {
+	if n > 4<<20 {
 		t.Errorf("allocated %d bytes", n)
 	}
 }

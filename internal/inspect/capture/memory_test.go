@@ -4,11 +4,11 @@ import (
 	"bytes"
 	"fmt"
 	"io"
-	"runtime"
 	"strings"
 	"testing"
 
 	"github.com/kgen-go/kgen/internal/inspect/capture"
+	"github.com/kgen-go/kgen/internal/testing/alloc"
 )
 
 // TestMemory reads captures in which all data waits for something that never
@@ -118,20 +118,13 @@ type meter struct {
 	before, most, read int
 }
 
-func inUse() int {
-	runtime.GC()
-	var m runtime.MemStats
-	runtime.ReadMemStats(&m)
-	return int(m.HeapAlloc)
-}
-
-func (m *meter) begin() { m.before = inUse() }
+func (m *meter) begin() { m.before = alloc.InUse() }
 
 func (m *meter) Read(b []byte) (int, error) {
 	n, err := m.r.Read(b)
 	const step = 1 << 19
 	if m.read/step != (m.read+n)/step {
-		m.most = max(m.most, inUse()-m.before)
+		m.most = max(m.most, alloc.InUse()-m.before)
 	}
 	m.read += n
 	return n, err

@@ -4,12 +4,12 @@ import (
 	"bytes"
 	"compress/gzip"
 	"encoding/hex"
-	"runtime"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/internal/inspect/datadir"
+	"github.com/kgen-go/kgen/internal/testing/alloc"
 	"github.com/kgen-go/kgen/internal/testing/hextest"
 )
 
@@ -145,22 +145,16 @@ func TestLines(t *testing.T) {
 // memory: no more than another copy, for text.
 func TestMemory(t *testing.T) {
 	const size = 1 << 20
-	inUse := func() int {
-		runtime.GC()
-		var m runtime.MemStats
-		runtime.ReadMemStats(&m)
-		return int(m.HeapAlloc)
-	}
 	for kind, unit := range map[datadir.Kind]string{
 		datadir.OffsetIndex: "\x00\x00\x00\x05\x00\x00\x10\x00", datadir.TimeIndex: "\x01", datadir.TxnIndex: "\x00\x00\x01",
 		datadir.EpochCheckpoint: "0\n", datadir.OffsetCheckpoint: "0\n\n", datadir.Unknown: "?",
 	} {
 		data := bytes.Repeat([]byte(unit), size/len(unit))
-		before, n, most := inUse(), 0, 0
+		before, n, most := alloc.InUse(), 0, 0
 		each := func(string) {
 			n++
 			if n%50_000 == 0 {
-				most = max(most, inUse()-before)
+				most = max(most, alloc.InUse()-before)
 			}
 		}
 		datadir.Lines(kind, "7.index", data, each, each)

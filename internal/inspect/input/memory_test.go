@@ -2,12 +2,12 @@ package input_test
 
 import (
 	"maps"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/kgen-go/kgen/internal/inspect/input"
+	"github.com/kgen-go/kgen/internal/testing/alloc"
 )
 
 // TestMemory parses large texts in each form, and the same texts with a typo
@@ -28,11 +28,9 @@ func TestMemory(t *testing.T) {
 		texts[name+" with a typo at the end"] = print(b) + "?"
 	}
 	for name, text := range texts {
-		var before, after runtime.MemStats
-		runtime.ReadMemStats(&before)
-		_, err := input.Read([]byte(text), input.Auto)
-		runtime.ReadMemStats(&after)
-		if allocated, most := after.TotalAlloc-before.TotalAlloc, uint64(128*len(text)+8<<20); allocated > most {
+		var err error
+		allocated := alloc.Bytes(func() { _, err = input.Read([]byte(text), input.Auto) })
+		if most := uint64(128*len(text) + 8<<20); allocated > most {
 			t.Errorf("%s: allocated %d bytes for a text of %d, want at most %d", name, allocated, len(text), most)
 		}
 		if wrong := strings.HasSuffix(text, "?"); wrong && err == nil {

@@ -2,27 +2,21 @@ package summary_test
 
 import (
 	"encoding/binary"
-	"runtime"
 	"testing"
 	"time"
 
 	"github.com/kgen-go/kgen/internal/inspect/capture"
 	"github.com/kgen-go/kgen/internal/inspect/summary"
+	"github.com/kgen-go/kgen/internal/testing/alloc"
 )
 
 // TestMemory counts calls with every API key, every error code and latencies of
 // all sizes. The memory must stay below the limit, and the totals must be
 // right.
 func TestMemory(t *testing.T) {
-	inUse := func() int {
-		runtime.GC()
-		var m runtime.MemStats
-		runtime.ReadMemStats(&m)
-		return int(m.HeapAlloc)
-	}
 	known := catalog(t)
 	heartbeat := known.Message("HeartbeatRequest")
-	before := inUse()
+	before := alloc.InUse()
 	s := summary.New(known, func(string) {})
 	const n = 1 << 16
 	at := time.Unix(1, 0)
@@ -36,7 +30,7 @@ func TestMemory(t *testing.T) {
 			}
 		}
 	}
-	if used := inUse() - before; used > 16<<20 {
+	if used := alloc.InUse() - before; used > 16<<20 {
 		t.Errorf("%d KB in use, want at most 16 MiB", used>>10)
 	}
 	r := s.Report()

@@ -2,11 +2,11 @@ package tap_test
 
 import (
 	"net"
-	"runtime"
 	"testing"
 	"time"
 
 	"github.com/kgen-go/kgen/internal/inspect/tap"
+	"github.com/kgen-go/kgen/internal/testing/alloc"
 )
 
 // counter counts the bytes that it receives. Connect blocks until wait is
@@ -27,13 +27,6 @@ func (c *counter) Sent(_ int, _ bool, data []byte, _ time.Time) {
 
 func (c *counter) Lost(_ int, _ bool, n int, _ time.Time) { c.lost += n }
 
-func inUse() int {
-	runtime.GC()
-	var m runtime.MemStats
-	runtime.ReadMemStats(&m)
-	return int(m.HeapAlloc)
-}
-
 // TestMemory forwards more data than may wait for a watcher, in small and large
 // pieces. The memory must stay below the limit, and every byte must be reported
 // as sent or lost.
@@ -42,7 +35,7 @@ func TestMemory(t *testing.T) {
 	for _, size := range []int{1, 30, 1000, 256 << 10} {
 		n := 16*limit/(size+256) + 1
 		c := &counter{wait: make(chan struct{})}
-		used := tap.Flood(c, limit, n, make([]byte, size), func() { close(c.wait) }, inUse)
+		used := tap.Flood(c, limit, n, make([]byte, size), func() { close(c.wait) }, alloc.InUse)
 		if most := limit + 1<<20; used > most {
 			t.Errorf("pieces of %d bytes: %d KB in use, want at most %d", size, used>>10, most>>10)
 		}

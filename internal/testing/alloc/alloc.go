@@ -1,4 +1,7 @@
 // Package alloc measures allocated memory.
+//
+// The runtime counts allocations for the whole process, including its own: for
+// example, it may start a thread at any time, which takes about 5 KB.
 package alloc
 
 import (
@@ -17,8 +20,7 @@ type Meter struct {
 }
 
 // Exceeds runs f and reports whether it allocates more than bound bytes. If so,
-// it also returns the number of bytes. Exceeds may run f twice. It includes
-// what other goroutines allocate concurrently.
+// it also returns the number of bytes. Exceeds may run f several times.
 func (m *Meter) Exceeds(bound uint64, f func()) (bytes uint64, exceeds bool) {
 	before := m.estimate()
 	f()
@@ -27,16 +29,38 @@ func (m *Meter) Exceeds(bound uint64, f func()) (bytes uint64, exceeds bool) {
 	if m.estimate()-before <= bound/4 {
 		return 0, false
 	}
-	bytes = Bytes(f)
+	if Bytes(f) <= bound {
+		return 0, false
+	}
+	bytes = MinBytes(f)
 	return bytes, bytes > bound
 }
 
-// Bytes runs f and returns the number of bytes that it allocates. It includes
-// what other goroutines allocate concurrently.
+// Bytes runs f once and returns the number of bytes that the process allocates
+// meanwhile. For a limit with less than 32 KiB to spare, use [MinBytes].
 func Bytes(f func()) uint64 {
 	before := total()
 	f()
 	return total() - before
+}
+
+// MinBytes runs f several times and returns the fewest bytes that a run allocates.
+// That excludes sporadic allocations by the runtime, and any cache that f fills.
+func MinBytes(f func()) uint64 {
+	const runs = 10
+	least := Bytes(f)
+	for range runs - 1 {
+		least = min(least, Bytes(f))
+	}
+	return least
+}
+
+// InUse collects garbage and returns the number of bytes that remain on the heap.
+func InUse() int {
+	runtime.GC()
+	var stats runtime.MemStats
+	runtime.ReadMemStats(&stats)
+	return int(stats.HeapAlloc)
 }
 
 // estimate is like total but takes a twentieth of the time.

@@ -26,3 +26,28 @@ func TestExceeds(t *testing.T) {
 		}
 	}
 }
+
+func TestMinBytesIgnoresSporadicAllocations(t *testing.T) {
+	kept = make([][]byte, 2)
+	calls := 0
+	got := MinBytes(func() {
+		kept[0] = make([]byte, 512)
+		if calls%3 == 0 {
+			kept[1] = make([]byte, 5000)
+		}
+		calls++
+	})
+	if got != 512 {
+		t.Errorf("got %d bytes, want 512", got)
+	}
+}
+
+func TestInUseIgnoresGarbage(t *testing.T) {
+	kept = nil
+	before := InUse()
+	kept = [][]byte{make([]byte, 4<<20), make([]byte, 16<<20)}
+	kept[1] = nil
+	if got := InUse() - before; got < 3<<20 || got > 5<<20 {
+		t.Errorf("got %d bytes, want about 4 MiB", got)
+	}
+}

@@ -4,8 +4,6 @@
 package guards
 
 import (
-	"math"
-	"runtime"
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -15,7 +13,8 @@ import (
 )
 
 const (
-	runs = 5
+	// runs is large enough that the runtime's own allocations round down to zero.
+	runs = 20
 	// chunk is the maximum size of an allocation for slices inside array
 	// elements.
 	chunk = 16 << 10
@@ -193,16 +192,7 @@ func atMost(t *testing.T, name string, limit int, f func() error) {
 	}
 }
 
-// memoryOf returns the number of bytes that a call of f allocates. It takes the
-// minimum of several calls, because the runtime occasionally allocates, too.
+// memoryOf returns the number of bytes that a call of f allocates.
 func memoryOf(f func() error) int {
-	least := math.MaxInt
-	var before, after runtime.MemStats
-	for range runs {
-		runtime.ReadMemStats(&before)
-		_ = f()
-		runtime.ReadMemStats(&after)
-		least = min(least, int(after.TotalAlloc-before.TotalAlloc))
-	}
-	return least
+	return int(alloc.MinBytes(func() { _ = f() }))
 }

@@ -135,7 +135,7 @@ func TestReuseStopsAllocating(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if n := testing.AllocsPerRun(10, decode); n > 0 {
+		if n := testing.AllocsPerRun(20, decode); n > 0 {
 			t.Errorf("v%d: decoding again allocates %v times", version, n)
 		}
 		buffer := make([]byte, 0, len(b))
@@ -144,7 +144,7 @@ func TestReuseStopsAllocating(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if n := testing.AllocsPerRun(10, encode); n > 0 {
+		if n := testing.AllocsPerRun(20, encode); n > 0 {
 			t.Errorf("v%d: encoding into a buffer allocates %v times", version, n)
 		}
 	}
