@@ -18,7 +18,7 @@ type api struct {
 	broadcast bool      // Ask sends the request to every broker
 	uniqueBy  string    // the field that identifies duplicates in broadcast results
 	paged     bool      // Ask follows NextCursor
-	fillNames bool      // Ask looks up topic names for a request that lists no topics
+	fillNames bool      // Ask restores the topic names that a response omits
 
 	// Retries; see mayRetry.
 	readOnly   bool // executing a request twice is harmless

@@ -35,9 +35,10 @@ import (
 // Ask fetches all pages of DescribeTopicPartitions if Cursor is nil and
 // ResponsePartitionLimit is 0 or the default.
 //
-// For an OffsetFetch request for all topics, Ask looks up the names that version 10 and
-// later omit. A name stays empty if the topic has just been deleted, or if the lookup,
-// which needs Metadata version 12, fails.
+// OffsetFetch responses omit topic names as of version 10. Ask copies them from the
+// request, or looks them up if the request is for all topics. In that case a name stays
+// empty if the topic has just been deleted, or if the lookup, which needs Metadata
+// version 12, fails.
 //
 // # Retries
 //

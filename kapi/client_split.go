@@ -93,7 +93,7 @@ func (c *splitCall) runParts(ctx context.Context, parts []part, start backoff) {
 func (c *splitCall) attempt(ctx context.Context, p part, b *backoff) (pending []*item) {
 	if !p.unrouted {
 		c.sendPart(ctx, p.addr, p.items)
-		if c.api.fillNames && slices.ContainsFunc(p.items, wantsAllTopics) {
+		if c.api.fillNames {
 			c.fillTopicNames(ctx, p)
 		}
 	}

@@ -3,6 +3,7 @@ package kapi
 import (
 	"context"
 	"reflect"
+	"slices"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kerror"
@@ -12,10 +13,34 @@ import (
 // wantsAllTopics reports whether a group in an OffsetFetch request asks for all topics.
 func wantsAllTopics(group *item) bool { return group.value.FieldByName("Topics").IsNil() }
 
-// fillTopicNames adds names to the OffsetFetch results in p that have only topic IDs. The
-// offsets are useful without names, so a failed lookup fails them only if the call is
-// interrupted.
+// fillTopicNames adds names to the OffsetFetch results in p that have only topic IDs.
 func (c *splitCall) fillTopicNames(ctx context.Context, p part) {
+	for _, group := range p.items {
+		copyTopicNames(group)
+	}
+	if slices.ContainsFunc(p.items, wantsAllTopics) {
+		c.lookUpTopicNames(ctx, p)
+	}
+}
+
+// copyTopicNames fills the empty names in the result for a group from its request.
+func copyTopicNames(group *item) {
+	unnamed := unnamedTopics([]*item{group})
+	forEach(group.value, "Topics", func(topic reflect.Value) {
+		id, requested := uuidValue(topic.FieldByName("TopicId")), stringValue(topic.FieldByName("Name")).Value
+		if requested == "" {
+			return
+		}
+		for _, name := range unnamed[id] {
+			*name = requested
+		}
+		delete(unnamed, id)
+	})
+}
+
+// lookUpTopicNames fills the empty names in p from metadata. The offsets are useful
+// without names, so a failed lookup fails them only if the call is interrupted.
+func (c *splitCall) lookUpTopicNames(ctx context.Context, p part) {
 	unnamed := unnamedTopics(p.items)
 	if len(unnamed) == 0 {
 		return

@@ -12,7 +12,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-func TestAskNamesAllTopicsOfAGroup(t *testing.T) {
+func TestAskNamesTheTopicsOfAGroup(t *testing.T) {
 	type topic struct {
 		name string
 		id   kwire.UUID
@@ -29,6 +29,7 @@ func TestAskNamesAllTopicsOfAGroup(t *testing.T) {
 		"lost connection": {hangUps: 1, lookups: 2, want: named},
 		"failed lookup":   {hangUps: 100, lookups: 4, want: unnamed},
 		"by ID":           {topics: []kafka.OffsetFetchRequestTopics{{TopicId: orders}, {TopicId: deleted}}, want: unnamed},
+		"by name and ID":  {topics: []kafka.OffsetFetchRequestTopics{{TopicId: deleted}, {Name: "orders", TopicId: orders}}, want: named},
 		"old Metadata":    {limits: kapi.Versions{kafka.KeyMetadata: {Highest: 11}}, want: unnamed},
 		"old OffsetFetch": {limits: kapi.Versions{kafka.KeyOffsetFetch: {Highest: 9}}, want: []topic{{name: "orders"}, {name: "old"}}},
 	} {
