@@ -109,7 +109,7 @@ var apis = [...]*api{
 	kafka.KeyFetchSnapshot:    {target: PartitionLeader, readOnly: true},
 	kafka.KeyWriteTxnMarkers:  {target: PartitionLeader},
 
-	kafka.KeyOffsetCommit: {target: GroupCoordinator, throttleFrom: 4},
+	kafka.KeyOffsetCommit: {target: GroupCoordinator, throttleFrom: 4, fillNames: true},
 	kafka.KeyOffsetFetch: {
 		target: GroupCoordinator, readOnly: true, throttleFrom: 4, legacy: &legacyOffsetFetch, fillNames: true,
 		items:   byName("Groups.GroupId", "Groups.GroupId"),
@@ -131,7 +131,7 @@ var apis = [...]*api{
 		target: GroupCoordinator, throttleFrom: 1,
 		items: byName("GroupsNames", "Results.GroupId"),
 	},
-	kafka.KeyTxnOffsetCommit:        {target: GroupCoordinator, throttleFrom: 1, lastTxnV1: 4},
+	kafka.KeyTxnOffsetCommit:        {target: GroupCoordinator, throttleFrom: 1, lastTxnV1: 4, fillNames: true},
 	kafka.KeyConsumerGroupHeartbeat: {target: GroupCoordinator},
 	kafka.KeyConsumerGroupDescribe: {
 		target: GroupCoordinator, readOnly: true,

@@ -35,10 +35,10 @@ import (
 // Ask fetches all pages of DescribeTopicPartitions if Cursor is nil and
 // ResponsePartitionLimit is 0 or the default.
 //
-// OffsetFetch responses omit topic names as of version 10. Ask copies them from the
-// request, or looks them up if the request is for all topics. In that case a name stays
-// empty if the topic has just been deleted, or if the lookup, which needs Metadata
-// version 12, fails.
+// Recent versions of OffsetCommit, TxnOffsetCommit and OffsetFetch respond without topic
+// names. Ask copies them from the request. For an OffsetFetch of all topics it looks them
+// up; a name stays empty if the topic has just been deleted, or if the lookup, which needs
+// Metadata version 12, fails.
 //
 // # Retries
 //
@@ -85,6 +85,9 @@ func (s *session) askWhole(ctx context.Context, to routeKey, req, resp kwire.Mes
 			return isTemporary(err) && !irreplaceable, err
 		}
 		got = resp
+		if apiOf(req).fillNames {
+			copyTopicNames(body(resp), body(req))
+		}
 		err := s.check(resp, r.addr)
 		return err != nil && apiOf(req).mayRetry(resp), err
 	})

@@ -35,6 +35,12 @@ type outcome struct {
 
 func failure(err error) outcome { return outcome{err: err, retry: isTemporary(err)} }
 
+func failItems(items []*item, err error) {
+	for _, it := range items {
+		it.outcome = failure(err)
+	}
+}
+
 func newSplitCall(s *session, req, resp kwire.Message) (*splitCall, error) {
 	c := &splitCall{session: s, api: apiOf(req), req: req, resp: resp}
 	entries := c.api.items.request.entries(req)
@@ -53,7 +59,7 @@ func newSplitCall(s *session, req, resp kwire.Message) (*splitCall, error) {
 
 // askSplit implements Ask for APIs with an itemList.
 func (s *session) askSplit(ctx context.Context, req, resp kwire.Message) (kwire.Message, error) {
-	c, err := newSplitCall(s, req, resp)
+	c, err := newSplitCall(s, withLegacyNamesListed(req), resp)
 	if err != nil {
 		return nil, err
 	}
@@ -172,17 +178,20 @@ func (c *splitCall) sendPart(ctx context.Context, addr string, items []*item) {
 			n = 1
 		}
 		for ; len(items) > 0; items = items[n:] {
+			out, err := conn.encode(conn.buf, c.requestFor(items[:n]))
+			if err != nil {
+				failItems(items[:n], err) // the connection is still good for the others
+				continue
+			}
 			resp := newLike(c.resp)
-			if err := conn.roundTrip(ctx, c.requestFor(items[:n]), resp); err != nil {
+			if err := conn.send(ctx, ctx, out, resp); err != nil {
 				return err
 			}
 			c.record(items[:n], resp, addr)
 		}
 		return nil
 	})
-	for _, it := range items {
-		it.outcome = failure(err)
-	}
+	failItems(items, err)
 }
 
 func (c *splitCall) needsOneRequestPerItem(conn *Conn) bool {

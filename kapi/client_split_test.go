@@ -307,3 +307,66 @@ func TestErrorOfRepeatedTopic(t *testing.T) {
 		t.Errorf("got %+v, %v, want an error about Topics[1]", resp, err)
 	}
 }
+
+func TestUnsendableItemFailsAlone(t *testing.T) {
+	n := newNetwork()
+	on(n, func(int32, *kafka.OffsetFetchRequest, *kafka.OffsetFetchResponse) error { return nil })
+	c := n.connect(t, 0)
+	for _, version := range []int16{7, 9} {
+		c.Limits = kapi.Versions{kafka.KeyOffsetFetch: {Highest: version}}
+		resp, err := kapi.Ask(t.Context(), c, &kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{
+			{GroupId: "a1", Topics: []kafka.OffsetFetchRequestTopics{{TopicId: kwire.UUID{1}}}},
+			{GroupId: "b1", Topics: []kafka.OffsetFetchRequestTopics{{Name: "t"}}},
+		}})
+		wantError(t, err, kwire.ErrUnsupportedVersion)
+		if resp == nil || resp.Groups[0].ErrorCode != kerror.UnsupportedVersion || resp.Groups[1].ErrorCode != kerror.None {
+			t.Errorf("v%d: got %+v, want an error for the first group only", version, resp)
+		}
+	}
+}
+
+func TestLegacyTopicNamesAreItems(t *testing.T) {
+	spare := []kafka.DeleteTopicsRequestDeleteTopicState{{Name: kwire.StringOf("a")}, {}}
+	for _, req := range []*kafka.DeleteTopicsRequest{
+		{TopicNames: []string{"a", "b"}},
+		{TopicNames: []string{"b"}, Topics: spare[:1]},
+	} {
+		for _, version := range []int16{5, 6} {
+			n := newNetwork()
+			var received []string
+			on(n, func(_ int32, req *kafka.DeleteTopicsRequest, resp *kafka.DeleteTopicsResponse) error {
+				for i, topic := range req.Topics {
+					if topic.Name.Value == "b" && !slices.Contains(received, "b") {
+						resp.Responses[i].ErrorCode = kerror.ThrottlingQuotaExceeded
+					}
+					received = append(received, topic.Name.Value)
+				}
+				return nil
+			})
+			c := n.connect(t, 0)
+			c.Limits = kapi.Versions{kafka.KeyDeleteTopics: {Highest: version}}
+			resp, err := kapi.Ask(t.Context(), c, req)
+			wantError(t, err, nil)
+			wantLog(t, resp, `{Responses: [{Name: "a"}, {Name: "b"}]}`)
+			if want := []string{"a", "b", "b"}; !slices.Equal(received, want) {
+				t.Errorf("v%d: the broker got %q, want %q", version, received, want)
+			}
+			if len(req.TopicNames) == 0 || spare[1].Name.Valid {
+				t.Fatal("Ask modified the request")
+			}
+		}
+	}
+}
+
+// The name may belong to a new topic by now, which is why the caller gave an ID.
+func TestLegacyTopicNamesYieldToIDs(t *testing.T) {
+	n := newNetwork()
+	on(n, func(int32, *kafka.DeleteTopicsRequest, *kafka.DeleteTopicsResponse) error { return nil })
+	resp := must(kapi.Ask(t.Context(), n.connect(t, 0), &kafka.DeleteTopicsRequest{
+		TopicNames: []string{"a"},
+		Topics:     []kafka.DeleteTopicsRequestDeleteTopicState{{TopicId: kwire.UUID{1}}},
+	}))
+	if len(resp.Responses) != 1 || resp.Responses[0].TopicId != (kwire.UUID{1}) {
+		t.Errorf("got %v, want only a result for the ID", kapi.Log(resp))
+	}
+}

@@ -16,32 +16,39 @@ func wantsAllTopics(group *item) bool { return group.value.FieldByName("Topics")
 // fillTopicNames adds names to the OffsetFetch results in p that have only topic IDs.
 func (c *splitCall) fillTopicNames(ctx context.Context, p part) {
 	for _, group := range p.items {
-		copyTopicNames(group)
+		if group.err == nil {
+			copyTopicNames(group.result.value, group.value)
+		}
 	}
 	if slices.ContainsFunc(p.items, wantsAllTopics) {
 		c.lookUpTopicNames(ctx, p)
 	}
 }
 
-// copyTopicNames fills the empty names in the result for a group from its request.
-func copyTopicNames(group *item) {
-	unnamed := unnamedTopics([]*item{group})
-	forEach(group.value, "Topics", func(topic reflect.Value) {
-		id, requested := uuidValue(topic.FieldByName("TopicId")), stringValue(topic.FieldByName("Name")).Value
-		if requested == "" {
-			return
-		}
-		for _, name := range unnamed[id] {
-			*name = requested
-		}
-		delete(unnamed, id)
+// copyTopicNames fills the empty names in the Topics of result from those of req.
+func copyTopicNames(result, req reflect.Value) {
+	if !result.IsValid() || !req.IsValid() {
+		return
+	}
+	unnamed := unnamedTopics{}
+	unnamed.add(result)
+	if len(unnamed) == 0 {
+		return
+	}
+	forEach(req, "Topics", func(topic reflect.Value) {
+		unnamed.fill(uuidValue(topic.FieldByName("TopicId")), stringValue(topic.FieldByName("Name")).Value)
 	})
 }
 
 // lookUpTopicNames fills the empty names in p from metadata. The offsets are useful
 // without names, so a failed lookup fails them only if the call is interrupted.
 func (c *splitCall) lookUpTopicNames(ctx context.Context, p part) {
-	unnamed := unnamedTopics(p.items)
+	unnamed := unnamedTopics{}
+	for _, group := range p.items {
+		if group.err == nil {
+			unnamed.add(group.result.value)
+		}
+	}
 	if len(unnamed) == 0 {
 		return
 	}
@@ -57,32 +64,35 @@ func (c *splitCall) lookUpTopicNames(ctx context.Context, p part) {
 			continue
 		}
 		for _, topic := range resp.Topics {
-			for _, name := range unnamed[topic.TopicId] {
-				*name = topic.Name.Value
-			}
+			unnamed.fill(topic.TopicId, topic.Name.Value)
 		}
 		return
 	}
 	if err := c.session.interrupted(ctx); err != nil {
-		for _, it := range p.items {
-			it.outcome = failure(err)
-		}
+		failItems(p.items, err)
 	}
 }
 
-// unnamedTopics returns the empty Name fields in the results for groups, by topic ID.
-func unnamedTopics(groups []*item) map[kwire.UUID][]*string {
-	unnamed := map[kwire.UUID][]*string{}
-	for _, group := range groups {
-		if group.err != nil {
-			continue
+// unnamedTopics holds the empty Name fields of results, by topic ID.
+type unnamedTopics map[kwire.UUID][]*string
+
+// add records the Topics of result that have an ID but no name.
+func (u unnamedTopics) add(result reflect.Value) {
+	forEach(result, "Topics", func(topic reflect.Value) {
+		name, id := fieldPointer[string](topic, "Name"), uuidValue(topic.FieldByName("TopicId"))
+		if name != nil && *name == "" && id != (kwire.UUID{}) {
+			u[id] = append(u[id], name)
 		}
-		forEach(group.result.value, "Topics", func(topic reflect.Value) {
-			name, id := fieldPointer[string](topic, "Name"), uuidValue(topic.FieldByName("TopicId"))
-			if name != nil && *name == "" && id != (kwire.UUID{}) {
-				unnamed[id] = append(unnamed[id], name)
-			}
-		})
+	})
+}
+
+// fill names the topics with the given ID.
+func (u unnamedTopics) fill(id kwire.UUID, name string) {
+	if name == "" {
+		return
 	}
-	return unnamed
+	for _, empty := range u[id] {
+		*empty = name
+	}
+	delete(u, id)
 }

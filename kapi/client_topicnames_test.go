@@ -106,3 +106,23 @@ func TestTopicNamesAfterCoordinatorFails(t *testing.T) {
 	req.Groups[0].GroupId = "g2"
 	wantError(t, errOf(kapi.Ask(ctx, c, req)), context.Canceled)
 }
+
+func TestAskNamesCommittedTopics(t *testing.T) {
+	a, b := kwire.UUID{1}, kwire.UUID{2}
+	n := newNetwork()
+	on(n, func(_ int32, _ *kafka.OffsetCommitRequest, resp *kafka.OffsetCommitResponse) error {
+		slices.Reverse(resp.Topics)
+		return nil
+	})
+	on(n, func(int32, *kafka.TxnOffsetCommitRequest, *kafka.TxnOffsetCommitResponse) error { return nil })
+	c := n.connect(t, 0)
+	topics := []kafka.OffsetCommitRequestTopic{{Name: "a", TopicId: a}, {Name: "b", TopicId: b}}
+	got := must(kapi.Ask(t.Context(), c, &kafka.OffsetCommitRequest{GroupId: "g1", Topics: topics})).Topics
+	if got[0].TopicId != b || got[0].Name != "b" || got[1].Name != "a" {
+		t.Errorf("OffsetCommit: got %+v, want b and a with names and IDs", got)
+	}
+	txn := &kafka.TxnOffsetCommitRequest{GroupId: "g1", Topics: []kafka.TxnOffsetCommitRequestTopic{{Name: "a", TopicId: a}}}
+	if got := must(kapi.Ask(t.Context(), c, txn)).Topics[0]; got.TopicId != a || got.Name != "a" {
+		t.Errorf("TxnOffsetCommit: got %+v, want a with name and ID", got)
+	}
+}

@@ -69,22 +69,6 @@ func toLegacy(m kwire.Message, version int16) (kwire.Message, error) {
 	return old, nil
 }
 
-// withLegacyDefaults returns req, or a copy in which an unused legacy list is empty instead
-// of null. Otherwise a struct literal would work with old brokers and fail with new ones.
-func withLegacyDefaults(req kwire.Message, version int16) kwire.Message {
-	form := apiOf(req).legacy
-	if form == nil || form.nullInLiteral == "" || version < form.before {
-		return req
-	}
-	list := field(req, form.nullInLiteral)
-	if !list.IsValid() || !list.IsNil() || !isSet(field(req, form.request.list)) {
-		return req
-	}
-	req = shallowCopy(req)
-	field(req, form.nullInLiteral).Set(reflect.MakeSlice(list.Type(), 0, 0))
-	return req
-}
-
 // A legacyForm describes the versions of an API that use different fields.
 type legacyForm struct {
 	before            int16  // the first version with the current fields

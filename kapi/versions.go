@@ -56,9 +56,10 @@ func (v Versions) Common(other Versions) Versions {
 // The content of the request can narrow the choice:
 //
 //   - A topic with a name but no ID needs a version that has names, and one with only an
-//     ID needs a version that has IDs.
+//     ID needs a version that has IDs. Metadata uses IDs only if all topics have one.
 //   - A legacy field, such as TopicNames in DeleteTopics, needs a version that has it,
-//     unless its replacement is set too.
+//     unless its replacement is set too. Topics replaces TopicNames only if it has all
+//     of those names, or a topic ID.
 //   - Special values need the version that introduced them, such as the negative
 //     timestamps of ListOffsets.
 //   - AddPartitionsToTxn without Transactions needs version 3 or lower, because later

@@ -56,7 +56,7 @@ func neededVersions(req kwire.Message) versionNeed {
 	if a.needs != nil {
 		v = a.needs(m, v)
 	}
-	if a.listFrom() > 0 && isSet(m.FieldByName(a.legacy.replaced)) && !isSet(m.FieldByName(a.legacy.request.list)) {
+	if a.needsLegacyField(req) {
 		v = v.atMost(a.listFrom()-1, a.legacy.replaced)
 	}
 	for _, list := range topicListsOf(req) {
@@ -122,13 +122,22 @@ func findTopicLists(s *kreflect.Struct, path string) (lists []topicList) {
 }
 
 // metadataNeeds avoids versions 10 and 11 for topic IDs. They have the field, but
-// brokers reject it.
+// brokers reject it. In later versions, one ID makes brokers ignore all names.
 func metadataNeeds(req reflect.Value, v versionNeed) versionNeed {
+	var someWithID, someWithoutID bool
 	forEach(req, "Topics", func(topic reflect.Value) {
-		if stringValue(topic.FieldByName("Name")).Value == "" && isSet(topic.FieldByName("TopicId")) {
+		if !isSet(topic.FieldByName("TopicId")) {
+			someWithoutID = true
+			return
+		}
+		someWithID = true
+		if stringValue(topic.FieldByName("Name")).Value == "" {
 			v = v.atLeast(12, "a topic without a name")
 		}
 	})
+	if someWithID && someWithoutID {
+		return v.atMost(9, "a mix of topics with and without IDs")
+	}
 	return v
 }
 

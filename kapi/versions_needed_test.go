@@ -93,3 +93,32 @@ func TestLegacyFieldLowersVersionOnlyWithoutList(t *testing.T) {
 		}
 	}
 }
+
+func TestPickKeepsUnlistedTopicNames(t *testing.T) {
+	req := &kafka.DeleteTopicsRequest{
+		TopicNames: []string{"a", "b"},
+		Topics:     []kafka.DeleteTopicsRequestDeleteTopicState{{Name: kwire.StringOf("a")}},
+	}
+	if got := must(kapi.Ours().Pick(req, nil)); got != 5 {
+		t.Errorf("got version %d, want 5, the last with TopicNames", got)
+	}
+	req.Topics[0] = kafka.DeleteTopicsRequestDeleteTopicState{TopicId: kwire.UUID{1}}
+	if got := must(kapi.Ours().Pick(req, nil)); got != 6 {
+		t.Errorf("with an ID: got version %d, want 6", got)
+	}
+}
+
+// Kafka ignores all names in a Metadata request that has a topic ID.
+func TestPickKeepsMetadataNamesNextToIDs(t *testing.T) {
+	name := kafka.MetadataRequestTopic{Name: kwire.StringOf("a")}
+	id := kafka.MetadataRequestTopic{TopicId: kwire.UUID{1}}
+	both := kafka.MetadataRequestTopic{Name: kwire.StringOf("b"), TopicId: kwire.UUID{2}}
+	pick := func(topics ...kafka.MetadataRequestTopic) (int16, error) {
+		return kapi.Versions{kafka.KeyMetadata: {Highest: 12}}.Pick(&kafka.MetadataRequest{Topics: topics}, nil)
+	}
+	got := [...]int16{must(pick(name)), must(pick(id, both)), must(pick(name, both)), must(pick(both, name))}
+	if want := [...]int16{12, 12, 9, 9}; got != want {
+		t.Errorf("got versions %v, want %v", got, want)
+	}
+	wantError(t, errOf(pick(name, id)), kwire.ErrUnsupportedVersion)
+}
