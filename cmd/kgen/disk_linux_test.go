@@ -57,14 +57,10 @@ func publicKgen(t *testing.T, dir string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	binary, err := os.ReadFile(tool)
-	if err != nil {
-		t.Fatal(err)
-	}
 	path := filepath.Join(dir, "kgen")
-	if err := os.WriteFile(path, binary, 0o755); err != nil {
-		t.Fatal(err)
-	}
+	// Copy in a subprocess. Otherwise a parallel test could fork while the file is open for
+	// writing, and running it would fail with ETXTBSY (go.dev/issue/22315).
+	runQuietly(t, "", nil, "install", "-m", "755", tool, path)
 	if err := os.Chmod(filepath.Dir(dir), 0o755); err != nil {
 		t.Fatal(err)
 	}
