@@ -4,6 +4,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"flag"
+	"iter"
 	"math/rand/v2"
 	"reflect"
 	"slices"
@@ -23,7 +24,7 @@ import (
 )
 
 var (
-	duration = flag.Duration("duration", 30*time.Second, "total time for random values and corrupt bytes")
+	duration = flag.Duration("duration", 0, "keep comparing random values and corrupt bytes for about this long")
 	seed     = flag.Uint64("seed", 0, "seed of the random values; 0 means KGEN_SEED, or the default seed if that is not set")
 )
 
@@ -39,6 +40,19 @@ func source(t *testing.T) *rand.Rand {
 	}
 	t.Logf("to repeat this run, pass -seed %d", s)
 	return rand.New(rand.NewPCG(s, 0))
+}
+
+// rounds yields n times, and then until d has elapsed since the first round. With d = 0,
+// a test sees the same inputs on fast and slow machines.
+func rounds(n int, d time.Duration) iter.Seq[int] {
+	return func(yield func(int) bool) {
+		start := time.Now()
+		for i := 0; i < n || time.Since(start) < d; i++ {
+			if !yield(i) {
+				return
+			}
+		}
+	}
 }
 
 // bodies returns the bytes of a random value for each version of each message.
@@ -70,7 +84,7 @@ func TestKafkaReadsOurs(t *testing.T) {
 	kafka := newOracle(t, "decode-json")
 	r := source(t)
 	compared, converted := 0, 0
-	for end := time.Now().Add(*duration / 3); compared == 0 || time.Now().Before(end); {
+	for range rounds(30, *duration/3) {
 		questions := bodies(t, r)
 		for i, v := range kafka.ask(questions) {
 			q := questions[i]
@@ -156,7 +170,7 @@ func hasRecords(m kwire.Message) bool {
 func TestReadKafkasMessages(t *testing.T) {
 	r := source(t)
 	compared := 0
-	for end := time.Now().Add(*duration / 6); compared == 0 || time.Now().Before(end); {
+	for range rounds(1, *duration/6) {
 		list := parse(t, tool(t, "vectors", strconv.FormatUint(uint64(r.Uint32()), 10)))
 		wrong, err := vectors.Check(messages.Packages, list)
 		if err != nil {
@@ -177,7 +191,7 @@ func TestCorruptBytes(t *testing.T) {
 	r := source(t)
 	known := readDifferences(t)
 	accepted, compared := 0, 0
-	for end := time.Now().Add(*duration / 2); compared == 0 || time.Now().Before(end); {
+	for range rounds(130, *duration/2) {
 		questions := bodies(t, r)
 		for i := range questions {
 			questions[i].body = corrupt(r, slices.Clone(questions[i].body))

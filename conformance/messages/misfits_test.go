@@ -7,7 +7,6 @@ import (
 	"io"
 	"strconv"
 	"testing"
-	"time"
 
 	"github.com/kgen-go/kgen/internal/testing/messages"
 	"github.com/kgen-go/kgen/internal/testing/values"
@@ -26,7 +25,7 @@ type misfit struct {
 func TestMisfits(t *testing.T) {
 	r := source(t)
 	written, refused := 0, 0
-	for end := time.Now().Add(*duration / 6); written == 0 || time.Now().Before(end); {
+	for range rounds(4, *duration/6) {
 		lines := tool(t, "misfits", strconv.FormatUint(uint64(r.Uint32()), 10))
 		for d := json.NewDecoder(bytes.NewReader(lines)); ; {
 			var f misfit
@@ -50,6 +49,9 @@ func TestMisfits(t *testing.T) {
 				written++
 			}
 		}
+	}
+	if written == 0 || refused == 0 {
+		t.Error("want both written and rejected values")
 	}
 	t.Logf("same results: %d values written, %d rejected", written, refused)
 }
