@@ -90,8 +90,8 @@ func copyJar(coordinates, path string) error {
 		return err
 	}
 	defer os.RemoveAll(partial)
-	out, err := exec.Command("mvn", "-q", "-B", "dependency:copy", "-Dartifact="+coordinates,
-		"-DoutputDirectory="+partial, "-Dmdep.useBaseVersion=true").CombinedOutput()
+	out, err := Maven("dependency:copy", "-Dartifact="+coordinates,
+		"-DoutputDirectory="+partial, "-Dmdep.useBaseVersion=true")
 	if err != nil {
 		if strings.Contains(string(out), "Could not find artifact") {
 			return fmt.Errorf("%s: %w", coordinates, ErrNotPublished)

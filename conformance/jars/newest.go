@@ -74,8 +74,8 @@ func fetchNewest(dir, line string) error {
 	if err := os.WriteFile(project, fmt.Appendf(nil, newestProject, versions), 0o644); err != nil {
 		return err
 	}
-	out, err := exec.Command("mvn", "-q", "-B", "-U", "-f", project, "dependency:copy-dependencies",
-		"-DincludeArtifactIds=kafka-clients", "-DoutputDirectory="+dir).CombinedOutput()
+	out, err := Maven("-U", "-f", project, "dependency:copy-dependencies",
+		"-DincludeArtifactIds=kafka-clients", "-DoutputDirectory="+dir)
 	switch {
 	case err == nil:
 		return nil

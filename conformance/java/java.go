@@ -8,7 +8,6 @@ import (
 	"crypto/sha256"
 	"embed"
 	"encoding/xml"
-	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -16,6 +15,8 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+
+	"github.com/rogpeppe/go-internal/lockedfile"
 
 	"github.com/kgen-go/kgen/conformance/jars"
 )
@@ -112,7 +113,9 @@ func command(ctx context.Context, jars, heap, class string, args []string) (*exe
 		path = classes + string(os.PathListSeparator) + path
 	}
 	args = append([]string{"-Xmx" + heap, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:CICompilerCount=1",
-		"-XX:ActiveProcessorCount=2", "-cp", path, class}, args...)
+		"-XX:ActiveProcessorCount=2",
+		"-Xlog:disable", "-Xlog:all=warning:stderr", // by default, JVM warnings go to standard output
+		"-cp", path, class}, args...)
 	return exec.CommandContext(ctx, "java", args...), nil
 }
 
@@ -187,8 +190,12 @@ func fetch(dir, project string, options ...string) error {
 		return fmt.Errorf("mvn is missing: install Maven, such as the package maven, or set KGEN_KAFKA_JARS to a directory with Kafka's jars: %w",
 			err)
 	}
-	return run("mvn", append([]string{"-q", "-B", "-f", filepath.Join(sourceDir(), project),
+	out, err := jars.Maven(append([]string{"-f", filepath.Join(sourceDir(), project),
 		"dependency:copy-dependencies", "-DincludeScope=runtime", "-DoutputDirectory=" + dir}, options...)...)
+	if err != nil {
+		return fmt.Errorf("downloading the dependencies of %s with Maven: %w\n%s", project, err, out)
+	}
+	return nil
 }
 
 // compiled returns the directory with the compiled classes of a program. Each
@@ -233,6 +240,14 @@ func once(dir string, fill func(dir string) error) error {
 	if err := os.MkdirAll(filepath.Dir(dir), 0o755); err != nil {
 		return err
 	}
+	unlock, err := lockedfile.MutexAt(dir + ".lock").Lock()
+	if err != nil {
+		return err
+	}
+	defer unlock()
+	if exists(dir) {
+		return nil // filled by the previous holder of the lock
+	}
 	partial, err := os.MkdirTemp(filepath.Dir(dir), "partial-")
 	if err != nil {
 		return err
@@ -241,10 +256,7 @@ func once(dir string, fill func(dir string) error) error {
 	if err := fill(partial); err != nil {
 		return err
 	}
-	if err := os.Rename(partial, dir); err != nil && !errors.Is(err, fs.ErrExist) {
-		return err
-	}
-	return nil
+	return os.Rename(partial, dir)
 }
 
 func run(name string, args ...string) error {

@@ -1,0 +1,28 @@
+package jars
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+
+	"github.com/rogpeppe/go-internal/lockedfile"
+)
+
+// Maven runs mvn quietly and returns its combined output. Calls are serialized across
+// processes, because concurrent downloads can corrupt the local repository (MNG-2802).
+func Maven(args ...string) ([]byte, error) {
+	cache, err := os.UserCacheDir()
+	if err != nil {
+		cache = os.TempDir()
+	}
+	dir := filepath.Join(cache, "kgen")
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return nil, err
+	}
+	unlock, err := lockedfile.MutexAt(filepath.Join(dir, "maven.lock")).Lock()
+	if err != nil {
+		return nil, err
+	}
+	defer unlock()
+	return exec.Command("mvn", append([]string{"-q", "-B"}, args...)...).CombinedOutput()
+}
