@@ -56,8 +56,8 @@ func TestUnreachableAddress(t *testing.T) {
 		}
 		defer s.Close()
 	}
-	gone.Close()
 	c := start(t, &first, &second, &gone)
+	gone.Close() // only now, or first could get its port
 	c.Timeout = time.Minute
 	if _, err := c.Broker(t.Context(), 2); err == nil || errors.Is(err, kerror.BrokerNotAvailable.Err()) {
 		t.Errorf("got error %v, want a network error", err)
