@@ -13,8 +13,6 @@ import (
 const (
 	// maxUnconfirmed limits the bytes buffered to confirm a candidate frame.
 	maxUnconfirmed = 1 << 20
-	// minPartial is the shortest prefix that identifies a truncated response.
-	minPartial = 24
 	// maxUnidentified limits the data kept for each end while it is not known which
 	// end is the client, or which requests the server answers.
 	maxUnidentified = 64 << 10
@@ -128,7 +126,7 @@ func (c *conversation) sync(s *side) bool {
 		case isClient && s.startsPacket(at) && c.looksOutdated(rest):
 			found = c.isOutdated(s, at)
 		case c.client != nil && !isClient && c.looksLikeResponse(rest):
-			found = c.isResponse(rest, s.startsPacket(at))
+			found = c.isResponse(s, at)
 		}
 		s.scanned = at + 1
 		switch found {
@@ -265,16 +263,36 @@ func (c *conversation) looksLikeResponse(data []byte) bool {
 	return size >= minResponse && size <= maxFrame && c.pending[correlationID(data)] != nil
 }
 
-// isResponse decides whether data, which looks like a response, is one.
-// startsPacket is set if a packet begins with data.
-func (c *conversation) isResponse(data []byte, startsPacket bool) verdict {
+// isResponse decides whether a response begins at the given offset in the data of s,
+// where there seems to be one. The size of a false one would hide later responses, so an
+// incomplete frame counts only if it is too large to wait for.
+func (c *conversation) isResponse(s *side, at int) verdict {
+	data := s.data[at:]
 	size := 4 + int(binary.BigEndian.Uint32(data))
 	call := c.pending[correlationID(data)]
-	v := c.canRead(data, size, model.Response, call)
-	if v == no && len(data) < size && startsPacket && len(data) >= minPartial && c.mayBeResponse(data, call) {
+	if len(data) >= size || len(data) < maxUnconfirmed {
+		return c.canRead(data, size, model.Response, call)
+	}
+	if s.startsPacket(at) && c.mayBeResponse(data, call) && !c.hasResponseAfter(s, at) {
 		return yes
 	}
-	return v
+	return no
+}
+
+// hasResponseAfter reports whether a packet after the given offset begins with a complete
+// response. To bound the cost, it decodes only the first candidate.
+func (c *conversation) hasResponseAfter(s *side, at int) bool {
+	next, _ := s.findStart(at + 1)
+	for _, start := range s.starts[next:] {
+		data := s.data[start.offset:]
+		if len(data) < responsePrefix || !c.looksLikeResponse(data) {
+			continue
+		}
+		if size := 4 + int(binary.BigEndian.Uint32(data)); size <= len(data) {
+			return c.canRead(data, size, model.Response, c.pending[correlationID(data)]) == yes
+		}
+	}
+	return false
 }
 
 // canRead decides whether data begins with a valid request or response of a
