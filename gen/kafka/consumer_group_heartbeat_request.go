@@ -167,6 +167,7 @@ func (m *ConsumerGroupHeartbeatRequest) DecodeWith(src []byte, version int16, fl
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs consumerGroupHeartbeatRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &consumerGroupHeartbeatRequestInfo, version)

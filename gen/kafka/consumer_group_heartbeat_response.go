@@ -154,6 +154,7 @@ func (m *ConsumerGroupHeartbeatResponse) DecodeWith(src []byte, version int16, f
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs consumerGroupHeartbeatResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &consumerGroupHeartbeatResponseInfo, version)

@@ -346,6 +346,7 @@ func (m *FetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeF
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs fetchRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &fetchRequestInfo, version)
@@ -563,7 +564,7 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
 		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = codec.MakeOuter[FetchRequestTopic](n, &slabs.fetchRequestPartitionList)
+			m.Topics = codec.MakeNamedOuter[FetchRequestTopic](d, n, &slabs.fetchRequestPartitionList, true)
 		} else if n > len(m.Topics) {
 			clear(m.Topics[len(m.Topics):n])
 		}
@@ -625,7 +626,7 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[FetchRequestTopic](n, &slabs.fetchRequestPartitionList)
+		m.Topics = codec.MakeNamedOuter[FetchRequestTopic](d, n, &slabs.fetchRequestPartitionList, version <= 12)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

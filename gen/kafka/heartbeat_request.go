@@ -94,6 +94,7 @@ func (m *HeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.Dec
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &heartbeatRequestInfo, version)
 }

@@ -194,6 +194,7 @@ func (m *OffsetCommitRequest) DecodeWith(src []byte, version int16, flags kwire.
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs offsetCommitRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetCommitRequestInfo, version)
@@ -299,7 +300,7 @@ func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version 
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
 		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = codec.MakeOuter[OffsetCommitRequestTopic](n, &slabs.offsetCommitRequestPartitionList)
+			m.Topics = codec.MakeNamedOuter[OffsetCommitRequestTopic](d, n, &slabs.offsetCommitRequestPartitionList, true)
 		} else if n > len(m.Topics) {
 			clear(m.Topics[len(m.Topics):n])
 		}
@@ -324,7 +325,7 @@ func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version 
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[OffsetCommitRequestTopic](n, &slabs.offsetCommitRequestPartitionList)
+		m.Topics = codec.MakeNamedOuter[OffsetCommitRequestTopic](d, n, &slabs.offsetCommitRequestPartitionList, version <= 9)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

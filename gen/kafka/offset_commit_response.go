@@ -142,6 +142,7 @@ func (m *OffsetCommitResponse) DecodeWith(src []byte, version int16, flags kwire
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs offsetCommitResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetCommitResponseInfo, version)
@@ -209,7 +210,7 @@ func (m *OffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, version
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
 		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = codec.MakeOuter[OffsetCommitResponseTopic](n, &slabs.offsetCommitResponsePartitionList)
+			m.Topics = codec.MakeNamedOuter[OffsetCommitResponseTopic](d, n, &slabs.offsetCommitResponsePartitionList, true)
 		} else if n > len(m.Topics) {
 			clear(m.Topics[len(m.Topics):n])
 		}
@@ -230,7 +231,7 @@ func (m *OffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, version
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[OffsetCommitResponseTopic](n, &slabs.offsetCommitResponsePartitionList)
+		m.Topics = codec.MakeNamedOuter[OffsetCommitResponseTopic](d, n, &slabs.offsetCommitResponsePartitionList, version <= 9)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

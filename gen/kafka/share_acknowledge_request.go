@@ -174,6 +174,7 @@ func (m *ShareAcknowledgeRequest) DecodeWith(src []byte, version int16, flags kw
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs shareAcknowledgeRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &shareAcknowledgeRequestInfo, version)

@@ -203,6 +203,7 @@ func (m *ShareAcknowledgeResponse) DecodeWith(src []byte, version int16, flags k
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs shareAcknowledgeResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &shareAcknowledgeResponseInfo, version)

@@ -232,6 +232,7 @@ func (m *ShareFetchRequest) DecodeWith(src []byte, version int16, flags kwire.De
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs shareFetchRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &shareFetchRequestInfo, version)

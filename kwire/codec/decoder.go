@@ -14,12 +14,13 @@ import (
 // field, and return the offset after the value. If there is an error, the
 // returned offset is negative.
 type Decoder struct {
-	// text is the input if strings alias it, and empty otherwise.
+	// text is the input if strings alias it, a copy of a short input, or empty.
 	text  string
 	chunk []byte // strings are copied to this chunk
 	used  int    // number of bytes used in chunk
 	// loneString is set if the next string to be copied is probably the last.
 	loneString bool
+	isShort    bool // see ExpectShort
 	flags      kwire.DecodeFlags
 	err        *kwire.Error // the first error
 	// lists provides the memory for unknown tagged fields. It is nil until the

@@ -183,7 +183,7 @@ func (e *Encoder) Absent(isSet bool, name string) {
 //
 //go:noinline
 func (e *Encoder) NotInVersion(name string) []byte {
-	return e.fail(name, kwire.ErrFieldNotInVersion, "this version does not have the field, so it must have the default that New sets")
+	return e.fail(name, kwire.ErrFieldNotInVersion, "field is not in this version, but is set to a non-default value")
 }
 
 // fail stores an error, unless there is an earlier one, and returns nil.

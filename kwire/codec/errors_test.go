@@ -69,7 +69,7 @@ func TestErrorKinds(t *testing.T) {
 		{encoding(func(e *codec.Encoder) { e.Null(true, "A") }), kwire.ErrNullNotAllowed,
 			"Orders v3: A: null, but the field cannot be null in this version"},
 		{encoding(func(e *codec.Encoder) { e.Absent(true, "A") }), kwire.ErrFieldNotInVersion,
-			"Orders v3: A: this version does not have the field, so it must have the default that New sets"},
+			"Orders v3: A: field is not in this version, but is set to a non-default value"},
 		{encoding(func(e *codec.Encoder) { e.NoTags(tags) }), kwire.ErrTagsNotInVersion,
 			"Orders v3: UnknownTags: tagged fields are set, but this version is not flexible"},
 		{codec.UnknownKey("request", 999), kwire.ErrUnknownKey, "unknown API key 999 for a request"},

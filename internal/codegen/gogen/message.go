@@ -26,6 +26,7 @@ type messageData struct {
 	OmitAbsent       bool // see Options
 	Vectored         bool
 	IsHeader         bool
+	UsuallyShort     bool // see isUsuallyShort
 	// Slabs allocate the slices inside array elements.
 	Slabs     []slabData
 	SlabsType string
@@ -81,6 +82,7 @@ func (g *messageGen) data() *messageData {
 		Listeners: strings.Join(m.Listeners, ","), HeaderVersions: headerVersions(m), HeaderVersionsDoc: headerVersionsDoc(m),
 		Encodes: g.encodes, Decodes: g.decodes, OmitAbsent: g.omitAbsent,
 		Vectored: g.vectored[m.Body] && g.encodes, IsHeader: m.Type == model.Header, SlabsType: slabsName(m),
+		UsuallyShort: g.isUsuallyShort(),
 	}
 	if m.HasAPIKey {
 		d.APIKey = int(m.APIKey)

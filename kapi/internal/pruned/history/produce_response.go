@@ -155,6 +155,7 @@ func (m *ProduceResponse) DecodeWith(src []byte, version int16, flags kwire.Deco
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs produceResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &produceResponseInfo, version)
@@ -209,7 +210,7 @@ func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int1
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Responses")
 	d.ExpectTopics(n)
 	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = codec.MakeOuter[ProduceResponseTopicProduceResponse](n, &slabs.produceResponsePartitionProduceResponseList)
+		m.Responses = codec.MakeNamedOuter[ProduceResponseTopicProduceResponse](d, n, &slabs.produceResponsePartitionProduceResponseList, true)
 	} else if n > len(m.Responses) {
 		clear(m.Responses[len(m.Responses):n])
 	}

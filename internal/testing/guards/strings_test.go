@@ -1,0 +1,86 @@
+package guards
+
+import (
+	"runtime"
+	"strings"
+	"testing"
+	"weak"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+func encode(t *testing.T, m kwire.Message, version int16) []byte {
+	t.Helper()
+	data, err := m.Encode(nil, version)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return data
+}
+
+func decodeInto(t *testing.T, m kwire.Message, data []byte, version int16) {
+	t.Helper()
+	if err := m.Decode(data, version); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// The strings of a short message share allocations. They must survive both a change of
+// the input and the next Decode, whether or not they fit.
+func TestRetainedStringsNeverChange(t *testing.T) {
+	fetch := func(text string) *kafka.FetchRequest {
+		m := kafka.NewFetchRequest()
+		m.ClusterId, m.RackId = kwire.StringOf(text+"c"), text+"r"
+		m.Topics = []kafka.FetchRequestTopic{{Topic: text, Partitions: make([]kafka.FetchRequestPartition, 1)}}
+		return m
+	}
+	const version = 12
+	for n := range 130 {
+		text := strings.Repeat("a", n)
+		var m kafka.FetchRequest
+		input := encode(t, fetch(text), version)
+		decodeInto(t, &m, input, version)
+		got := [...]string{m.Topics[0].Topic, m.RackId, m.ClusterId.Value}
+		clear(input)
+		decodeInto(t, &m, encode(t, fetch(strings.ToUpper(text)), version), version)
+		if want := [...]string{text, text + "r", text + "c"}; got != want {
+			t.Errorf("retained %q, want %q", got, want)
+		}
+		if want := strings.ToUpper(text); m.Topics[0].Topic != want {
+			t.Errorf("the second topic is %q, want %q", m.Topics[0].Topic, want)
+		}
+	}
+}
+
+// Programs keep topic names as map keys, long after they have dropped the message.
+func TestTopicNameDoesNotRetainLargeData(t *testing.T) {
+	t.Run("records", func(t *testing.T) {
+		const version = 12
+		sent := &kafka.FetchResponse{Responses: []kafka.FetchResponseFetchableTopicResponse{{
+			Topic: "orders", Partitions: []kafka.FetchResponsePartitionData{{Records: []byte("records")}},
+		}}}
+		buffer := append(make([]byte, 0, 1<<20), encode(t, sent, version)...)
+		m := new(kafka.FetchResponse)
+		decodeInto(t, m, buffer, version)
+		wantCollected(t, weak.Make(&buffer[0]), m.Responses[0].Topic)
+	})
+	t.Run("partitions", func(t *testing.T) {
+		const version = 8
+		sent := &kafka.OffsetCommitResponse{Topics: []kafka.OffsetCommitResponseTopic{{
+			Name: "orders", Partitions: make([]kafka.OffsetCommitResponsePartition, 1000),
+		}}}
+		m := new(kafka.OffsetCommitResponse)
+		decodeInto(t, m, encode(t, sent, version), version)
+		wantCollected(t, weak.Make(&m.Topics[0].Partitions[0]), m.Topics[0].Name)
+	})
+}
+
+func wantCollected[T any](t *testing.T, data weak.Pointer[T], name string) {
+	t.Helper()
+	runtime.GC()
+	if data.Value() != nil {
+		t.Errorf("the name %q keeps the data alive", name)
+	}
+	runtime.KeepAlive(name)
+}

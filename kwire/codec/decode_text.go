@@ -1,0 +1,79 @@
+package codec
+
+import "unsafe"
+
+// This file decides where the bytes of decoded strings are stored.
+
+// These sizes are in bytes.
+const (
+	minTextChunk = 512     // the first chunk to which strings are copied
+	maxTextChunk = 4 << 10 // the largest such chunk
+	maxShort     = 256     // the longest input that counts as short
+)
+
+// ExpectTopics hints that an array of n topics follows. The name of a single topic
+// is usually the last string, even if many bytes of records follow, so it does not
+// justify a new chunk.
+func (d *Decoder) ExpectTopics(n int) { d.loneString = n == 1 }
+
+// ExpectShort hints that src is usually short. If it is, its strings share an
+// allocation with other parts of the message, and keep those alive. The message must
+// therefore have no bytes fields, which can be large or secret.
+func (d *Decoder) ExpectShort(src []byte) { d.isShort = len(src) <= maxShort }
+
+// setString sets s to b[start:end] and returns end. A field that already holds the
+// value keeps its string, so decoding similar messages rarely allocates.
+func (d *Decoder) setString(b []byte, start, end int, s *string) int {
+	switch text := b[start:end]; {
+	case end <= len(d.text):
+		*s = d.text[start:end]
+	case string(text) == *s:
+	case d.hasRoom(len(text)):
+		*s = d.intoChunk(text)
+	default:
+		return d.copyText(b, start, end, s)
+	}
+	return end
+}
+
+// copyText is like setString for a string that does not fit into the current chunk.
+func (d *Decoder) copyText(b []byte, start, end int, s *string) int {
+	switch text := b[start:end]; {
+	case len(text) == 0:
+		*s = ""
+	case len(text) > maxTextChunk/4:
+		*s = string(text)
+	case d.loneString:
+		d.loneString = false
+		*s = string(text)
+	case d.isShort:
+		d.text = string(b) // serves the remaining strings too
+		*s = d.text[start:end]
+	default:
+		*s = d.intoNewChunk(text, len(b)-start)
+	}
+	return end
+}
+
+// hasRoom reports whether n bytes fit into the current chunk. For n = 0 it
+// returns false.
+func (d *Decoder) hasRoom(n int) bool { return uint(n-1) < uint(len(d.chunk)-d.used) }
+
+// intoChunk copies text to the current chunk, which must have room, and returns
+// it as a string. The string aliases the chunk. This is safe because
+// that part of the chunk is not written again.
+func (d *Decoder) intoChunk(text []byte) string {
+	place := d.chunk[d.used:]
+	n := copy(place, text)
+	d.used += n
+	return unsafe.String(unsafe.SliceData(place), n)
+}
+
+// intoNewChunk is like intoChunk, but first replaces the chunk with one of at most
+// limit bytes. The limit is the rest of the input, including text.
+func (d *Decoder) intoNewChunk(text []byte, limit int) string {
+	chunk := make([]byte, min(max(len(text), minTextChunk, 4*len(d.chunk)), maxTextChunk, limit))
+	copy(chunk, text)
+	d.chunk, d.used = chunk, len(text)
+	return unsafe.String(unsafe.SliceData(chunk), len(text))
+}
