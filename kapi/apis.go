@@ -13,12 +13,14 @@ import (
 // schemas.
 type api struct {
 	// Routing.
-	target    Target
-	items     *itemList // set if Ask routes and retries each item of a request separately
-	broadcast bool      // Ask sends the request to every broker
-	uniqueBy  string    // the field that identifies duplicates in broadcast results
-	paged     bool      // Ask follows NextCursor
-	fillNames bool      // Ask restores the topic names that a response omits
+	target       Target
+	items        *itemList // set if Ask routes and retries each item of a request separately
+	broadcast    bool      // Ask sends the request to every broker
+	uniqueBy     string    // the field that identifies duplicates in broadcast results
+	paged        bool      // Ask follows NextCursor
+	fillNames    bool      // Ask restores the topic names that a response omits
+	needsNode    bool      // the effect depends on the broker, which Ask cannot choose
+	listsBrokers bool      // the response has the addresses of all brokers
 
 	// Retries; see mayRetry.
 	readOnly   bool // executing a request twice is harmless
@@ -211,7 +213,7 @@ var apis = [...]*api{
 	kafka.KeyDescribeLogDirs: {
 		target: ParticularBroker, readOnly: true, throttleFrom: 1, broadcast: true, stateDepth: 1,
 	},
-	kafka.KeyAlterReplicaLogDirs: {target: ParticularBroker, throttleFrom: 1},
+	kafka.KeyAlterReplicaLogDirs: {target: ParticularBroker, needsNode: true, throttleFrom: 1},
 	kafka.KeyPushTelemetry:       {target: ParticularBroker},
 	kafka.KeySaslHandshake:       {target: ParticularBroker},
 	kafka.KeySaslAuthenticate:    {target: ParticularBroker},
@@ -223,7 +225,7 @@ var apis = [...]*api{
 	// Every broker answers these, or forwards them to the controller.
 	kafka.KeyMetadata: {
 		target: AnyBroker, readOnly: true, throttleFrom: 6, stateDepth: 2, needs: metadataNeeds,
-		legacy: &legacyMetadata,
+		legacy: &legacyMetadata, listsBrokers: true,
 	},
 	kafka.KeyFindCoordinator: {
 		target: AnyBroker, readOnly: true, throttleFrom: 2, needs: findCoordinatorNeeds,

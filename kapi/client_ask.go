@@ -23,6 +23,7 @@ import (
 //   - ListGroups, ListTransactions and DescribeLogDirs go to every broker; see [AskAll].
 //   - Other requests for a partition leader or share coordinator are rejected. Use
 //     [Cluster.Fetch], [Cluster.Produce], or [Cluster.Broker] and [DoContext].
+//   - AlterReplicaLogDirs is rejected too, unless the cluster has only one broker.
 //   - Anything else goes to any broker.
 //
 // Ask splits a list of groups, partitions or other items among brokers as needed and
@@ -44,7 +45,7 @@ import (
 //
 // Ask retries temporary failures with backoff for up to [Cluster.Patience], resending
 // only the items that failed. It resends a change only if it was never sent or the
-// broker turned it away, as with NOT_CONTROLLER. After a lost connection or
+// broker rejected it, as with NOT_CONTROLLER. After a lost connection or
 // REQUEST_TIMED_OUT the change may have been executed, so Ask returns the error. Like
 // Kafka's admin client, Ask takes the broker at its word, although one that loses its role
 // during a write reports the same codes and its successor may complete that write.
@@ -68,6 +69,8 @@ func (s *session) ask(ctx context.Context, req, resp kwire.Message) (kwire.Messa
 	case a.broadcast:
 		responses, err := s.broadcast(ctx, req, resp)
 		return mergeBroadcast(responses, a.uniqueBy), err
+	case a.needsNode:
+		return s.askOnlyBroker(ctx, req, resp)
 	case a.paged && wantsAllPages(req):
 		return s.askPages(ctx, req, resp)
 	default:
@@ -88,6 +91,9 @@ func (s *session) askWhole(ctx context.Context, to routeKey, req, resp kwire.Mes
 		if apiOf(req).fillNames {
 			copyTopicNames(body(resp), body(req))
 		}
+		if apiOf(req).listsBrokers {
+			s.cluster.discover(resp)
+		}
 		err := s.check(resp, r.addr)
 		return err != nil && apiOf(req).mayRetry(resp), err
 	})
@@ -99,7 +105,7 @@ func (s *session) send(ctx context.Context, r route, req, resp kwire.Message) er
 	if r.err != nil {
 		return r.err
 	}
-	return s.withConn(ctx, r.addr, apiOf(req), func(conn *Conn) error { return conn.roundTrip(ctx, req, resp) })
+	return s.withConn(ctx, r.addr, req, func(conn *Conn) error { return conn.roundTrip(ctx, req, resp) })
 }
 
 // runConcurrently calls f(0) to f(n-1) concurrently and waits for them. n must be positive.

@@ -32,11 +32,7 @@ type brokerResponse struct {
 
 // broadcast implements AskAll. Only the type of resp matters.
 func (s *session) broadcast(ctx context.Context, req, resp kwire.Message) ([]brokerResponse, error) {
-	var all []brokerResponse
-	err := s.retry(ctx, func() (again bool, err error) {
-		all, err = s.recipients(ctx)
-		return isTemporary(err), err
-	})
+	all, err := s.awaitRecipients(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -48,6 +44,27 @@ func (s *session) broadcast(ctx context.Context, req, resp kwire.Message) ([]bro
 		}
 	})
 	return slices.DeleteFunc(all, func(r brokerResponse) bool { return r.resp == nil }), errors.Join(errs...)
+}
+
+// askOnlyBroker implements Ask for a request that does not say which broker it is for.
+func (s *session) askOnlyBroker(ctx context.Context, req, resp kwire.Message) (kwire.Message, error) {
+	all, err := s.awaitRecipients(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if len(all) > 1 {
+		return nil, fmt.Errorf("%s must be sent to a particular broker: use Cluster.Broker and DoContext", req.Info().Name)
+	}
+	return s.askWhole(ctx, routeKey{target: AnyBroker}, req, resp)
+}
+
+// awaitRecipients is like recipients, with retries.
+func (s *session) awaitRecipients(ctx context.Context) (all []brokerResponse, err error) {
+	err = s.retry(ctx, func() (again bool, err error) {
+		all, err = s.recipients(ctx)
+		return isTemporary(err), err
+	})
+	return all, err
 }
 
 // recipients lists the brokers. It bypasses the cache, which may lack a new one.

@@ -14,7 +14,7 @@ import (
 // its leaders and coordinators. Send requests with [Ask].
 //
 // A Cluster is safe for concurrent use once its fields are set. It opens connections on
-// demand, up to [Config.MaxConnsPerBroker], and closes those that have been idle for
+// demand, up to [Config.MaxConnsPerBroker], and closes pooled ones that have been idle for
 // nine minutes. When a broker throttles the client, all requests to that broker wait.
 type Cluster struct {
 	// Limits, Timeout and MaxFrame apply to all connections; see [Conn]. Timeout also
@@ -29,6 +29,7 @@ type Cluster struct {
 
 	connector connector
 	maxConns  int
+	brokers   brokerList
 	routes    routeCache
 
 	mu      sync.Mutex
@@ -79,11 +80,11 @@ func (c *Cluster) configure(conn *Conn) {
 	}
 }
 
-// Any is like [Cluster.Broker] for any broker. It prefers the one that last returned
-// metadata. If none is reachable, the error joins the error of each.
+// Any is like [Cluster.Broker] for any broker. It prefers the one that the cluster uses
+// for lookups. If none is reachable, the error joins the error of each.
 func (c *Cluster) Any(ctx context.Context) (*Conn, error) {
 	s := c.session()
-	return s.firstReachable(ctx, func(to endpoint) (*Conn, error) { return s.sharedConn(ctx, to) })
+	return s.firstReachable(ctx, c.brokers.candidates(), func(to endpoint) (*Conn, error) { return s.sharedConn(ctx, to) })
 }
 
 // Broker returns a connection to the broker with the given node ID, for requests that
@@ -92,7 +93,8 @@ func (c *Cluster) Any(ctx context.Context) (*Conn, error) {
 //
 // The connection is outside the pool that Ask uses, but other callers of Broker and Any
 // may share it. The cluster owns it, so do not close it. Call Broker again after a
-// network error or a long pause.
+// network error or a long pause. Requests on a shared connection wait for each other, so
+// give each loop of long polls its own connection from [Config.Open].
 func (c *Cluster) Broker(ctx context.Context, node int32) (*Conn, error) {
 	s := c.session()
 	var conn *Conn

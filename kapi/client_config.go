@@ -9,6 +9,8 @@ import (
 	"maps"
 	"net"
 	"slices"
+
+	"github.com/kgen-go/kgen/gen/kafka"
 )
 
 // A Config describes how to connect to brokers. [Connect] and [Dial] are shortcuts for
@@ -25,7 +27,7 @@ type Config struct {
 	// SASL configures authentication. The zero value disables it.
 	SASL SASL
 	// Dial opens a network connection. Nil means TCP. If TLS is set, the handshake runs
-	// on top of this connection.
+	// on top of this connection. The connection must support deadlines.
 	Dial func(ctx context.Context, addr string) (net.Conn, error)
 	// Limits restricts the versions that are used, including that of the initial
 	// ApiVersions request. See [Conn.Limits].
@@ -41,8 +43,11 @@ type Config struct {
 const defaultMaxConns = 16
 
 // Connect connects to the first bootstrap server that responds, and discovers the other
-// brokers on demand. The context covers only this first connection. If no server
-// responds, the error joins the error of each; see [Config.Open].
+// brokers on demand. The context covers only this first connection. If it has a deadline,
+// each server but the last gets half of the remaining time.
+//
+// If no server responds, the error joins the error of each; see [Config.Open]. The cluster
+// is usable even then, and tries again at its next call.
 func (cfg Config) Connect(ctx context.Context) (*Cluster, error) {
 	dial := cfg.dialer()
 	c := &Cluster{Limits: cfg.Limits, maxConns: cmp.Or(max(0, cfg.MaxConnsPerBroker), defaultMaxConns)}
@@ -53,9 +58,10 @@ func (cfg Config) Connect(ctx context.Context) (*Cluster, error) {
 		}
 		return nc, nil
 	})
-	c.routes.bootstrap = slices.Clone(cfg.Addrs)
+	c.brokers.bootstrap = slices.Clone(cfg.Addrs)
+	c.brokers.reset()
 	c.routes.reset()
-	return c, c.session().withConn(ctx, anyAddr, &otherAPI, func(*Conn) error { return nil })
+	return c, c.session().withConn(ctx, anyAddr, new(kafka.ApiVersionsRequest), func(*Conn) error { return nil })
 }
 
 // Open connects to the broker at addr, negotiates versions and authenticates. It ignores

@@ -13,8 +13,8 @@ import (
 )
 
 // A Conn is a connection to one broker. It is safe for concurrent use and sends one
-// request at a time. Close it after a network error, such as a timeout, because a late
-// response would arrive in place of the next one.
+// request at a time. After a network error, such as a timeout, later requests fail with
+// [net.ErrClosed] without being sent; close it and open another.
 //
 // When a response throttles the client, the next request waits for that time, up to
 // five minutes. Close ends the wait.
@@ -93,7 +93,7 @@ func (c *Conn) Version(req kwire.Message) (int16, error) {
 // is that of [Conn.Version]. Always use the fields of current versions; see [OldForm].
 //
 // Error codes in the response are not reported as errors; check them with [Err].
-// Produce with Acks 0 is unsupported, because it has no response.
+// Produce with Acks 0 is rejected, because it has no response.
 //
 // If ctx is already canceled, nothing is sent. If it is canceled later, DoContext
 // returns at once, but the broker may still execute the request. The connection remains

@@ -214,3 +214,29 @@ func TestErrLooksInsideNullableStruct(t *testing.T) {
 	resp.Leader = &private.LocateResponseNode{ErrorCode: kerror.LeaderNotAvailable}
 	wantError(t, kapi.Err(resp), kerror.LeaderNotAvailable.Err())
 }
+
+func TestBrokenConnSendsNothing(t *testing.T) {
+	n, _ := gatedNetwork(t)
+	conn := must(n.config().Open(t.Context(), "memory:0"))
+	defer conn.Close()
+	conn.Timeout = 10 * time.Millisecond
+	wantError(t, errOf(kapi.Do(conn, heartbeat)), os.ErrDeadlineExceeded)
+	n.onWrite = func() error {
+		t.Error("a request was sent after a timeout")
+		return nil
+	}
+	wantError(t, errOf(kapi.Do(conn, heartbeat)), net.ErrClosed)
+}
+
+func TestProduceWithoutAcksIsNotSent(t *testing.T) {
+	var s kapi.Server
+	kapi.Handle(&s, func(_ *header, req *kafka.ProduceRequest, _ *kafka.ProduceResponse) error {
+		if req.Acks == 0 {
+			t.Error("the request was sent")
+		}
+		return nil
+	})
+	conn := serve(t, &s)
+	wantErrorText(t, errOf(kapi.Do(conn, kafka.NewProduceRequest())), "Acks 0")
+	wantError(t, errOf(kapi.Do(conn, &kafka.ProduceRequest{Acks: 1})), nil)
+}

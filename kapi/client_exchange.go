@@ -40,6 +40,9 @@ func (c *Conn) encode(buf []byte, req kwire.Message) (outgoing, error) {
 	if err != nil {
 		return outgoing{}, err
 	}
+	if expectsNoResponse(req) {
+		return outgoing{}, errors.New("ProduceRequest with Acks 0 has no response to wait for: set Acks to -1 or 1")
+	}
 	return c.encodeVersion(buf, req, version)
 }
 
@@ -77,6 +80,9 @@ func (c *Conn) send(ctx, authCtx context.Context, out outgoing, resp kwire.Messa
 	}
 	if err := ctx.Err(); err != nil {
 		return err
+	}
+	if c.broken {
+		return c.fail(out, errBroken, errNotSent) // it would get the response to an earlier request
 	}
 	if err := c.awaitReady(authCtx); err != nil {
 		return c.fail(out, err, errNotSent)

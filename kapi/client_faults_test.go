@@ -96,7 +96,10 @@ func runFaults(t *testing.T, seed uint64) {
 	run.onLookup, run.onWrite = failOnce(1+r.Int32N(20)), failOnce(2+r.Int32N(100))
 	run.handleOps()
 	limit := 1 + r.IntN(3)
-	c := run.connect(t, limit)
+	config := run.config()
+	config.Addrs, config.MaxConnsPerBroker = config.Addrs[:1+r.IntN(3)], limit // the rest must be discovered
+	c := must(config.Connect(t.Context()))
+	defer c.Close()
 	c.Patience, c.Timeout = time.Hour, time.Hour
 
 	background(t, workers, func(w int) {

@@ -1,6 +1,7 @@
 package kapi
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
 	"errors"
@@ -75,7 +76,9 @@ func (c *Cluster) Produce(ctx context.Context, topic string, partition int32, ba
 			topic, partition, kerror.InvalidRecord.Err())
 	}
 	req := kafka.NewProduceRequest()
-	req.Acks, req.TimeoutMs = -1, 30_000
+	// The broker must time out first, or its error code would come too late for a retry.
+	timeout := min(cmp.Or(c.Timeout, defaultTimeout)/10*9, defaultTimeout)
+	req.Acks, req.TimeoutMs = -1, int32(timeout.Milliseconds())
 	resp := kafka.NewProduceResponse()
 	s := c.session()
 	err = s.retryAtLeader(ctx, topic, partition, func(leader route) error {

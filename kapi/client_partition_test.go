@@ -3,7 +3,9 @@ package kapi_test
 import (
 	"errors"
 	"testing"
+	"time"
 
+	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire/records"
 )
@@ -55,6 +57,26 @@ func TestPartition(t *testing.T) {
 		}
 		if _, err := c.Produce(t.Context(), bad.topic, bad.partition, nil); !errors.Is(err, bad.want.Err()) {
 			t.Errorf("Produce to %s-%d: got error %v, want %s", bad.topic, bad.partition, err, bad.want)
+		}
+	}
+}
+
+// Otherwise the client gives up just before REQUEST_TIMED_OUT arrives, and does not retry.
+func TestBrokerTimesOutBeforeProduce(t *testing.T) {
+	n := newNetwork()
+	var sent time.Duration
+	on(n, func(_ int32, req *kafka.ProduceRequest, _ *kafka.ProduceResponse) error {
+		sent = time.Duration(req.TimeoutMs) * time.Millisecond
+		return nil
+	})
+	c := n.connect(t, 0)
+	for timeout, want := range map[time.Duration]time.Duration{
+		0: 27 * time.Second, 20 * time.Second: 18 * time.Second, time.Hour: 30 * time.Second,
+	} {
+		c.Timeout = timeout
+		must(c.Produce(t.Context(), "t", 0, nil))
+		if sent != want {
+			t.Errorf("Timeout %v: TimeoutMs is %v, want %v", timeout, sent, want)
 		}
 	}
 }

@@ -68,6 +68,12 @@ func (s *session) pool(addr string) *pool {
 	return p
 }
 
+// isReady reports whether a request in lane l would start without waiting.
+func (p *pool) isReady(l lane) bool {
+	isFull := p.slots[l] != nil && len(p.slots[l]) == cap(p.slots[l])
+	return !isFull && p.peer.throttle.remaining() <= 0
+}
+
 // acquire returns a connection for exclusive use. The caller must release it.
 func (s *session) acquire(ctx context.Context, to endpoint, l lane) (conn *Conn, err error) {
 	p := s.pool(to.addr)

@@ -186,7 +186,8 @@ func TestAbandonedTimeoutClosesConn(t *testing.T) {
 	if _, err := kapi.DoContext(ctx, conn, heartbeat); err == nil {
 		t.Fatal("got a response from a silent broker")
 	}
-	wantError(t, errOf(kapi.Do(conn, heartbeat)), io.ErrClosedPipe)
+	wantError(t, errOf(kapi.Do(conn, heartbeat)), net.ErrClosed)
+	wantError(t, errOf(conn.Write([]byte{0})), io.ErrClosedPipe)
 }
 
 func TestCancellationSparesSharedConn(t *testing.T) {

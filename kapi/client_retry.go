@@ -22,7 +22,12 @@ var minBackoff, maxBackoff = 50 * time.Millisecond, time.Second
 type backoff struct {
 	firstFailure time.Time
 	delay        time.Duration
+	retries      int
 }
+
+// rotateAfter is the number of retries after which each further one looks up its route at
+// another broker. One that is starting or has lost the controller gives outdated answers.
+const rotateAfter = 2
 
 // backOff waits before a retry. It reports false if Patience has run out or the call is
 // interrupted.
@@ -36,7 +41,14 @@ func (s *session) backOff(ctx context.Context, b *backoff) bool {
 		return false
 	}
 	jitter := rand.N(b.delay / 5)
-	return s.sleep(ctx, b.delay-jitter) == nil
+	if s.sleep(ctx, b.delay-jitter) != nil {
+		return false
+	}
+	b.retries++
+	if b.retries > rotateAfter {
+		s.cluster.brokers.rotate()
+	}
+	return true
 }
 
 // retry calls attempt until it returns false, Patience runs out or the call is
@@ -65,7 +77,7 @@ type codeClass uint8
 
 const (
 	final     codeClass = iota // a retry would fail the same way
-	rejected                   // temporary, and the broker turned the request away
+	rejected                   // temporary, and the broker rejected the request
 	uncertain                  // temporary, but the request may have taken effect
 )
 

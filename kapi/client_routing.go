@@ -185,14 +185,12 @@ func (s *session) metadata(ctx context.Context, topics []string) (*kafka.Metadat
 
 func (s *session) sendMetadata(ctx context.Context, req *kafka.MetadataRequest) (*kafka.MetadataResponse, error) {
 	resp := req.NewResponse()
-	var source string
-	err := s.withConn(ctx, anyAddr, apiOf(req), func(conn *Conn) error {
+	err := s.withConn(ctx, anyAddr, req, func(conn *Conn) error {
 		version, err := conn.Version(req)
 		if err != nil {
 			return err
 		}
 		req.AllowAutoTopicCreation = version < 4 // older versions cannot disable it
-		source = conn.addr
 		return conn.roundTrip(ctx, req, resp)
 	})
 	if err != nil {
@@ -200,7 +198,7 @@ func (s *session) sendMetadata(ctx context.Context, req *kafka.MetadataRequest) 
 	}
 	switch resp.ErrorCode {
 	case kerror.None:
-		s.cluster.routes.learn(resp, source)
+		s.cluster.learn(resp)
 	case kerror.RebootstrapRequired:
 		s.rebootstrap()
 	}
@@ -233,5 +231,6 @@ func (s *session) findCoordinators(ctx context.Context, target Target, ids []str
 		}
 		routes[routeKey{target: target, name: it.key.name}] = r
 	}
+	s.cluster.brokers.addCoordinators(routes)
 	return routes, nil
 }

@@ -497,7 +497,7 @@ func TestStuckRenewalTimesOutAndClosesConn(t *testing.T) {
 	conn.MakeIdle(time.Minute)
 	background(t, 1, func(int) {
 		wantErrorText(t, errOf(kapi.Do(conn, kafka.NewMetadataRequest())), "SASL OAUTHBEARER")
-		wantError(t, errOf(kapi.Do(conn, kafka.NewMetadataRequest())), io.ErrClosedPipe)
+		wantError(t, errOf(conn.Write([]byte{0})), io.ErrClosedPipe)
 	})()
 }
 

@@ -9,6 +9,9 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kwire"
 )
 
 // A session holds a cluster's connections until the next Close. Each call stays with
@@ -73,18 +76,16 @@ func (s *session) sleep(ctx context.Context, d time.Duration) error {
 	return s.interrupted(ctx)
 }
 
-// anyAddr stands for whichever broker is reachable.
-const anyAddr = ""
-
 // maxResends limits the immediate resends after a broker hangs up. It is low because a
 // broker that rejects a request this way will do so every time.
 const maxResends = 3
 
 // withConn calls f with exclusive use of a pooled connection to addr. If the broker
-// hangs up and it is safe to resend requests of API a, it calls f again.
-func (s *session) withConn(ctx context.Context, addr string, a *api, f func(*Conn) error) error {
+// disconnects and it is safe to resend requests like req, it calls f again.
+func (s *session) withConn(ctx context.Context, addr string, req kwire.Message, f func(*Conn) error) error {
+	a, key := apiOf(req), kafka.Key(req.Info().APIKey)
 	for resends := 0; ; resends++ {
-		conn, err := s.acquireAt(ctx, addr, a.lane)
+		conn, err := s.acquireAt(ctx, addr, key, a.lane)
 		if err != nil {
 			return withCause(s.interrupted(ctx), err)
 		}
@@ -125,19 +126,19 @@ func (s *session) suspect(ctx context.Context, addr string) {
 	switch s.interrupted(ctx) {
 	case nil:
 		s.pool(addr).peer.failures.Add(1)
-		s.cluster.routes.demote(addr)
+		s.cluster.demote(addr)
 		s.closeIdle(func(conn *Conn) bool { return conn.addr == addr })
 	case context.DeadlineExceeded:
-		s.cluster.routes.demote(addr)
+		s.cluster.demote(addr)
 	}
 }
 
 // acquireAt is like acquire but also accepts anyAddr. A particular broker that is down
 // yields errUnreachable, because another one may take over. If all are down, there is
 // nothing to wait for.
-func (s *session) acquireAt(ctx context.Context, addr string, l lane) (*Conn, error) {
+func (s *session) acquireAt(ctx context.Context, addr string, key kafka.Key, l lane) (*Conn, error) {
 	if addr == anyAddr {
-		return s.firstReachable(ctx, func(to endpoint) (*Conn, error) { return s.acquire(ctx, to, l) })
+		return s.acquireAny(ctx, key, l)
 	}
 	conn, err := s.acquire(ctx, endpoint{addr: addr}, l)
 	if err == nil || s.interrupted(ctx) != nil {
@@ -147,35 +148,6 @@ func (s *session) acquireAt(ctx context.Context, addr string, l lane) (*Conn, er
 		return nil, mark(fmt.Errorf("broker %s is unreachable: %w", addr, err), errUnreachable)
 	}
 	return nil, err
-}
-
-// An endpoint is an address to connect to.
-type endpoint struct {
-	addr        string
-	hasFallback bool // leave time before the caller's deadline to try other addresses
-}
-
-// firstReachable calls connect for each known address until it succeeds.
-func (s *session) firstReachable(ctx context.Context, connect func(endpoint) (*Conn, error)) (*Conn, error) {
-	addrs := s.cluster.routes.candidates()
-	if len(addrs) == 0 {
-		return nil, errors.New("kapi: Config.Addrs is empty")
-	}
-	var errs []error
-	for restarted := false; len(addrs) > 0; {
-		conn, err := connect(endpoint{addrs[0], len(addrs) > 1})
-		if err == nil {
-			return conn, nil
-		}
-		errs, addrs = append(errs, err), addrs[1:]
-		if s.interrupted(ctx) != nil {
-			break
-		}
-		if errors.Is(err, errMisrouted) && !restarted {
-			addrs, restarted = s.cluster.routes.bootstrap, true
-		}
-	}
-	return nil, errors.Join(errs...)
 }
 
 // open opens a connection that the session closes when it ends.
@@ -188,7 +160,7 @@ func (s *session) open(ctx context.Context, p *pool, to endpoint) (*Conn, error)
 	if err != nil {
 		// The open connections stay, because the broker may only be refusing more.
 		if !isAny(s.interrupted(ctx), context.Canceled, errClusterClosed) {
-			s.cluster.routes.demote(to.addr)
+			s.cluster.demote(to.addr)
 		}
 		return nil, withCause(s.interrupted(ctx), err)
 	}
@@ -197,6 +169,7 @@ func (s *session) open(ctx context.Context, p *pool, to endpoint) (*Conn, error)
 		conn.Close()
 		return nil, errClusterClosed
 	}
+	s.retireAlias()
 	return conn, nil
 }
 
@@ -209,7 +182,7 @@ func (s *session) dial(ctx context.Context, p *pool, to endpoint) (*Conn, error)
 	c := s.cluster
 	k := c.connector
 	k.limits, k.timeout, k.life = c.Limits, cmp.Or(c.Timeout, defaultTimeout), s.life
-	k.peer, k.want = &p.peer, c.routes.identityAt(to.addr)
+	k.peer, k.want = &p.peer, c.brokers.identityAt(to.addr)
 
 	start, allowed := time.Now(), k.timeout
 	switch deadline, limited := ctx.Deadline(); {
@@ -247,18 +220,22 @@ func (s *session) track(conn *Conn) bool {
 	return true
 }
 
+// findConn returns an open connection that matches, or nil. The connection may be in use.
+func (s *session) findConn(match func(*Conn) bool) *Conn {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for conn := range s.conns {
+		if match(conn) {
+			return conn
+		}
+	}
+	return nil
+}
+
 // discard closes and forgets conn.
 func (s *session) discard(conn *Conn) {
 	conn.Close()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delete(s.conns, conn)
-}
-
-// rebootstrap starts over from the bootstrap servers.
-func (s *session) rebootstrap() {
-	all := func(*Conn) bool { return true }
-	s.cluster.routes.reset()
-	s.closeIdle(all)
-	s.closeShared(all)
 }

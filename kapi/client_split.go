@@ -172,26 +172,45 @@ func (c *splitCall) resolve(ctx context.Context, items []*item) []route {
 
 // sendPart sends items to one broker and sets their outcomes.
 func (c *splitCall) sendPart(ctx context.Context, addr string, items []*item) {
-	err := c.session.withConn(ctx, addr, c.api, func(conn *Conn) error {
-		n := len(items)
-		if c.needsOneRequestPerItem(conn) {
-			n = 1
-		}
-		for ; len(items) > 0; items = items[n:] {
-			out, err := conn.encode(conn.buf, c.requestFor(items[:n]))
+	err := c.session.withConn(ctx, addr, c.req, func(conn *Conn) error {
+		oneByOne := c.needsOneRequestPerItem(conn)
+		for len(items) > 0 {
+			batch := items
+			if oneByOne {
+				batch = items[:1]
+			}
+			out, err := conn.encode(conn.buf, c.requestFor(batch))
 			if err != nil {
-				failItems(items[:n], err) // the connection is still good for the others
+				items = c.dropUnencodable(conn, items, err)
 				continue
 			}
 			resp := newLike(c.resp)
 			if err := conn.send(ctx, ctx, out, resp); err != nil {
 				return err
 			}
-			c.record(items[:n], resp, addr)
+			c.record(batch, resp, addr)
+			items = items[len(batch):]
 		}
 		return nil
 	})
 	failItems(items, err)
+}
+
+// dropUnencodable fails the items that conn cannot encode on their own, and returns the
+// others. If only their combination is at fault, it fails all of them with err.
+func (c *splitCall) dropUnencodable(conn *Conn, items []*item, err error) (kept []*item) {
+	for _, it := range items {
+		if _, err := conn.encode(conn.buf, c.requestFor([]*item{it})); err != nil {
+			it.outcome = failure(err)
+		} else {
+			kept = append(kept, it)
+		}
+	}
+	if len(kept) == len(items) {
+		failItems(items, err)
+		return nil
+	}
+	return kept
 }
 
 func (c *splitCall) needsOneRequestPerItem(conn *Conn) bool {

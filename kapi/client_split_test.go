@@ -370,3 +370,19 @@ func TestLegacyTopicNamesYieldToIDs(t *testing.T) {
 		t.Errorf("got %v, want only a result for the ID", kapi.Log(resp))
 	}
 }
+
+func TestItemThatNeedsNewerVersionFailsAlone(t *testing.T) {
+	const latest, maxTimestamp = -1, -3 // the second needs version 7
+	n := newNetwork()
+	on(n, func(int32, *kafka.ListOffsetsRequest, *kafka.ListOffsetsResponse) error { return nil })
+	c := n.connect(t, 0)
+	c.Limits = kapi.Versions{kafka.KeyListOffsets: {Lowest: 1, Highest: 6}}
+	sameLeader := []kafka.ListOffsetsRequestPartition{{Timestamp: maxTimestamp}, {PartitionIndex: 3, Timestamp: latest}}
+	req := &kafka.ListOffsetsRequest{ReplicaId: -1, Topics: []kafka.ListOffsetsRequestTopic{{Name: "t", Partitions: sameLeader}}}
+	resp, err := kapi.Ask(t.Context(), c, req)
+	wantError(t, err, kwire.ErrUnsupportedVersion)
+	results := resp.Topics[0].Partitions
+	if results[0].ErrorCode != kerror.UnsupportedVersion || results[1].ErrorCode != kerror.None {
+		t.Errorf("got %v, want only partition 0 to fail", kapi.Log(resp))
+	}
+}

@@ -28,7 +28,7 @@
 // # Servers
 //
 // A [Server] calls one handler per API, whatever the version of the request; see [Handle]
-// and [HandleContext]. APIs without a handler get the error that clients expect.
+// and [HandleContext]. APIs without a handler get UNSUPPORTED_VERSION.
 //
 // # Proxies
 //

@@ -54,9 +54,9 @@ func ScramSHA256(user, password, nonce string, send func([]byte) ([]byte, error)
 
 // Use makes addr the broker that Any tries first.
 func (c *Cluster) Use(addr string) {
-	c.routes.mu.Lock()
-	defer c.routes.mu.Unlock()
-	c.routes.addrs = append([]string{addr}, c.routes.addrs...)
+	c.brokers.mu.Lock()
+	defer c.brokers.mu.Unlock()
+	c.brokers.addrs = withFirst(c.brokers.addrs, addr)
 }
 
 // MakeIdle ages the idle connections in the pool.

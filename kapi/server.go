@@ -180,7 +180,8 @@ func (s *Server) Close() error {
 // Shutdown stops the server gracefully. It closes all listeners and idle connections, and
 // waits for each other connection to finish its current request. If ctx is canceled first,
 // Shutdown returns its error; call [Server.Close] to end the remaining requests.
-// Pipelined requests that have not started are dropped.
+// Pipelined requests that have not started are dropped. So that no response in transit is
+// lost, clients get up to half a second to close their side.
 func (s *Server) Shutdown(ctx context.Context) error {
 	conns, err := s.stopListening()
 	for _, c := range conns {

@@ -13,7 +13,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -28,6 +27,7 @@ type serverConn struct {
 
 	mu       sync.Mutex
 	active   bool // a request is being handled
+	used     bool // a request has been handled
 	draining bool // no further request may start
 }
 
@@ -42,15 +42,15 @@ func (c *serverConn) serve() {
 	defer c.logPanic()
 	s, ctx := c.server, c.ctx
 	if s.ConnContext != nil {
+		c.setIdleDeadline() // it may wait for the TLS handshake
 		ctx = s.ConnContext(ctx, c.conn)
 	}
-	for c.setActive(false) {
-		c.setIdleDeadline()
+	for c.setIdle() {
 		frame, err := kwire.ReadFrame(c.reader, nil, cmp.Or(s.MaxFrame, defaultMaxFrame))
 		if err != nil && !isRoutineEnd(err) {
 			s.logError(err)
 		}
-		if err != nil || !c.setActive(true) {
+		if err != nil || !c.setActive() {
 			return
 		}
 		if err := c.serveRequest(ctx, frame); err != nil {
@@ -67,6 +67,9 @@ func (c *serverConn) serve() {
 func isRoutineEnd(err error) bool {
 	return isDisconnect(err) || isTimeout(err) || errors.Is(err, net.ErrClosed)
 }
+
+// longAgo is a deadline that interrupts a read.
+var longAgo = time.Unix(1, 0)
 
 // lingerTime is how long a shutdown waits for a client to close its side.
 const lingerTime = 500 * time.Millisecond
@@ -88,25 +91,13 @@ func (c *serverConn) linger() {
 }
 
 func (c *serverConn) serveRequest(ctx context.Context, frame []byte) error {
-	out, err := c.respond(ctx, frame)
+	out, err := c.server.respond(ctx, frame, c)
 	if err != nil || len(out) == 0 {
 		return err
 	}
 	c.setIdleDeadline()
 	_, err = c.conn.Write(out)
 	return err
-}
-
-func (c *serverConn) respond(ctx context.Context, frame []byte) ([]byte, error) {
-	key, _, err := kwire.PeekRequest(frame)
-	if err != nil {
-		return nil, err
-	}
-	if c.server.handlers[kafka.Key(key)].usesContext {
-		stop := c.watchForDisconnect()
-		defer stop()
-	}
-	return c.server.respond(ctx, frame)
 }
 
 // watchForDisconnect reads ahead while a handler runs, and cancels the context if the
@@ -130,7 +121,7 @@ func (c *serverConn) watchForDisconnect() (stop func()) {
 		}
 	}()
 	return func() {
-		c.conn.SetReadDeadline(time.Unix(1, 0))
+		c.conn.SetReadDeadline(longAgo)
 		<-done
 		c.conn.SetReadDeadline(time.Time{})
 	}
@@ -142,11 +133,20 @@ func (c *serverConn) setIdleDeadline() {
 	}
 }
 
-// setActive records whether a request is being handled, and reports whether to go on.
-func (c *serverConn) setActive(active bool) bool {
+// setIdle starts the wait for the next request, and reports whether to go on.
+func (c *serverConn) setIdle() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.active = active
+	c.active = false
+	c.setIdleDeadline() // under mu, so that it cannot undo the deadline from drain
+	return !c.draining
+}
+
+// setActive records that a request is being handled, and reports whether to go on.
+func (c *serverConn) setActive() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.active, c.used = true, true
 	return !c.draining
 }
 
@@ -154,10 +154,15 @@ func (c *serverConn) setActive(active bool) bool {
 func (c *serverConn) drain() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if !c.active && !c.draining {
+	wasIdle := !c.active && !c.draining
+	c.draining = true
+	if !wasIdle {
+		return
+	}
+	// A response may still be in transit, so interrupt the read and leave the rest to linger.
+	if !c.used || c.conn.SetReadDeadline(longAgo) != nil {
 		c.conn.Close()
 	}
-	c.draining = true
 }
 
 // logPanic recovers from a panic and logs it. It must be deferred.

@@ -7,9 +7,11 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"os"
 	"reflect"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -262,3 +264,85 @@ type replayConn struct {
 }
 
 func (c replayConn) Read(b []byte) (int, error) { return c.data.Read(b) }
+
+// The handler has returned, but the client has not read the response yet.
+func TestShutdownLingersOnIdleConnection(t *testing.T) {
+	var s kapi.Server
+	client, server := net.Pipe()
+	defer client.Close()
+	conn := &halfClosable{Conn: server}
+	l := &singleListener{conn: conn, closed: make(chan struct{})}
+	go s.Serve(l)
+	must(kapi.NewConn(client, "test"))
+	eventually(t, "the server waits for the next request", func() bool { return conn.reads.Load() == 2 })
+	wantError(t, s.Shutdown(t.Context()), nil)
+	if !conn.lingered.Load() {
+		t.Error("the connection was closed without a half-close, which can reset it")
+	}
+}
+
+type halfClosable struct {
+	net.Conn
+	reads            atomic.Int32
+	closed, lingered atomic.Bool
+}
+
+func (c *halfClosable) Read(b []byte) (int, error) {
+	c.reads.Add(1)
+	return c.Conn.Read(b)
+}
+
+func (c *halfClosable) CloseWrite() error {
+	c.lingered.Store(!c.closed.Load())
+	return nil
+}
+
+func (c *halfClosable) Close() error {
+	c.closed.Store(true)
+	return c.Conn.Close()
+}
+
+// A singleListener accepts one connection.
+type singleListener struct {
+	conn   net.Conn
+	closed chan struct{}
+}
+
+func (l *singleListener) Accept() (net.Conn, error) {
+	if conn := l.conn; conn != nil {
+		l.conn = nil
+		return conn, nil
+	}
+	<-l.closed
+	return nil, net.ErrClosed
+}
+
+func (l *singleListener) Close() error {
+	close(l.closed)
+	return nil
+}
+
+func (l *singleListener) Addr() net.Addr { return new(net.TCPAddr) }
+
+func TestIdleTimeoutCoversHandshakeInConnContext(t *testing.T) {
+	s := kapi.Server{IdleTimeout: 5 * time.Millisecond, ConnContext: func(ctx context.Context, conn net.Conn) context.Context {
+		wantError(t, conn.(*tls.Conn).HandshakeContext(ctx), os.ErrDeadlineExceeded)
+		return ctx
+	}}
+	silent, server := net.Pipe()
+	defer silent.Close()
+	background(t, 1, func(int) { s.ServeConn(tls.Server(server, new(tls.Config))) })()
+}
+
+func TestDisconnectDoesNotCancelProduceWithoutAcks(t *testing.T) {
+	var s kapi.Server
+	stored := false
+	kapi.HandleContext(&s, func(ctx context.Context, _ *header, _ *kafka.ProduceRequest, _ *kafka.ProduceResponse) error {
+		stored = ctx.Err() == nil
+		return nil
+	})
+	s.ServeConn(sendAndHangUp(&kafka.ProduceRequest{Acks: 0}))
+	if !stored {
+		t.Error("the handler's context was canceled")
+	}
+}

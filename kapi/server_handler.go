@@ -47,7 +47,7 @@ func Handle[Req Request[Resp], Resp kwire.Message](s *Server, f func(h *kafka.Re
 // HandleContext is like [Handle] but also passes f the context of the connection. It is
 // canceled when the client disconnects or the server is closed, and carries the values
 // from [Server.ConnContext]. A disconnect goes unnoticed while 4 KiB or more of pipelined
-// requests are waiting.
+// requests are waiting, and does not cancel Produce with Acks 0.
 func HandleContext[Req Request[Resp], Resp kwire.Message](
 	s *Server, f func(ctx context.Context, h *kafka.RequestHeader, req Req, resp Resp) error,
 ) {
@@ -101,9 +101,12 @@ func (s *Server) Coordinate(node int32) {
 // Answer returns an error if the request is malformed, if the handler returns an error
 // without a Kafka code, or if Produce with Acks 0 fails. The handler gets a background
 // context, and its panics reach the caller.
-func (s *Server) Answer(frame []byte) ([]byte, error) { return s.respond(context.Background(), frame) }
+func (s *Server) Answer(frame []byte) ([]byte, error) {
+	return s.respond(context.Background(), frame, nil)
+}
 
-func (s *Server) respond(ctx context.Context, frame []byte) ([]byte, error) {
+// respond implements Answer for a request from conn, which may be nil.
+func (s *Server) respond(ctx context.Context, frame []byte, conn *serverConn) ([]byte, error) {
 	h, req, err := s.decode(frame)
 	if h == nil {
 		return nil, err
@@ -120,6 +123,11 @@ func (s *Server) respond(ctx context.Context, frame []byte) ([]byte, error) {
 	NewForm(req, version)
 	var resp kwire.Message
 	if handler, found := s.handlers[key]; found {
+		// A client that expects no response may disconnect without abandoning its request.
+		if conn != nil && handler.usesContext && !expectsNoResponse(req) {
+			stop := conn.watchForDisconnect()
+			defer stop()
+		}
 		if s.Lock != nil {
 			s.Lock.Lock()
 			defer s.Lock.Unlock() // after encoding, because resp may alias shared data
