@@ -266,6 +266,7 @@ func write(opts *generateOptions, files []output.File, std base.Stdio) error {
 		return err
 	}
 	reportWritten(plan, opts.verbose, std)
+	warnLostFlags(plan, opts, std)
 	if opts.report != "" && !opts.forRuntime {
 		return reportUpgrade(plan, opts.report, true, std)
 	}

@@ -56,6 +56,15 @@ func recordedOptions(dir string, registry []byte) (*generateOptions, error) {
 	return opts, nil
 }
 
+// packageOf returns the package name in a registry, or "" if it is malformed.
+func packageOf(registry []byte) string {
+	file, err := parser.ParseFile(token.NewFileSet(), "", registry, parser.PackageClauseOnly)
+	if err != nil {
+		return ""
+	}
+	return file.Name.Name
+}
+
 // registryOf returns the content of the registry among files, or nil.
 func registryOf(files []output.File) []byte {
 	for _, f := range files {

@@ -48,6 +48,14 @@ func (opts *generateOptions) arguments() []string {
 	return arguments
 }
 
+// hasStampedFlags reports whether the command line sets a flag that the registry records,
+// even if only to its default.
+func (opts *generateOptions) hasStampedFlags() bool {
+	found := false
+	opts.flags.Visit(func(f *flag.Flag) { found = found || !slices.Contains(notStamped, f.Name) })
+	return found
+}
+
 // canonicalValue returns the value to record for f.
 func (opts *generateOptions) canonicalValue(f *flag.Flag) string {
 	canonical := func(value string) string {

@@ -1,6 +1,7 @@
 package gencmd
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"io"
@@ -10,6 +11,7 @@ import (
 	"slices"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/codegen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/gotool/directive"
 	"github.com/kgen-go/kgen/internal/model/diagfmt"
@@ -49,6 +51,28 @@ func reportWritten(plan *output.Plan, verbose bool, std base.Stdio) {
 	if verbose {
 		printTotal(std.Err, plan, doneWords)
 	}
+}
+
+// warnLostFlags warns if a direct invocation without recordable flags has replaced a package
+// that recorded some. Such an invocation is usually meant to regenerate the package.
+func warnLostFlags(plan *output.Plan, opts *generateOptions, std base.Stdio) {
+	if opts.forPackage || underGoGenerate() || opts.hasStampedFlags() {
+		return
+	}
+	registry := registryOf(plan.Before())
+	recorded, _, err := codegen.StampedArguments(registry)
+	if err != nil || len(recorded) == 0 {
+		return
+	}
+	if name := packageOf(registry); name != packageOf(registryOf(plan.After())) {
+		recorded = append(recorded, "-package", name)
+	}
+	where := ""
+	if dir, _ := shortPath(plan.Dir); dir != "." {
+		where = " in " + dir // recorded paths are relative to it
+	}
+	warnf(std, "replaced a package that was generated with other flags; to restore it, run%s: kgen %s",
+		where, directive.JoinWords(recorded))
 }
 
 // reportCheck lists the files that are not up to date, or all files with -v. With
@@ -109,6 +133,14 @@ func remedy(plan *output.Plan, opts *generateOptions) string {
 	}
 	if opts.forPackage {
 		return "use -update instead of -check to write"
+	}
+	recorded, stamped, err := codegen.StampedArguments(registryOf(plan.Before()))
+	if err == nil && stamped && !slices.Equal(recorded, opts.arguments()) {
+		if filepath.IsLocal(dir) && dir != "." {
+			dir = "./" + dir
+		}
+		return fmt.Sprintf("the package was generated with other flags (%s); to use its own flags, run kgen -check %s or kgen -update %[2]s",
+			cmp.Or(directive.JoinWords(recorded), "the defaults"), directive.JoinWords([]string{dir}))
 	}
 	if _, found := readPackage(plan.Dir); !found && hasPackagesBelow(plan.Dir) {
 		return "to check the packages below this directory, run kgen -check " + dir + "/..."
