@@ -171,12 +171,13 @@ func (e *Edit) raiseWorkspaceGo(ctx context.Context) error {
 }
 
 // Changes describes what the edit has changed in the module, one change per line.
-func (e *Edit) Changes(ctx context.Context) ([]string, error) {
+// The names of the module's files start with prefix.
+func (e *Edit) Changes(ctx context.Context, prefix string) ([]string, error) {
 	mod, err := readModFile(ctx, e.module.Dir)
 	if err != nil {
 		return nil, err
 	}
-	details := map[string][]string{e.modPath: describeChanges(filepath.Base(e.modPath), e.mod, mod)}
+	details := map[string][]string{e.modPath: describeChanges(prefix+filepath.Base(e.modPath), e.mod, mod)}
 	if e.work != nil {
 		path := e.module.Workspace
 		work, err := readWorkFile(ctx, path)
@@ -189,10 +190,12 @@ func (e *Edit) Changes(ctx context.Context) ([]string, error) {
 	for _, path := range e.files() {
 		lines = append(lines, details[path]...)
 		if len(details[path]) == 0 && e.changed(path) {
-			lines = append(lines, "Updated "+filepath.Base(path))
+			lines = append(lines, "Updated "+prefix+filepath.Base(path))
 		}
 	}
-	lines = append(lines, e.vendorChanges...)
+	for _, change := range e.vendorChanges {
+		lines = append(lines, strings.Replace(change, " vendor/", " "+prefix+"vendor/", 1))
+	}
 	if e.mod.goBefore("1.22") {
 		lines = append(lines, "Note: as of go 1.22, loop variables are per iteration. This affects the whole module.")
 	}

@@ -75,7 +75,7 @@ func (p *newPackage) create(ctx context.Context, module *gomod.Module) (changes 
 			return nil, err
 		}
 	}
-	return edit.Changes(ctx)
+	return edit.Changes(ctx, "")
 }
 
 // write writes the package. docFile comes first, because checkDir recognizes an interrupted run by it.

@@ -77,9 +77,9 @@ func pinTool(ctx context.Context, journal *gomod.Journal, module *gomod.Module) 
 	if err := edit.AddKgen(ctx); err != nil {
 		return nil, false, errors.Join(err, edit.Undo())
 	}
-	lines, err := edit.Changes(ctx)
+	lines, err := edit.Changes(ctx, standalone.ToolDir+"/")
 	if len(lines) > 0 {
-		changes = []string{"Pinned kgen in the nested module " + standalone.ToolDir + ":\n\t" + strings.Join(lines, "\n\t")}
+		changes = []string{"Pinned kgen in a nested module:\n\t" + strings.Join(lines, "\n\t")}
 	}
 	return changes, edit.UsesRunningKgen, err
 }
