@@ -437,12 +437,12 @@
 //	    directories in LIST
 //	-schemas LIST
 //	    load each source in the comma-separated LIST as a schema set; may be
-//	    repeated (default all built-in sets)
+//	    repeated (default: all built-in sets)
 //	-value FILE
 //	    show the message in FILE (Kafka's JSON format; - for standard input)
 //	    instead of an example
 //	-version N
-//	    show version N (default the latest stable one)
+//	    show version N (default: the latest stable one)
 //
 // # Explain encoded messages, captures and log files
 //
@@ -511,7 +511,7 @@
 //	    list the calls in the packet capture FILE (pcap or pcapng)
 //	-schemas LIST
 //	    load each source in the comma-separated LIST as a schema set; may be
-//	    repeated (default all built-in sets)
+//	    repeated (default: all built-in sets)
 //	-summary
 //	    summarize a capture or log segment: calls and latencies by API and
 //	    version, errors by code, and batches by codec
@@ -557,16 +557,16 @@
 //	    add the versions that Kafka 4 dropped from APIs that still exist,
 //	    such as Produce 0-2 and Fetch 0-3
 //	-message NAME
-//	    the input is the body of message NAME (default the output of decode
+//	    the input is the body of message NAME (default: the output of decode
 //	    -format json)
 //	-overlay LIST
 //	    replace schemas with those of the same file name in the files or
 //	    directories in LIST
 //	-schemas LIST
 //	    load each source in the comma-separated LIST as a schema set; may be
-//	    repeated (default all built-in sets)
+//	    repeated (default: all built-in sets)
 //	-version N
-//	    encode version N (default the latest stable one)
+//	    encode version N (default: the latest stable one)
 //
 // # Print schemas as JSON, resolved version by version
 //
@@ -649,7 +649,7 @@
 //	    directories in LIST
 //	-schemas LIST
 //	    load each source in the comma-separated LIST as a schema set; may be
-//	    repeated (default all built-in sets)
+//	    repeated (default: all built-in sets)
 //	-to ADDRESS
 //	    forward to the broker at ADDRESS
 //	-v
@@ -692,7 +692,7 @@
 //	    directories in LIST
 //	-schemas LIST
 //	    load each source in the comma-separated LIST as a schema set; may be
-//	    repeated (default all built-in sets)
+//	    repeated (default: all built-in sets)
 //
 // # Print a shell completion script
 //

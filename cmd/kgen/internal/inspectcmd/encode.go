@@ -48,8 +48,8 @@ func (opts *encodeOptions) AddFlags(flags *flag.FlagSet) {
 	catalogFlags(flags, &opts.schemas)
 	base.HistoryFlag(flags, &opts.schemas.History)
 	flags.StringVar(&opts.message, "message", "",
-		"the input is the body of message `NAME` (default the output of decode -format json)")
-	flags.Var(&opts.version, "version", "encode version `N` (default the latest stable one)")
+		"the input is the body of message `NAME` (default: the output of decode -format json)")
+	flags.Var(&opts.version, "version", "encode version `N` (default: the latest stable one)")
 	flags.BoolVar(&opts.header, "header", false, "write a header before the body")
 	flags.BoolVar(&opts.frame, "frame", false, "write a whole frame: size, header and body")
 	base.ChoiceFlag(flags, &opts.format, "format", base.FormatHex,

@@ -46,7 +46,7 @@ type layoutOptions struct {
 func (opts *layoutOptions) AddFlags(flags *flag.FlagSet) {
 	catalogFlags(flags, &opts.schemas)
 	base.HistoryFlag(flags, &opts.schemas.History)
-	flags.Var(&opts.version, "version", "show version `N` (default the latest stable one)")
+	flags.Var(&opts.version, "version", "show version `N` (default: the latest stable one)")
 	base.ChoiceFlag(flags, &opts.kind, "kind", "", "show only the message of this kind",
 		string(model.Request), string(model.Response), string(model.Header), string(model.Data),
 		string(model.Metadata), string(model.CoordinatorKey), string(model.CoordinatorValue))
