@@ -104,11 +104,7 @@ func checkStructResolves(c *checker, f *fieldSpec) {
 		return
 	}
 	if f.target == nil {
-		if suggestion := f.suggestType(); suggestion != "" {
-			c.report(f.typeText.pos, "%s: unknown struct %s, did you mean %s?", f, f.typ.structName, suggestion)
-		} else {
-			c.report(f.typeText.pos, "%s: unknown struct %s; declare its fields here or under commonStructs", f, f.typ.structName)
-		}
+		c.report(f.typeText.pos, "%s: unknown struct %s%s", f, f.typ.structName, f.typeHint("declare its fields here or under commonStructs"))
 		return
 	}
 	if f.parent.common && f.target == f.inline {
@@ -127,7 +123,11 @@ func checkCommonUsed(c *checker, s *structSpec) {
 		return
 	}
 	misspelled := slices.ContainsFunc(s.message.fields, func(f *fieldSpec) bool {
-		return f.target == nil && strings.TrimPrefix(f.suggestType(), "[]") == s.name.value
+		if f.target != nil {
+			return false
+		}
+		suggestion, _ := f.suggestType()
+		return strings.TrimPrefix(suggestion, "[]") == s.name.value
 	})
 	if !misspelled {
 		c.report(s.namePos(), "common %s is not used", s)

@@ -1,9 +1,6 @@
 package model
 
-import (
-	"slices"
-	"strings"
-)
+import "strings"
 
 // fieldRules returns the rules about a single field, except those about tags
 // and defaults.
@@ -103,52 +100,11 @@ func checkZeroCopy(c *checker, f *fieldSpec) {
 }
 
 func checkTypeName(c *checker, f *fieldSpec) {
-	switch {
-	case !f.typeText.given || f.problem == "":
-	case f.suggestType() != "":
-		c.report(f.typeText.pos, "%s: %s, did you mean %s?", f, f.problem, f.suggestType())
-	default:
-		c.report(f.typeText.pos, "%s: %s; want %s, a struct or an array such as []int32", f, f.problem, strings.Join(sortedKeys(kindsByName), ", "))
+	if !f.typeText.given || f.problem == "" {
+		return
 	}
-}
-
-// foreignTypes maps type names of other languages to those of schemas.
-var foreignTypes = map[string]string{
-	"boolean": "bool", "byte": "int8", "short": "int16", "int": "int32", "integer": "int32", "long": "int64",
-	"double": "float64", "float": "float64", "bytestring": "bytes",
-}
-
-// suggestType returns the type that the author of f probably meant, or "" if no
-// type is similar. It finds typos, type names of other languages, and arrays
-// written as "int32[]".
-func (f *fieldSpec) suggestType() string {
-	word, array := strings.CutPrefix(strings.TrimSpace(f.typeText.value), "[]")
-	if element, found := strings.CutSuffix(word, "[]"); found {
-		word, array = element, true
-	}
-	word = strings.TrimSpace(word)
-	suggestion := foreignTypes[strings.ToLower(word)]
-	if suggestion == "" {
-		// Basic types come first, because only the brackets may be wrong.
-		suggestion = Nearest(word, slices.Concat(sortedKeys(kindsByName), f.parent.message.structNames(f)))
-	}
-	if suggestion != "" && array {
-		suggestion = "[]" + suggestion
-	}
-	return suggestion
-}
-
-// structNames returns the names that the type of field f can have: those of the
-// common structs, and that of the struct that f declares.
-func (m *messageSpec) structNames(f *fieldSpec) []string {
-	var names []string
-	for _, s := range m.common {
-		names = append(names, s.name.value)
-	}
-	if f.inline != nil {
-		names = append(names, capitalize(strings.TrimSpace(strings.TrimPrefix(f.typeText.value, "[]"))))
-	}
-	return names
+	fallback := "want " + strings.Join(sortedKeys(kindsByName), ", ") + ", a struct or an array such as []int32"
+	c.report(f.typeText.pos, "%s: %s%s", f, f.problem, f.typeHint(fallback))
 }
 
 func checkArrayElement(c *checker, f *fieldSpec) {
