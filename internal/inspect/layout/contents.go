@@ -236,9 +236,7 @@ func (r *reader) explain(part bytesPart, content *Content) {
 	body := inside.begin(content.Message.Name, "struct", "version "+strconv.Itoa(int(content.Version)))
 	inside.structure(content.Message.Body)
 	inside.end(body)
-	if inside.left() > 0 {
-		inside.fail(inside.at, "the end of the message", phrase.Count(inside.left(), "byte"))
-	}
+	inside.expectEnd("message")
 	r.join(inside)
 }
 

@@ -103,7 +103,7 @@ func TestCorruptContents(t *testing.T) {
 	key := hextest.Bytes(t, "0001 0001 67 0001 74 00000003")
 	for value, want := range map[string]string{
 		"0003 00": "want 8 bytes, have 1",
-		"0003 0000000000000005 00000009 0001 6d 00000000000000ff ee": "want the end of the message, have 1 byte",
+		"0003 0000000000000005 00000009 0001 6d 00000000000000ff ee": "1 byte of trailing data in message",
 		"7fff 00": "", "00": "", "": "",
 	} {
 		tree := catalog.Batches(batchOf(t, nil, key, hextest.Bytes(t, value)), "__consumer_offsets", layout.Options{})

@@ -58,7 +58,7 @@ func TestEnvelope(t *testing.T) {
 			t.Errorf("Reversible returned false for %s", test.digits)
 		}
 	}
-	if _, err := decodeValues(t, layout.BodyOnly, "02").Envelope(); err == nil || !strings.HasPrefix(err.Error(), "MetadataRequest v9 is corrupt: want ") {
+	if _, err := decodeValues(t, layout.BodyOnly, "02").Envelope(); err == nil || !strings.HasPrefix(err.Error(), "MetadataRequest v9 is corrupt: array length ") {
 		t.Errorf("corrupt message: found the error %v", err)
 	}
 }

@@ -63,7 +63,8 @@ func (c *Catalog) Decode(src []byte, m *model.Message, version int16, parts Part
 	d.Body = r.structure(m.Body)
 	r.end(body)
 	if size > len(src) {
-		r.fail(0, "a frame of "+phrase.Count(size, "byte"), fmt.Sprint(len(src)))
+		r.fail(0, fmt.Sprintf("truncated frame: want %d bytes, have %d", size, len(src)),
+			"a frame of "+phrase.Count(size, "byte"), fmt.Sprint(len(src)))
 	}
 	r.finish(root, &d.Tree)
 	return d, nil
@@ -78,7 +79,7 @@ func (r *reader) frame() int {
 	size := r.numberNode("size", "int32", "number of bytes that follow", func() int64 { return r.integer(4) })
 	r.end(n)
 	if size < 0 {
-		r.fail(start, "a valid frame size", fmt.Sprint(size))
+		r.failInvalid(start, "frame size", size)
 	}
 	end := r.at + int(size)
 	if r.fault == nil {

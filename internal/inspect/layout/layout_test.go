@@ -22,8 +22,8 @@ func TestFrames(t *testing.T) {
 		{"00000014" + content, "", 0},
 		{"00000014" + content + "0102", "", 2},
 		{"00000013" + content, "want 1 byte, have 0", 1}, // bytes after the frame do not belong to it
-		{"00000015" + content, "want a frame of 25 bytes, have 24", 0},
-		{"fffffff0" + content, "want a valid frame size, have -16", 20},
+		{"00000015" + content, "truncated frame: want 25 bytes, have 24", 0},
+		{"fffffff0" + content, "invalid frame size -16", 20},
 		{"00000000", "want 2 bytes, have 0", 0},
 		{"0000", "want 4 bytes, have 2", 2},
 		{"00000014 000c 0000 0000", "want 4 bytes, have 2", 2}, // only the first fault is reported

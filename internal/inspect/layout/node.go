@@ -76,13 +76,20 @@ type Fault struct {
 	// Offset is the start of the invalid part, relative to the same bytes as
 	// Node.Offset.
 	Offset int
-	// Want and Have describe the expected and the actual bytes.
+	// Want and Have describe the expected and the actual bytes. They appear in JSON.
 	Want, Have string
 	// Short is set if the input may be a truncated but otherwise valid message.
 	Short bool
+
+	text string // the message, unless it consists of Want and Have
 }
 
-func (f *Fault) String() string { return printable.Line("want " + f.Want + ", have " + f.Have) }
+func (f *Fault) String() string {
+	if f.text == "" {
+		return printable.Line("want " + f.Want + ", have " + f.Have)
+	}
+	return printable.Line(f.text)
+}
 
 // Category is the part of a message that a node belongs to.
 type Category uint8

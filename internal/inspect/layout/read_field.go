@@ -42,7 +42,8 @@ func (r *reader) present(tagged bool) bool {
 	}
 	marker := r.numberNode("present", typ, fmt.Sprintf("1 if the struct follows, %d for null", null), read)
 	if marker != 1 && marker != null {
-		r.fail(start, fmt.Sprintf("a marker of 1 or %d", null), strconv.FormatInt(marker, 10))
+		r.fail(start, fmt.Sprintf("invalid presence marker %d; want 1 or %d", marker, null),
+			fmt.Sprintf("a marker of 1 or %d", null), strconv.FormatInt(marker, 10))
 	}
 	return marker == 1
 }
@@ -116,7 +117,8 @@ func (r *reader) str(n *Node, f *model.Field, nullable bool) any {
 	start := r.at
 	length := r.length(f, 2, nullable)
 	if length > math.MaxInt16 {
-		r.fail(start, "a string of up to 32767 bytes", phrase.Count(length, "byte"))
+		r.fail(start, fmt.Sprintf("string length %d exceeds the maximum of 32767", length),
+			"a string of up to 32767 bytes", phrase.Count(length, "byte"))
 	}
 	content, isNull := r.content(length)
 	if n != nil && r.fault == nil {
@@ -169,7 +171,7 @@ func (r *reader) array(n *Node, f *model.Field, elem model.Type) any {
 	}
 	if count > r.left() {
 		// Each element has at least one byte, so some must be missing.
-		r.fail(start, "a valid number of elements", fmt.Sprintf("%d, with %s left", count, phrase.Count(r.left(), "byte")))
+		r.failCount(start, "array length", int64(count), "a valid number of elements")
 		r.fault.Short = true
 	}
 	r.end(part)
@@ -247,9 +249,10 @@ func (r *reader) length(f *model.Field, width int, nullable bool) int {
 	}
 	switch {
 	case n < -1:
-		r.fail(start, "a valid length", strconv.Itoa(n))
+		r.failInvalid(start, "length", int64(n))
 	case n < 0 && !nullable:
-		r.fail(start, fmt.Sprintf("a value, because %s cannot be null in version %d", f.Name, r.version), "null")
+		text := fmt.Sprintf("%s cannot be null in version %d", f.Name, r.version)
+		r.fail(start, text, "a value, because "+text, "null")
 	}
 	return n
 }

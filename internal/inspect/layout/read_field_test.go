@@ -170,11 +170,11 @@ tagged_fields = 1 field [0x0003, 6B]
       N int8 = 8 [0x0007, 1B]
       tagged_fields uvarint = 0 [0x0008, 1B]
 `,
-		"02 07 00 00":          "want a marker of 1 or -1, have 2",
-		"00 07 00 00":          "want a marker of 1 or -1, have 0",
-		"f6 07 00 00":          "want a marker of 1 or -1, have -10",
-		"ff 01 00 03 02 08 00": "want a marker of 1 or 0, have 2",
-		"ff 01 00 04 00":       "want a tagged field of 4 bytes, have 1",
+		"02 07 00 00":          "invalid presence marker 2; want 1 or -1",
+		"00 07 00 00":          "invalid presence marker 0; want 1 or -1",
+		"f6 07 00 00":          "invalid presence marker -10; want 1 or -1",
+		"ff 01 00 03 02 08 00": "invalid presence marker 2; want 1 or 0",
+		"ff 01 00 04 00":       "tagged field size 4 exceeds the 1 byte remaining",
 		"":                     "want 1 byte, have 0",
 	} {
 		if d := cmp.Diff(want, outlineOf(t, schema, 0, digits)); d != "" {
@@ -186,7 +186,7 @@ tagged_fields = 1 field [0x0003, 6B]
 // TestNullElements: a null element must be an error, whether or not the tree
 // shows it.
 func TestNullElements(t *testing.T) {
-	const want = "want a value, because TopicNames cannot be null in version 1, have null"
+	const want = "TopicNames cannot be null in version 1"
 	for _, names := range []string{"00000001 ffff", "00000066" + strings.Repeat("0000", 101) + "ffff"} {
 		if f := fault(t, "DeleteTopicsRequest", 1, names+"00000000"); f == nil || f.String() != want {
 			t.Errorf("%s: found %v, want %s", names, f, want)

@@ -19,7 +19,7 @@ func (r *reader) record(i int, control bool) {
 	start := r.at
 	length := r.varint("length", "number of bytes that follow in this record")
 	if length < 0 || length > int64(r.left()) {
-		r.fail(start, "a valid record length", fmt.Sprintf("%d, with %s left", length, phrase.Count(r.left(), "byte")))
+		r.failCount(start, "record length", length, "a valid record length")
 	}
 	if r.fault != nil {
 		return
@@ -37,14 +37,12 @@ func (r *reader) record(i int, control bool) {
 	countAt := r.at
 	count := r.varint("length", "number of headers")
 	if count < 0 || count > int64(r.left()) {
-		r.fail(countAt, "a valid number of headers", fmt.Sprintf("%d, with %s left", count, phrase.Count(r.left(), "byte")))
+		r.failCount(countAt, "header count", count, "a valid number of headers")
 	}
 	r.set(headers, phrase.Count(int(count), "element"), "")
 	r.elements(int(count), r.header)
 	r.end(headers)
-	if r.left() > 0 {
-		r.fail(r.at, "the end of the record", phrase.Count(r.left(), "byte"))
-	}
+	r.expectEnd("record")
 	if r.fault == nil && n != nil {
 		r.explainRecord(control, key, value)
 	}
@@ -74,7 +72,7 @@ func (r *reader) varBytes(name, typ string, nullable bool) bytesPart {
 	start := r.at
 	length := r.zigzag(5)
 	if length < -1 || (length < 0 && !nullable) {
-		r.fail(start, "a valid "+name+" length", strconv.FormatInt(length, 10))
+		r.failInvalid(start, name+" length", length)
 	}
 	contentAt := r.at
 	content, _ := r.content(int(length))
@@ -138,14 +136,12 @@ func (r *reader) legacyMessage(i, size int, magic int8, depth int) {
 		r.intBytes("value")
 	} else if length := r.int("value_length", 4, "size of the value in bytes"); r.fault == nil {
 		if length != int64(r.left()) {
-			r.fail(r.at-4, "a valid value length", strconv.FormatInt(length, 10))
+			r.failInvalid(r.at-4, "value length", length)
 			return
 		}
 		r.compressed("messages", codec, whole[start:start+size], start+size, func(inside *reader) { inside.batches(depth + 1) })
 	}
-	if r.left() > 0 {
-		r.fail(r.at, "the end of the message", phrase.Count(r.left(), "byte"))
-	}
+	r.expectEnd("message")
 }
 
 // intBytes reads bytes after their length, which has four bytes. A length of -1
@@ -156,7 +152,7 @@ func (r *reader) intBytes(name string) {
 	start := r.at
 	length := r.integer(4)
 	if length < -1 {
-		r.fail(start, "a valid "+name+" length", strconv.FormatInt(length, 10))
+		r.failInvalid(start, name+" length", length)
 	}
 	content, _ := r.content(int(length))
 	r.set(n, r.contentText(content), fmt.Sprintf("int32 len=%d", length))

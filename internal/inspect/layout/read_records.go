@@ -86,9 +86,9 @@ func (r *reader) batches(depth int) {
 		}
 		switch magic := rest.magic(); {
 		case magic < 0 || magic > 2:
-			r.fail(r.at+magicEnd-1, "a magic of 0, 1 or 2", strconv.Itoa(int(magic)))
+			r.fail(r.at+magicEnd-1, fmt.Sprintf("unknown magic byte %d", magic), "a magic of 0, 1 or 2", strconv.Itoa(int(magic)))
 		case size < magicEnd:
-			r.fail(r.at+8, "a valid batch length", strconv.FormatInt(size-batchPrefix, 10))
+			r.failInvalid(r.at+8, "batch length", size-batchPrefix)
 		case size > int64(len(rest)):
 			r.truncatedBatch(i, rest)
 		case magic == 2:
@@ -143,12 +143,10 @@ func (r *reader) batch(i, size int) {
 	}
 	read := func(r *reader) {
 		if count < 0 || count > r.left() {
-			r.fail(r.at, "a valid number of records", fmt.Sprintf("%d, with %s left", count, phrase.Count(r.left(), "byte")))
+			r.failCount(r.at, "record count", int64(count), "a valid number of records")
 		}
 		r.elements(count, func(i int) { r.record(i, attributes.IsControl()) })
-		if r.left() > 0 {
-			r.fail(r.at, "the end of the batch", phrase.Count(r.left(), "byte"))
-		}
+		r.expectEnd("batch")
 	}
 	if attributes.Codec() == records.None {
 		read(r)
@@ -178,7 +176,8 @@ func (r *reader) compressed(name string, codec records.Codec, batch []byte, end 
 		n.About = fmt.Sprintf("compressed; not shown, because the limit for decompressed records is %d MiB", maxInflated>>20)
 		return
 	case err != nil:
-		n.Fault = &Fault{Offset: n.Offset, Want: "records compressed with " + codec.String(), Have: err.Error()}
+		n.Fault = &Fault{Offset: n.Offset, Want: "records compressed with " + codec.String(), Have: err.Error(),
+			text: fmt.Sprintf("invalid %s data: %v", codec, err)}
 		r.corrupt = append(r.corrupt, n.Fault)
 		return
 	}
@@ -203,6 +202,10 @@ func (r *reader) int(name string, width int, about string) int64 {
 	return r.numberNode(name, "int"+strconv.Itoa(8*width), about, func() int64 { return r.integer(width) })
 }
 
+func checksumFault(at int, stored, computed string) *Fault {
+	return &Fault{Offset: at, Want: "checksum " + computed, Have: stored, text: "checksum mismatch: stored " + stored + ", computed " + computed}
+}
+
 // crc reads and compares the checksum of the rest of src. Reading continues
 // even if it is wrong.
 func (r *reader) crc(table *crc32.Table, about string) {
@@ -211,7 +214,7 @@ func (r *reader) crc(table *crc32.Table, about string) {
 	if r.fault == nil {
 		r.set(n, fmt.Sprintf("0x%08x", stored), "")
 		if computed := crc32.Checksum(r.src[r.at:], table); stored != computed {
-			n.Fault = &Fault{Offset: n.Offset, Want: fmt.Sprintf("checksum 0x%08x", computed), Have: fmt.Sprintf("0x%08x", stored)}
+			n.Fault = checksumFault(n.Offset, fmt.Sprintf("0x%08x", stored), fmt.Sprintf("0x%08x", computed))
 			r.corrupt = append(r.corrupt, n.Fault)
 		}
 	}

@@ -51,7 +51,7 @@ func (r *reader) tags(t *model.Struct, s *value.Struct) {
 	}
 	// Each field has at least one byte for its number and one for its size.
 	if int64(count) > int64(r.left()/2) {
-		r.fail(start, "a valid number of tagged fields", fmt.Sprintf("%d, with %s left", count, phrase.Count(r.left(), "byte")))
+		r.failCount(start, "tagged field count", int64(count), "a valid number of tagged fields")
 		return
 	}
 	if section != nil {
@@ -83,15 +83,18 @@ func (r *reader) tag(t *model.Struct, s *value.Struct, previous int64, content C
 	start := r.at
 	number := r.numberNode("tag", "uvarint", "number of the tagged field", r.readUvarint)
 	if number <= previous {
-		r.fail(start, fmt.Sprintf("a tagged field above %d", previous), strconv.FormatInt(number, 10))
+		r.fail(start, fmt.Sprintf("tag %d follows tag %d; tags must increase", number, previous),
+			fmt.Sprintf("a tagged field above %d", previous), strconv.FormatInt(number, 10))
 	}
 	if number > value.MaxTag {
-		r.fail(start, fmt.Sprintf("a tagged field up to %d", value.MaxTag), strconv.FormatInt(number, 10))
+		r.fail(start, fmt.Sprintf("tag %d exceeds the maximum of %d", number, value.MaxTag),
+			fmt.Sprintf("a tagged field up to %d", value.MaxTag), strconv.FormatInt(number, 10))
 	}
 	sizeAt := r.at
 	length := r.numberNode("size", "uvarint", "bytes of the field's value", r.readUvarint)
 	if length > int64(r.left()) { // length may be too large for an int
-		r.fail(sizeAt, "a tagged field of "+phrase.Count(length, "byte"), strconv.Itoa(r.left()))
+		r.fail(sizeAt, fmt.Sprintf("tagged field size %d exceeds the %s remaining", length, phrase.Count(r.left(), "byte")),
+			"a tagged field of "+phrase.Count(length, "byte"), strconv.Itoa(r.left()))
 	}
 	if r.fault != nil {
 		return number
@@ -108,7 +111,8 @@ func (r *reader) tag(t *model.Struct, s *value.Struct, previous int64, content C
 			s.Unknown = append(s.Unknown, value.Tag{Number: uint32(number), Data: data})
 		}
 	case !t.Fields[i].Tagged.Contains(r.version):
-		r.fail(start, fmt.Sprintf("a tagged field of version %d", r.version),
+		r.fail(start, fmt.Sprintf("tag %d (%s) is not valid in version %d, only in %s", number, t.Fields[i].Name, r.version, t.Fields[i].Tagged),
+			fmt.Sprintf("a tagged field of version %d", r.version),
 			fmt.Sprintf("%d (%s), which exists in versions %s", number, t.Fields[i].Name, t.Fields[i].Tagged))
 	default:
 		if node != nil {
@@ -132,7 +136,8 @@ func (r *reader) knownTag(f *model.Field, size int, content Category) any {
 	r.src = whole[:start+size]
 	v := r.field(f, true)
 	if r.left() > 0 {
-		r.fail(start, fmt.Sprintf("a value of %s, the size of the tagged field", phrase.Count(size, "byte")), strconv.Itoa(r.at-start))
+		r.fail(start, phrase.Count(r.left(), "byte")+" of trailing data in tagged field",
+			fmt.Sprintf("a value of %s, the size of the tagged field", phrase.Count(size, "byte")), strconv.Itoa(r.at-start))
 	}
 	return v
 }

@@ -30,16 +30,16 @@ func TestTags(t *testing.T) {
 		{"00", 0, ""},
 		{"01 00 01 05", 0, ""},
 		{"02 00 01 05 feffffff07 01 aa", 0, ""},
-		{"01 ffffffff07 00", 1, "want a tagged field up to 2147483646, have 2147483647"},
-		{"02 00 01 05 00 01 05", 4, "want a tagged field above 0, have 0"},
-		{"02 0c 00 0b 00", 3, "want a tagged field above 12, have 11"},
-		{"66 05 00 04 00" + strings.Repeat("0000", 100), 3, "want a tagged field above 5, have 4"}, // only the first fault is reported
-		{"01 05 03 aabb", 2, "want a tagged field of 3 bytes, have 2"},
-		{"01 01 01 05", 1, "want a tagged field of version 0, have 1 (B), which exists in versions 1"},
-		{"01 00 02 05 00", 3, "want a value of 2 bytes, the size of the tagged field, have 1"},
+		{"01 ffffffff07 00", 1, "tag 2147483647 exceeds the maximum of 2147483646"},
+		{"02 00 01 05 00 01 05", 4, "tag 0 follows tag 0; tags must increase"},
+		{"02 0c 00 0b 00", 3, "tag 11 follows tag 12; tags must increase"},
+		{"66 05 00 04 00" + strings.Repeat("0000", 100), 3, "tag 4 follows tag 5; tags must increase"}, // only the first fault is reported
+		{"01 05 03 aabb", 2, "tagged field size 3 exceeds the 2 bytes remaining"},
+		{"01 01 01 05", 1, "tag 1 (B) is not valid in version 0, only in 1"},
+		{"01 00 02 05 00", 3, "1 byte of trailing data in tagged field"},
 		{"02 00 00 05 00", 3, "want 1 byte, have 0"}, // the next bytes do not belong to the field
-		{"02 05 00", 0, "want a valid number of tagged fields, have 2, with 2 bytes left"},
-		{"02 05 00 06", 0, "want a valid number of tagged fields, have 2, with 3 bytes left"},
+		{"02 05 00", 0, "tagged field count 2 is too large for the 2 bytes remaining"},
+		{"02 05 00 06", 0, "tagged field count 2 is too large for the 3 bytes remaining"},
 		{"", 0, "want 1 byte, have 0"},
 	} {
 		src := hextest.Bytes(t, test.digits)
@@ -60,7 +60,7 @@ func TestTags(t *testing.T) {
 			t.Errorf("%s: the tree shows an invalid number of fields: %s", test.digits, n.Value)
 		}
 		quick, err := catalog.Decode(src, find(t, catalog, "Test"), 0, layout.BodyOnly, layout.Options{NoTree: true})
-		if err != nil || !cmp.Equal(quick.Fault, d.Fault) {
+		if err != nil || !cmp.Equal(quick.Fault, d.Fault, cmp.AllowUnexported(layout.Fault{})) {
 			t.Errorf("%s: without a tree, found the fault %v, error %v", test.digits, quick.Fault, err)
 		}
 		if d.Fault != nil {

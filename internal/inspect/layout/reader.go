@@ -84,14 +84,40 @@ func (r *reader) end(n *Node) {
 }
 
 // fail records a fault in the part that begins at offset at. Later faults are
-// ignored.
-func (r *reader) fail(at int, want, have string) {
+// ignored. text is the message; see [Fault] for want and have.
+func (r *reader) fail(at int, text, want, have string) {
 	if r.fault != nil {
 		return
 	}
-	r.fault = &Fault{Offset: at, Want: want, Have: have}
+	r.fault = &Fault{Offset: at, Want: want, Have: have, text: text}
 	if len(r.open) > 0 && r.hidden == 0 {
 		r.open[len(r.open)-1].Fault = r.fault
+	}
+}
+
+// failInvalid records that the named length or size cannot be n.
+func (r *reader) failInvalid(at int, name string, n int64) {
+	r.fail(at, fmt.Sprintf("invalid %s %d", name, n), "a valid "+name, strconv.FormatInt(n, 10))
+}
+
+// failCount records that the named length or count n is negative, or too large for the
+// remaining bytes.
+func (r *reader) failCount(at int, name string, n int64, want string) {
+	left := phrase.Count(r.left(), "byte")
+	text := fmt.Sprintf("%s %d exceeds the %s remaining", name, n, left)
+	if n < 0 {
+		text = fmt.Sprintf("invalid %s %d", name, n)
+	} else if n <= int64(r.left()) { // the items have several bytes each
+		text = fmt.Sprintf("%s %d is too large for the %s remaining", name, n, left)
+	}
+	r.fail(at, text, want, fmt.Sprintf("%d, with %s left", n, left))
+}
+
+// expectEnd records a fault if bytes remain at the end of the named part.
+func (r *reader) expectEnd(name string) {
+	if r.left() > 0 {
+		left := phrase.Count(r.left(), "byte")
+		r.fail(r.at, left+" of trailing data in "+name, "the end of the "+name, left)
 	}
 }
 
@@ -104,7 +130,7 @@ func (r *reader) take(n int) []byte {
 		return nil
 	}
 	if r.left() < n {
-		r.fail(r.at, phrase.Count(n, "byte"), strconv.Itoa(r.left()))
+		r.fail(r.at, "", phrase.Count(n, "byte"), strconv.Itoa(r.left()))
 		r.fault.Short = true
 		return nil
 	}
@@ -135,7 +161,7 @@ func (r *reader) uvarint() uint32 {
 	start := r.at
 	n := r.varbits(5)
 	if n > 1<<32-1 {
-		r.fail(start, "a varint of up to 32 bits", fmt.Sprintf("%x, which is %d", r.src[start:r.at], n))
+		r.fail(start, "varint overflows 32 bits", "a varint of up to 32 bits", fmt.Sprintf("%x, which is %d", r.src[start:r.at], n))
 		return 0
 	}
 	return uint32(n)
@@ -147,7 +173,7 @@ func (r *reader) zigzag(maxBytes int) int64 {
 	start := r.at
 	n := r.varbits(maxBytes)
 	if maxBytes == 5 && n > 1<<32-1 {
-		r.fail(start, "a varint of up to 32 bits", fmt.Sprintf("%x", r.src[start:r.at]))
+		r.fail(start, "varint overflows 32 bits", "a varint of up to 32 bits", fmt.Sprintf("%x", r.src[start:r.at]))
 		return 0
 	}
 	return int64(n>>1) ^ -int64(n&1)
@@ -172,6 +198,10 @@ func (r *reader) varbits(maxBytes int) uint64 {
 			return n
 		}
 	}
-	r.fail(start, "a varint of up to "+phrase.Count(maxBytes, "byte"), fmt.Sprintf("%x", r.src[start:r.at]))
+	text := fmt.Sprintf("varint is longer than %d bytes", maxBytes)
+	if r.src[r.at-1] < 0x80 {
+		text = "varint overflows 64 bits"
+	}
+	r.fail(start, text, "a varint of up to "+phrase.Count(maxBytes, "byte"), fmt.Sprintf("%x", r.src[start:r.at]))
 	return 0
 }

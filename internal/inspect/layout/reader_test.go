@@ -36,10 +36,10 @@ func TestLengths(t *testing.T) {
 	for length, want := range map[string]string{
 		"02":           "",
 		"8280808000":   "",
-		"828080808000": "want a varint of up to 5 bytes, have 8280808080",
-		"00":           "want a value, because GroupId cannot be null in version 4, have null",
-		"ffffffff0f":   "want a valid length, have -2",
-		"8080808010":   "want a varint of up to 32 bits, have 8080808010, which is 4294967296",
+		"828080808000": "varint is longer than 5 bytes",
+		"00":           "GroupId cannot be null in version 4",
+		"ffffffff0f":   "invalid length -2",
+		"8080808010":   "varint overflows 32 bits",
 	} {
 		got := ""
 		if f := fault(t, "HeartbeatRequest", 4, length+"67 00000001 02 6d 00 00"); f != nil {
@@ -77,11 +77,11 @@ func TestRecordNumbers(t *testing.T) {
 	for _, test := range []struct{ timestamp, offset, want string }{
 		{"feffffffffffffffff01", "00", "timestamp_delta varlong = 9223372036854775807"},
 		{"ffffffffffffffffff01", "00", "timestamp_delta varlong = -9223372036854775808"},
-		{"ffffffffffffffffff02", "00", "want a varint of up to 10 bytes, have ffffffffffffffffff02"},
+		{"ffffffffffffffffff02", "00", "varint overflows 64 bits"},
 		{"00", "feffffff0f", "offset_delta varint = 2147483647"},
 		{"00", "ffffffff0f", "offset_delta varint = -2147483648"},
-		{"00", "8080808010", "want a varint of up to 32 bits, have 8080808010"},
-		{"00", "808080808000", "want a varint of up to 5 bytes, have 8080808080"},
+		{"00", "8080808010", "varint overflows 32 bits"},
+		{"00", "808080808000", "varint is longer than 5 bytes"},
 	} {
 		record := "00" + test.timestamp + test.offset + "01 01 00" // null key, null value, no headers
 		tree := embedded(t).Batches(rawBatch(t, 0, withLength(t, record)), "orders", layout.Options{})
@@ -102,21 +102,21 @@ func TestRecordFaults(t *testing.T) {
 	for digits, want := range map[string]string{
 		withLength(t, "000000 01 01 00"):              "",
 		withLength(t, "000000 8280808000 6b 01 00"):   "", // unnecessary zeros in the length of the key
-		withLength(t, "000000 828080808000 6b 01 00"): "want a varint of up to 5 bytes, have 8280808080",
-		"01":                                    "want a valid record length, have -1, with 0 bytes left",
-		"04 00":                                 "want a valid record length, have 2, with 1 byte left",
-		"feffffff0f 00":                         "want a valid record length, have 2147483647, with 1 byte left",
+		withLength(t, "000000 828080808000 6b 01 00"): "varint is longer than 5 bytes",
+		"01":                                    "invalid record length -1",
+		"04 00":                                 "record length 2 exceeds the 1 byte remaining",
+		"feffffff0f 00":                         "record length 2147483647 exceeds the 1 byte remaining",
 		"00":                                    "want 1 byte, have 0",
-		withLength(t, "000000 13 01 00"):        "want a valid key length, have -10",
+		withLength(t, "000000 13 01 00"):        "invalid key length -10",
 		withLength(t, "000000 04 6b"):           "want 2 bytes, have 1",
-		withLength(t, "000000 01 01 01"):        "want a valid number of headers, have -1, with 0 bytes left",
-		withLength(t, "000000 01 01 06 0000"):   "want a valid number of headers, have 3, with 2 bytes left",
-		withLength(t, "000000 01 01 02 01 01"):  "want a valid key length, have -1", // the key of a header cannot be null
+		withLength(t, "000000 01 01 01"):        "invalid header count -1",
+		withLength(t, "000000 01 01 06 0000"):   "header count 3 exceeds the 2 bytes remaining",
+		withLength(t, "000000 01 01 02 01 01"):  "invalid key length -1", // the key of a header cannot be null
 		withLength(t, "000000 01 01 02 00 01"):  "",
-		withLength(t, "000000 01 01 00 00"):     "want the end of the record, have 1 byte",
-		"":                                      "want a valid number of records, have 1, with 0 bytes left",
-		withLength(t, "000000 01 01 00") + "00": "want the end of the batch, have 1 byte",
-		withLength(t, "000000 01 01 00 0000000000000000"): "want the end of the record, have 8 bytes",
+		withLength(t, "000000 01 01 00 00"):     "1 byte of trailing data in record",
+		"":                                      "record count 1 exceeds the 0 bytes remaining",
+		withLength(t, "000000 01 01 00") + "00": "1 byte of trailing data in batch",
+		withLength(t, "000000 01 01 00 0000000000000000"): "8 bytes of trailing data in record",
 	} {
 		tree := embedded(t).Batches(rawBatch(t, 0, digits), "orders", layout.Options{})
 		checkNodes(t.Errorf, tree.Root, len(tree.Bytes))
@@ -161,15 +161,15 @@ func TestBatchFaults(t *testing.T) {
 		at    int
 		want  string
 	}{
-		{legacy(t, 3, 0, "ffffffff ffffffff"), 42, "want a magic of 0, 1 or 2, have 3"},
-		{legacy(t, 0xff, 0, "ffffffff ffffffff"), 42, "want a magic of 0, 1 or 2, have -1"},
-		{hextest.Bytes(t, "0000000000000000 00000004 00000000 00"), 34, "want a valid batch length, have 4"},
-		{hextest.Bytes(t, "0000000000000000 ffffffec 00000000 00"), 34, "want a valid batch length, have -20"},
+		{legacy(t, 3, 0, "ffffffff ffffffff"), 42, "unknown magic byte 3"},
+		{legacy(t, 0xff, 0, "ffffffff ffffffff"), 42, "unknown magic byte -1"},
+		{hextest.Bytes(t, "0000000000000000 00000004 00000000 00"), 34, "invalid batch length 4"},
+		{hextest.Bytes(t, "0000000000000000 ffffffec 00000000 00"), 34, "invalid batch length -20"},
 		{hextest.Bytes(t, "0000000000000000 00000005 00000000 02"), 43, "want 4 bytes, have 0"},
 		{hextest.Bytes(t, "0000000000000000 00000007 00000000 02 aabb"), 43, "want 4 bytes, have 2"},
-		{legacy(t, 0, 0, "fffffff6 ffffffff"), 44, "want a valid key length, have -10"},
-		{legacy(t, 0, 0, "ffffffff ffffffff 00"), 52, "want the end of the message, have 1 byte"},
-		{legacy(t, 0, 1, "ffffffff 0000000a 00"), 48, "want a valid value length, have 10"},
+		{legacy(t, 0, 0, "fffffff6 ffffffff"), 44, "invalid key length -10"},
+		{legacy(t, 0, 0, "ffffffff ffffffff 00"), 52, "1 byte of trailing data in message"},
+		{legacy(t, 0, 1, "ffffffff 0000000a 00"), 48, "invalid value length 10"},
 		{legacy(t, 0, 1, "ffffffff"), 48, "want 4 bytes, have 0"},
 	} {
 		tree := embedded(t).Batches(slices.Concat(good, test.batch), "orders", layout.Options{})
@@ -210,9 +210,9 @@ func TestCompressed(t *testing.T) {
 	good := gzipped(t, withLength(t, "000000 01 01 00"))
 	good[17] ^= 1
 	for want, batch := range map[string][]byte{
-		"want checksum": good,
-		"want a valid record length, have -1, with 0 bytes left":    gzipped(t, "01"),
-		"want a valid number of records, have 1, with 0 bytes left": gzipped(t, ""),
+		"checksum mismatch":                            good,
+		"invalid record length -1":                     gzipped(t, "01"),
+		"record count 1 exceeds the 0 bytes remaining": gzipped(t, ""),
 	} {
 		tree := embedded(t).Batches(batch, "orders", layout.Options{})
 		checkNodes(t.Errorf, tree.Root, len(batch))
@@ -358,8 +358,19 @@ func TestShort(t *testing.T) {
 			t.Errorf("%s: found %+v, want short: %v", digits, f, want)
 		}
 	}
-	const want = "want a valid number of elements, have 5, with 1 byte left"
+	const want = "array length 5 exceeds the 1 byte remaining"
 	if f := fault(t, "OffsetDeleteRequest", 0, "0001 67 00000005 00"); f == nil || f.String() != want || !f.Short {
 		t.Errorf("found %+v, want %s", f, want)
+	}
+}
+
+// The message of a fault is independent of Want and Have, which scripts read from JSON.
+func TestOversizedCountNamesRemainingBytes(t *testing.T) {
+	f := fault(t, "OffsetDeleteRequest", 0, "0001 67 00007530 000000")
+	if got, want := f.String(), "array length 30000 exceeds the 3 bytes remaining"; got != want {
+		t.Errorf("String() = %q, want %q", got, want)
+	}
+	if f.Want != "a valid number of elements" || f.Have != "30000, with 3 bytes left" {
+		t.Errorf("Want, Have = %q, %q", f.Want, f.Have)
 	}
 }

@@ -184,11 +184,11 @@ func TestCorruptRecords(t *testing.T) {
 		content []byte
 		want    string // part of a fault, or empty for none
 	}{
-		"no batch":         {[]byte("no record batch at all"), "a magic of 0, 1 or 2"},
+		"no batch":         {[]byte("no record batch at all"), "unknown magic byte"},
 		"wrong checksum":   {changed(func(b []byte) { b[20] ^= 1 }), "checksum"},
-		"negative length":  {changed(func(b []byte) { copy(b[8:], "\xff\xff\xff\xf0") }), "a valid batch length"},
+		"negative length":  {changed(func(b []byte) { copy(b[8:], "\xff\xff\xff\xf0") }), "invalid batch length"},
 		"too many records": {changed(func(b []byte) { copy(b[57:], "\x00\x00\x00\x02") }), "1 byte"},
-		"no compression":   {changed(func(b []byte) { b[22] = 1 }), "records compressed with gzip"},
+		"no compression":   {changed(func(b []byte) { b[22] = 1 }), "invalid gzip data"},
 		"truncated":        {batch[:len(batch)-3], ""},
 		"very short":       {batch[:5], ""},
 	}
@@ -369,7 +369,7 @@ func TestManyTags(t *testing.T) {
 	if err != nil || d.Fault == nil {
 		t.Fatalf("no fault, error %v", err)
 	}
-	if got := d.Fault.String(); got != "want a tagged field of 5 bytes, have 1" {
+	if got := d.Fault.String(); got != "tagged field size 5 exceeds the 1 byte remaining" {
 		t.Errorf("found the fault %s", got)
 	}
 	checkNodes(t.Errorf, d.Root, len(src))

@@ -42,7 +42,7 @@ func (r *reader) checkCRC(body *Node) {
 	stored, computed := binary.BigEndian.Uint32(r.src[at:]), crc32.Checksum(r.src[end:], crc32.MakeTable(crc32.Castagnoli))
 	if stored != computed {
 		n := body.Children[0]
-		n.Fault = &Fault{Offset: at, Want: fmt.Sprintf("checksum %d", computed), Have: fmt.Sprint(stored)}
+		n.Fault = checksumFault(at, fmt.Sprint(stored), fmt.Sprint(computed))
 		r.corrupt = append(r.corrupt, n.Fault)
 	}
 }

@@ -18,7 +18,7 @@ func TestVersioned(t *testing.T) {
 	}{
 		{"0001 1f5214ae" + one, "version int16 = 1 [0x0000, 2B] version of the message", true},
 		{"0001 1f52", "^ at 0x0002: want 4 bytes, have 2", false},
-		{"0001 1f5214af" + one, "[0x0002, 4B] CRC-32C checksum of the bytes that follow it, from ProducerEntries to the end.\n        ^ at 0x0002: want checksum 525472942, have 525472943", false},
+		{"0001 1f5214af" + one, "[0x0002, 4B] CRC-32C checksum of the bytes that follow it, from ProducerEntries to the end.\n        ^ at 0x0002: checksum mismatch: stored 525472943, computed 525472942", false},
 		{"0001 1f5214ae" + one + "00", "unread = 00 [0x0038, 1B] bytes after the end of the message", false},
 		{"0001 1f5214ae 00000001 00", "^ at 0x000a: want 8 bytes, have 1", false},
 	} {

@@ -118,7 +118,7 @@ func TestBytesWithin(t *testing.T) {
 func TestForwardedRecords(t *testing.T) {
 	const request = "0000 0003 00000007 ffff" + "ffff 0001 00000001 00000001 0001 74 00000001 00000000 00000011" + "0707070707070707070707070707070707"
 	d, text := decodeJSON(t, "EnvelopeRequest", 0, fmt.Sprintf(`{"requestData":%q,"requestPrincipal":null,"clientHostAddress":""}`, base64Of(t, request)))
-	if len(d.RecordFaults) != 1 || d.RecordFaults[0].String() != "want a magic of 0, 1 or 2, have 7" {
+	if len(d.RecordFaults) != 1 || d.RecordFaults[0].String() != "unknown magic byte 7" {
 		t.Errorf("found the corruption %v\n%s", d.RecordFaults, text)
 	}
 	if body := named(d.Root, "ProduceRequest"); len(body) != 1 || body[0].Category != layout.RequestBody {
