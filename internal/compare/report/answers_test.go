@@ -9,6 +9,7 @@ import (
 
 	"github.com/kgen-go/kgen/internal/compare"
 	"github.com/kgen-go/kgen/internal/compare/upgrade"
+	"github.com/kgen-go/kgen/internal/kafkadata/releases"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/schema"
 )
@@ -46,24 +47,40 @@ func packageOf(t *testing.T, schemas ...string) *upgrade.Package {
 // version 1 of WriteTxnMarkers since 2.8, and version 2 of AlterPartition since 3.3.
 func TestAnswers(t *testing.T) {
 	const none = `"fields": []`
+	const keep = "Use -history to keep the old versions of: "
+	latest := releases.Names()[len(releases.Names())-1]
 	for name, test := range map[string]struct {
 		old, new []string
 		want     [4]string // one for each question, with lines separated by newlines
 	}{
 		"versions that nobody needs": {
 			[]string{request("Fetch", 1, "0-17", none)}, []string{request("Fetch", 1, "4-17", none)},
-			[4]string{"Dropped versions that Kafka 2.3 and later do not need: Fetch"},
+			[4]string{"Removed versions: Fetch 0-3\nStill compatible with Kafka 2.3 to " + latest + " (older releases not checked): Fetch\n" + keep + "Fetch"},
+		},
+		"the newest version": {
+			[]string{request("Produce", 0, "3-13", none)}, []string{request("Produce", 0, "3-12", none)},
+			[4]string{"Removed versions: Produce 13\nStill compatible with Kafka 2.3 to " + latest + " (older releases not checked): Produce"},
+		},
+		"versions that new releases need": {
+			[]string{request("Fetch", 1, "0-17", none)}, []string{request("Fetch", 1, "0-3", none)},
+			[4]string{"Removed versions: Fetch 4-17\nNo version in common with Kafka 4.0 to " + latest + ": Fetch"},
+		},
+		"more versions than Kafka 4 dropped": {
+			[]string{request("Fetch", 1, "0-17", none)}, []string{request("Fetch", 1, "12-17", none)},
+			[4]string{"Removed versions: Fetch 0-11\nRequires Kafka 2.7 or later: Fetch"},
 		},
 		"versions that old releases need": {
 			[]string{request("WriteTxnMarkers", 27, "0-1", none), request("AlterPartition", 56, "0-3", none)},
 			[]string{request("WriteTxnMarkers", 27, "1", none), request("AlterPartition", 56, "2-3", none)},
-			[4]string{"Needs Kafka 2.8 or later: WriteTxnMarkers\nNeeds Kafka 3.3 or later (between brokers): AlterPartition"},
+			[4]string{"Removed versions: AlterPartition 0-1, WriteTxnMarkers 0\n" +
+				"Requires Kafka 3.3 or later (between brokers): AlterPartition\nRequires Kafka 2.8 or later: WriteTxnMarkers\n" +
+				keep + "AlterPartition, WriteTxnMarkers"},
 		},
 		"gone": {
 			[]string{request("LeaderAndIsr", 4, "0-7", none), response("LeaderAndIsr", 4, "0-7", ""), request("Ping", 901, "0-2", none), request("Pong", 902, "0", none)},
 			[]string{request("LeaderAndIsr", 4, "none", none), response("LeaderAndIsr", 4, "none", ""), request("Ping", 901, "2", none)},
 			[4]string{
-				"Removed versions: Ping 0-1\nRemoved: Pong\nRemoved (between brokers): LeaderAndIsr",
+				"Removed: Pong\nRemoved (between brokers): LeaderAndIsr\nRemoved versions: Ping 0-1",
 				"Removed with all their types: LeaderAndIsrRequest and LeaderAndIsrResponse, PongRequest",
 			},
 		},
@@ -116,6 +133,19 @@ func TestAnswers(t *testing.T) {
 			if d := cmp.Diff(strings.Split(test.want[i], "\n"), strings.Split(strings.Join(answer.Lines, "\n"), "\n")); d != "" {
 				t.Errorf("%s: %s (-want +got):\n%s", name, answer.Question, d)
 			}
+		}
+	}
+}
+
+func TestHistoryIsSuggestedOnlyWhereItHelps(t *testing.T) {
+	from, to := packageOf(t, request("Fetch", 1, "0-17", `"fields": []`)), packageOf(t, request("Fetch", 1, "4-17", `"fields": []`))
+	for flags, want := range map[string]bool{
+		"-schemas new.jar": true, "-versions OffsetFetch=3+": true, "-versions Fetch=4+": false, "-history -since 0.11": false,
+	} {
+		diffs := append(upgrade.Compare(from, to), upgrade.ArgumentsDifference("kgen", "kgen "+flags, "registry.go"))
+		lines := New("", from, to, diffs).Answers()[0].Lines
+		if got := strings.Contains(strings.Join(lines, "\n"), "-history"); got != want {
+			t.Errorf("%s: got %q, want a mention of -history: %v", flags, lines, want)
 		}
 	}
 }

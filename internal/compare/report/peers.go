@@ -3,16 +3,20 @@ package report
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 
 	"github.com/kgen-go/kgen/internal/compare"
+	"github.com/kgen-go/kgen/internal/compare/upgrade"
 	"github.com/kgen-go/kgen/internal/kafkadata/releases"
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/history"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // peers lists what programs with the new code can no longer exchange with others:
-// messages whose encoding changed, removed APIs, and Kafka releases with which
-// they no longer share a version.
+// messages whose encoding changed, removed APIs and versions, and what
+// that means for each release of Kafka.
 func (r *Report) peers() []string {
 	var lost lostPeers
 	for _, v := range r.Verdicts {
@@ -41,7 +45,8 @@ func (r *Report) peers() []string {
 			}
 		}
 	}
-	return slices.Concat(lost.clients.lines(), lost.brokers.lines(), lost.unneeded.lines())
+	return slices.Concat(lost.clients.lines(), lost.brokers.lines(), lost.unneeded.lines(),
+		lost.versions.lines(), lost.incompatible.lines(), lost.compatible.lines(), lost.history.lines())
 }
 
 // lostPeers groups lost versions by the programs that need them.
@@ -49,6 +54,9 @@ type lostPeers struct {
 	clients  listing // clients, or programs that kgen does not know
 	brokers  listing // only brokers
 	unneeded listing // nobody
+
+	// The versions removed from APIs that still exist, and notes about those APIs.
+	versions, incompatible, compatible, history listing
 }
 
 // addLostVersions adds the message of d to the list if it lost versions.
@@ -74,33 +82,69 @@ func (r *Report) addLostVersions(lost *lostPeers, d compare.Difference) {
 	switch {
 	case current == nil || current.Valid.Empty():
 		needed.add("Removed"+suffix, api)
+		return
 	case is.ContainsAll(was):
 		lost.unneeded.add("Removed (was unstable)", fmt.Sprintf("%s %s", api, old.Valid))
-	case rangesOf(old) == nil:
-		for _, gone := range without(was, is) {
-			needed.add("Removed versions", fmt.Sprintf("%s %s", api, gone))
-		}
-	default:
-		if since := neededRelease(old, was, is); since != "" {
-			needed.add("Needs Kafka "+since+" or later"+suffix, api)
-			return
-		}
-		lost.unneeded.add("Dropped versions that Kafka "+releases.Names()[0]+" and later do not need", api)
+		return
+	}
+	for _, removed := range without(was, is) {
+		lost.versions.add("Removed versions", fmt.Sprintf("%s %s", api, removed))
+	}
+	ranges := rangesOf(old)
+	if ranges == nil {
+		return
+	}
+	kept := releasesWith(ranges, is)
+	broken := slices.DeleteFunc(releasesWith(ranges, was), func(i int) bool { return slices.Contains(kept, i) })
+	switch {
+	case len(broken) > 0 && len(kept) > 0 && slices.Max(broken) < kept[0]:
+		lost.incompatible.add("Requires Kafka "+releases.Names()[kept[0]]+" or later"+suffix, api)
+	case len(broken) > 0:
+		lost.incompatible.add("No version in common with Kafka "+releaseSpans(broken)+suffix, api)
+	case len(kept) > 0 && kept[0] == 0:
+		lost.compatible.add("Still compatible with Kafka "+releaseSpans(kept)+" (older releases not checked)", api)
+	case len(kept) > 0:
+		lost.compatible.add("Still compatible with Kafka "+releaseSpans(kept), api)
+	}
+	if was.Low < is.Low && r.historyRestores(api, is.Low) {
+		lost.history.add("Use -history to keep the old versions of", api)
 	}
 }
 
-// neededRelease returns the release that follows the last one that has a version in
-// common with the old versions of an API, but not with the new ones. It returns an
-// empty string if there is no such release.
-func neededRelease(api *model.Message, was, is model.Versions) string {
-	names, ranges := releases.Names(), rangesOf(api)
-	for i := len(names) - 1; i >= 0; i-- {
-		theirs := model.Versions{Low: ranges[i].Lowest, High: ranges[i].Highest}
-		if !theirs.Intersect(was).Empty() && theirs.Intersect(is).Empty() {
-			return names[min(i+1, len(names)-1)]
+// historyRestores reports whether -history would bring back the versions of an API below
+// lowest. It would not if the new flags already have it, or select the API's versions.
+func (r *Report) historyRestores(api string, lowest int16) bool {
+	return history.Has(api, lowest-1) && !history.Has(api, lowest) && !slices.ContainsFunc(r.diffs, func(d compare.Difference) bool {
+		return d.Kind == upgrade.Arguments && regexp.MustCompile(` -history\b|\b`+api+`(Request|Response)?=`).MatchString(d.New.Value)
+	})
+}
+
+// releasesWith returns the indexes of the releases that support any of the versions.
+func releasesWith(ranges []releases.Range, versions model.Versions) []int {
+	var indexes []int
+	for i, theirs := range ranges {
+		if !versions.Intersect(model.Versions{Low: theirs.Lowest, High: theirs.Highest}).Empty() {
+			indexes = append(indexes, i)
 		}
 	}
-	return ""
+	return indexes
+}
+
+// releaseSpans names the releases with the given sorted indexes, as in "2.3 to 3.9 and 4.1".
+func releaseSpans(indexes []int) string {
+	var spans []string
+	for len(indexes) > 0 {
+		n := 1
+		for n < len(indexes) && indexes[n] == indexes[0]+n {
+			n++
+		}
+		span := releases.Names()[indexes[0]]
+		if n > 1 {
+			span += " to " + releases.Names()[indexes[n-1]]
+		}
+		spans, indexes = append(spans, span), indexes[n:]
+	}
+	return phrase.And(spans)
 }
 
 // stableVersions returns the versions of a request without an unstable one.
