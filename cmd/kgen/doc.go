@@ -334,15 +334,14 @@
 //
 //	kgen compare [flags] OLD NEW
 //
-// Compare reports the differences between two sets of schemas. It summarizes what no
-// longer works with other programs, what no longer compiles, what compiles but means
-// something else, and what is new. It then lists every difference under the first
-// class that applies:
+// Compare reports the differences between two sets of schemas. It summarizes wire
+// compatibility, compile errors, behavior changes and additions. It then lists every
+// difference under the first class that applies:
 //
 //	wire    the encoding of a shared version or a stored record changes
 //	drops   a version or an API that older peers may need was removed
 //	source  Go code that uses the package no longer compiles, or behaves differently
-//	added   something is new, or differs only in versions of one set
+//	added   an addition, or a change in a version that only one set has
 //	words   only metadata changes, with no effect on the encoding or on Go code
 //
 // For example, changing the type of a field in a shared version is a wire change.
@@ -812,9 +811,9 @@
 // # What an update changes for your Go code
 //
 // With -report, generate compares the new Go code with the code that it replaces and
-// explains the effect on your program: what no longer interoperates, what no longer
-// compiles, what compiles but behaves differently, and what is new. It then lists every
-// difference, classified as in "kgen help compare". It does not need the old schemas.
+// summarizes the effect on your program: wire compatibility, compile errors, behavior
+// changes and additions. It then lists every difference, classified as in
+// "kgen help compare". It does not need the old schemas.
 //
 // If you publish the package, the report recommends a version bump: major for wire,
 // drops and source, minor for added, and patch for words, which here includes changes to
@@ -836,9 +835,9 @@
 // # Which files kgen writes and removes
 //
 // One invocation owns all generated files in a directory. It writes a file per message
-// and removes the files of messages that are gone, printing their names. To combine
-// schemas in one package, list them in one -schemas or -only. Under go generate, a
-// second directive for the same directory is an error.
+// and removes the files of messages that no longer exist, printing their names. To
+// combine schemas in one package, list them in one -schemas or -only. Under go generate,
+// a second directive for the same directory is an error.
 //
 // Kgen only replaces or removes files that carry its "Code generated" header, and fails
 // if another file is in the way. Like the go command, it ignores Go files whose names

@@ -97,9 +97,9 @@ var reportTopic = base.Command{
 	Usage: "report",
 	Short: "what an update changes for your Go code",
 	Long: `With -report, generate compares the new Go code with the code that it replaces and
-explains the effect on your program: what no longer interoperates, what no longer
-compiles, what compiles but behaves differently, and what is new. It then lists every
-difference, classified as in "kgen help compare". It does not need the old schemas.
+summarizes the effect on your program: wire compatibility, compile errors, behavior
+changes and additions. It then lists every difference, classified as in
+"kgen help compare". It does not need the old schemas.
 
 If you publish the package, the report recommends a version bump: major for wire,
 drops and source, minor for added, and patch for words, which here includes changes to
@@ -124,9 +124,9 @@ var outputTopic = base.Command{
 	Usage: "output",
 	Short: "which files kgen writes and removes",
 	Long: `One invocation owns all generated files in a directory. It writes a file per message
-and removes the files of messages that are gone, printing their names. To combine
-schemas in one package, list them in one -schemas or -only. Under go generate, a
-second directive for the same directory is an error.
+and removes the files of messages that no longer exist, printing their names. To
+combine schemas in one package, list them in one -schemas or -only. Under go generate,
+a second directive for the same directory is an error.
 
 Kgen only replaces or removes files that carry its "Code generated" header, and fails
 if another file is in the way. Like the go command, it ignores Go files whose names

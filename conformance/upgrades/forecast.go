@@ -89,7 +89,7 @@ func (c *checker) needed(r result, from, to *generated) (upgrade.Level, error) {
 var goNames = regexp.MustCompile(`[A-Za-z]\w*(\.\w+)*`)
 
 // isForetold reports whether a report mentions a name. The types of a message that is
-// gone or renamed, and its API key, are foretold by the name of the message.
+// removed or renamed, and its API key, are foretold by the name of the message.
 func isForetold(name, text string, set *model.Set) bool {
 	thing, isEquality := strings.CutSuffix(name, equality)
 	for line := range strings.Lines(text) {
@@ -102,7 +102,7 @@ func isForetold(name, text string, set *model.Set) bool {
 	return slices.ContainsFunc(set.Messages, func(m *model.Message) bool {
 		message := gogen.StructName(m.Name, "")
 		isPart := (strings.HasPrefix(thing, message) && thing != message) || (m.Type == model.Request && thing == "Key"+m.APIName())
-		return isPart && !strings.Contains(thing, ".") && regexp.MustCompile(`\b`+message+`(,? \w+)*: gone|renamed, was `+message+`\b`).MatchString(text)
+		return isPart && !strings.Contains(thing, ".") && regexp.MustCompile(`\b`+message+`(,? \w+)*: removed \(|renamed, was `+message+`\b`).MatchString(text)
 	})
 }
 

@@ -50,13 +50,13 @@ func TestIsForetold(t *testing.T) {
 		name, text string
 		want       bool
 	}{
-		{"FetchRequest.Topics", "source: FetchRequest.Topics: gone", true},
-		{"FetchRequest.Topics", "source: FetchRequest.TopicsData: gone", false},
-		{"FetchRequestTopic", "source: FetchRequest: version 3 is gone", false},
-		{"FetchRequestTopic", "drops: FetchRequest and FetchResponse: gone (versions 0-3)", true},
+		{"FetchRequest.Topics", "source: FetchRequest.Topics: removed (int8, version 0)", true},
+		{"FetchRequest.Topics", "source: FetchRequest.TopicsData: removed (int8, version 0)", false},
+		{"FetchRequestTopic", "source: FetchRequest: version 3 removed", false},
+		{"FetchRequestTopic", "drops: FetchRequest and FetchResponse: removed (versions 0-3)", true},
 		{"KeyFetch", "source: GetRequest: renamed, was FetchRequest", true},
-		{"KeyFetch", "source: FetchRequest.Topics: gone", false},
-		{"FetchRequest" + equality, "source: FetchRequest: version 3 is gone", false},
+		{"KeyFetch", "source: FetchRequest.Topics: removed (int8, version 0)", false},
+		{"FetchRequest" + equality, "source: FetchRequest: version 3 removed", false},
 		{"FetchRequest" + equality, "source: FetchRequest: == no longer compiles", true},
 	} {
 		if got := isForetold(test.name, test.text, set); got != test.want {

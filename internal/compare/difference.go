@@ -164,7 +164,7 @@ func (d Difference) Location() *Location {
 
 // String returns the difference as one line:
 //
-//	class: message.field: text, changes the bytes of versions (path:line:col) [kind]
+//	class: message.field: text, changes the encoding of versions (path:line:col) [kind]
 func (d Difference) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s: %s", d.Class, d.Subject())
@@ -173,7 +173,7 @@ func (d Difference) String() string {
 	}
 	fmt.Fprintf(&b, ": %s", d.Text())
 	if where := d.Where(); where != "" {
-		fmt.Fprintf(&b, ", changes the bytes of %s", where)
+		fmt.Fprintf(&b, ", changes the encoding of %s", where)
 	}
 	if len(d.Others) > 0 {
 		fmt.Fprintf(&b, "; also %s", strings.Join(d.Others, ", "))

@@ -12,19 +12,19 @@ import (
 	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
-// An Answer is one section of the summary. It has no lines if the answer is "nothing".
+// An Answer is one section of the summary. It has no lines if it has no changes.
 type Answer struct {
-	Question string
+	Question string // the heading
 	Lines    []string
 }
 
 // Answers summarizes the differences, before the details.
 func (r *Report) Answers() []Answer {
 	return []Answer{
-		{"What no longer works with other programs", r.peers()},
-		{"What no longer compiles", r.broken()},
-		{"What compiles, but means something else", r.meaning()},
-		{"What is new", r.news()},
+		{"Wire compatibility", r.peers()},
+		{"Compile errors", r.broken()},
+		{"Behavior changes", r.meaning()},
+		{"Additions", r.news()},
 	}
 }
 
@@ -97,7 +97,7 @@ func (r *Report) broken() []string {
 			case d.Kind == upgrade.GoType:
 				all.add("Changed", name+" "+signatures(d.New.Value, d.Old.Value))
 			case d.Kind == upgrade.GoComparable:
-				all.add("Can no longer be compared with ==", name)
+				all.add("No longer comparable", name)
 			case typesDiffer:
 				all.add("Changed", fmt.Sprintf("%s is %s, was %s", name, is, was))
 			}
@@ -206,7 +206,7 @@ func (r *Report) addVersions(all *listing, d compare.Difference) {
 	}
 	if d.Kind == compare.LatestUnstable {
 		if !m.Unstable && old.Valid.Contains(m.Valid.High) {
-			all.add("Stable now", fmt.Sprintf("%s %d", m.APIName(), m.Valid.High))
+			all.add("Now stable", fmt.Sprintf("%s %d", m.APIName(), m.Valid.High))
 		}
 		return
 	}

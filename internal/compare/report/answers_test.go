@@ -169,7 +169,7 @@ func TestGroups(t *testing.T) {
 		}
 	}
 	want := []string{
-		"Poke: drops PokeRequest, PokeResponse: version 0 is gone",
+		"Poke: drops PokeRequest, PokeResponse: version 0 removed",
 		"Several APIs: words Poke, Ping, Pong: no longer on listener zkBroker",
 	}
 	if d := cmp.Diff(want, got); d != "" {
@@ -193,13 +193,13 @@ func TestNewMethods(t *testing.T) {
 	add(upgrade.WholePackage, "Keys", "", "func() []Key")
 	r := New("", pkg, pkg, diffs)
 	if d := cmp.Diff([]string{"Methods: Reset", "Functions: constructors of structs, Keys"}, r.Answers()[3].Lines); d != "" {
-		t.Errorf("what is new (-want +got):\n%s", d)
+		t.Errorf("additions (-want +got):\n%s", d)
 	}
 	want := []Group{
-		{upgrade.WholePackage, compare.Added, []Detail{{compare.Added, "Keys", "new in Go: func() []Key", "x.go:0:0"}}},
+		{upgrade.WholePackage, compare.Added, []Detail{{compare.Added, "Keys", "added to the Go API: func() []Key", "x.go:0:0"}}},
 		{common, compare.Added, []Detail{
-			{compare.Added, "Ping, Pong", "new in Go: Reset()", ""},
-			{compare.Added, "Ping, Pong", "new in Go: constructors of structs", ""},
+			{compare.Added, "Ping, Pong", "added to the Go API: Reset()", ""},
+			{compare.Added, "Ping, Pong", "added to the Go API: constructors of structs", ""},
 		}},
 	}
 	if d := cmp.Diff(want, r.Groups()); d != "" {

@@ -129,9 +129,9 @@ func (r *Report) sharedText(d compare.Difference) string {
 		return r.describe(d)
 	case d.Kind != upgrade.GoAdded:
 	case d.Field != "":
-		return "new in Go: " + lastName(d.Field) + strings.TrimPrefix(d.New.Value, "func")
+		return textWording.goAdded + ": " + lastName(d.Field) + strings.TrimPrefix(d.New.Value, "func")
 	case d.API != upgrade.WholePackage:
-		return "new in Go: constructors of structs"
+		return textWording.goAdded + ": constructors of structs"
 	}
 	return ""
 }
@@ -176,7 +176,7 @@ func (r *Report) affectedGo(d compare.Difference) string {
 func (r *Report) describe(d compare.Difference) string {
 	text := r.Explain(d)
 	if where := d.Where(); where != "" {
-		text += ", changes the bytes of " + where
+		text += ", changes the encoding of " + where
 	}
 	if name := r.affectedGo(d); name != "" {
 		text += "; in Go: " + name

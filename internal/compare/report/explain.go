@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -12,8 +13,32 @@ import (
 	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
-// Explain describes a difference in plain language, such as "versions 0-3 are gone".
+// A wording has the terms for additions and removals.
+type wording struct {
+	added, removed     string
+	goAdded, goRemoved string
+	one, many          string // what follows "version 1" and "versions 1-2"
+}
+
+var (
+	textWording = wording{"added", "removed", "added to the Go API", "removed from the Go API", " ", " "}
+	// jsonWording never changes, because scripts may match it.
+	jsonWording = wording{"new", "gone", "new in Go", "gone in Go", " is ", " are "}
+)
+
+// singleVersion matches the end of a value such as "(int32, versions 0)".
+var singleVersion = regexp.MustCompile(`, versions (\d+)\)`)
+
+// Explain describes a difference for people, such as "versions 0-3 removed".
 func (r *Report) Explain(d compare.Difference) string {
+	text := r.explain(d, textWording)
+	if d.Old == nil || d.New == nil {
+		return singleVersion.ReplaceAllString(text, ", version $1)")
+	}
+	return text
+}
+
+func (r *Report) explain(d compare.Difference, w wording) string {
 	was, is := "", ""
 	if d.Old != nil {
 		was = d.Old.Value
@@ -23,7 +48,7 @@ func (r *Report) Explain(d compare.Difference) string {
 	}
 	switch d.Kind {
 	case compare.MessageAdded, compare.FieldAdded:
-		text := fmt.Sprintf("new (%s)", is)
+		text := fmt.Sprintf("%s (%s)", w.added, is)
 		if d.Former != "" {
 			text = fmt.Sprintf("is now a different field (%s); the former %s is called %s", is, lastName(d.Field), d.Former)
 		}
@@ -32,9 +57,9 @@ func (r *Report) Explain(d compare.Difference) string {
 		}
 		return text
 	case compare.MessageRemoved, compare.FieldRemoved:
-		return fmt.Sprintf("gone (%s)", was)
+		return fmt.Sprintf("%s (%s)", w.removed, was)
 	case compare.ValidVersions:
-		text := explainValid(was, is)
+		text := explainValid(was, is, w)
 		if old, current := r.both(d.Message); isRedescribed(old, current) {
 			return fmt.Sprintf("the same record, but encode version %s instead of %s", is, was)
 		} else if current != nil && current.Type == model.Header && d.Class == compare.Words {
@@ -75,9 +100,9 @@ func (r *Report) Explain(d compare.Difference) string {
 	case compare.Listeners:
 		return explainListeners(was, is)
 	case upgrade.GoAdded:
-		return "new in Go: " + is
+		return w.goAdded + ": " + is
 	case upgrade.GoRemoved:
-		return "gone in Go: " + was
+		return w.goRemoved + ": " + was
 	case upgrade.GoComparable:
 		return "== no longer compiles"
 	}
@@ -98,24 +123,24 @@ func isRedescribed(old, current *model.Message) bool {
 func lastName(path string) string { return path[strings.LastIndexByte(path, '.')+1:] }
 
 // explainValid describes a change of validVersions.
-func explainValid(was, is string) string {
+func explainValid(was, is string, w wording) string {
 	old, errOld := model.ParseVersions(was)
 	current, errNew := model.ParseVersions(is)
 	switch {
 	case errOld != nil || errNew != nil:
 		return fmt.Sprintf("versions %s, was %s", is, was)
 	case current.Empty():
-		return fmt.Sprintf("gone (%s)", versionsText(old))
+		return fmt.Sprintf("%s (%s)", w.removed, versionsText(old))
 	case old.Empty():
-		return fmt.Sprintf("new (%s)", versionsText(current))
+		return fmt.Sprintf("%s (%s)", w.added, versionsText(current))
 	}
 	var parts []string
-	gone, added := without(old, current), without(current, old)
-	for _, v := range gone {
-		parts = append(parts, versionsText(v)+isAre(v)+"gone")
+	removed, added := without(old, current), without(current, old)
+	for _, v := range removed {
+		parts = append(parts, w.versions(v)+w.removed)
 	}
 	for _, v := range added {
-		parts = append(parts, versionsText(v)+isAre(v)+"new")
+		parts = append(parts, w.versions(v)+w.added)
 	}
 	return strings.Join(parts, ", ")
 }
@@ -136,11 +161,12 @@ func versionsText(v model.Versions) string {
 	return "versions " + v.String()
 }
 
-func isAre(v model.Versions) string {
+// versions returns the start of a statement about v.
+func (w wording) versions(v model.Versions) string {
 	if v.Low == v.High {
-		return " is "
+		return versionsText(v) + w.one
 	}
-	return " are "
+	return versionsText(v) + w.many
 }
 
 // explainListeners names the listeners that a request was removed from or added

@@ -27,13 +27,13 @@ func (r *Report) markdown(w io.Writer) error {
 				fmt.Fprintf(&b, "- %s\n", escapeMarkdown(line))
 			}
 			if len(a.Lines) == 0 {
-				b.WriteString("Nothing.\n")
+				b.WriteString("None.\n")
 			}
 		}
 		b.WriteString("\n## Details\n")
 	}
 	for _, g := range r.Groups() {
-		fmt.Fprintf(&b, "\n### %s\n\n| class | what | difference |\n|---|---|---|\n", escapeMarkdown(g.Name))
+		fmt.Fprintf(&b, "\n### %s\n\n| class | name | difference |\n|---|---|---|\n", escapeMarkdown(g.Name))
 		for _, d := range g.Details {
 			fmt.Fprintf(&b, "| %s | %s | %s |\n", d.Class, escapeMarkdown(d.Subject), escapeMarkdown(d.Text))
 		}

@@ -36,10 +36,10 @@ details { margin-bottom: 1em }
 {{with .Lines}}<ul>
 {{range .}}<li>{{.}}
 {{end}}</ul>
-{{else}}<p>Nothing.</p>
+{{else}}<p>None.</p>
 {{end}}{{end}}<h2>Details</h2>
 <details>
-<summary>What the classes mean</summary>
+<summary>Classes</summary>
 <table>
 {{range classes}}<tr><td class="{{.}}">{{.}}<td>{{meaning .}}
 {{end}}</table>
@@ -50,7 +50,7 @@ details { margin-bottom: 1em }
 {{end}}</table>
 {{range .Groups}}<h3 id="{{.Name}}">{{.Name}}</h3>
 <table class="differences">
-<tr><th>class<th>what<th>difference
+<tr><th>class<th>name<th>difference
 {{range .Details}}<tr><td class="{{.Class}}">{{.Class}}<td>{{.Subject}}<td>{{.Text}}
 {{end}}</table>
 {{end}}{{end}}</html>

@@ -64,7 +64,7 @@ func Meaning(class compare.Class) string {
 		compare.Wire:   "the encoding of a shared version or a stored record changes",
 		compare.Drops:  "a version or an API that older peers may need was removed",
 		compare.Source: "Go code that uses the package no longer compiles, or behaves differently",
-		compare.Added:  "something is new, or differs only in versions of one set",
+		compare.Added:  "an addition, or a change in a version that only one set has",
 		compare.Words:  "only metadata changes, with no effect on the encoding or on Go code",
 	}[class]
 }

@@ -22,7 +22,7 @@ func (r *Report) text(w io.Writer) error {
 	if len(r.Verdicts) > 0 {
 		for _, a := range r.Answers() {
 			if len(a.Lines) == 0 {
-				fmt.Fprintf(&b, "\n%s: nothing\n", a.Question)
+				fmt.Fprintf(&b, "\n%s: none\n", a.Question)
 				continue
 			}
 			fmt.Fprintf(&b, "\n%s:\n", a.Question)

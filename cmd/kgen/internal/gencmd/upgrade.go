@@ -40,7 +40,7 @@ func reportUpgrade(plan *output.Plan, form string, written bool, std base.Stdio)
 		diffs = append(diffs, f)
 	}
 	level, why := upgrade.Advise(diffs)
-	r := report.New("What changes in "+dir, former, current, diffs)
+	r := report.New("Changes in "+dir, former, current, diffs)
 	r.Package, r.Level, r.Why, r.Planned = dir, string(level), why, !written
 	return r.Write(std.Out, form)
 }
