@@ -97,7 +97,7 @@ var reportTopic = base.Command{
 	Usage: "report",
 	Short: "what an update changes for your Go code",
 	Long: `With -report, generate compares the new Go code with the code that it replaces and
-summarizes the effect on your program: wire compatibility, compile errors, behavior
+summarizes the effect on your program: protocol changes, compile errors, behavior
 changes and additions. It then lists every difference, classified as in
 "kgen help compare". It does not need the old schemas.
 

@@ -129,9 +129,9 @@ func (r *Report) sharedText(d compare.Difference) string {
 		return r.describe(d)
 	case d.Kind != upgrade.GoAdded:
 	case d.Field != "":
-		return textWording.goAdded + ": " + lastName(d.Field) + strings.TrimPrefix(d.New.Value, "func")
+		return "added to the Go API: " + lastName(d.Field) + strings.TrimPrefix(d.New.Value, "func")
 	case d.API != upgrade.WholePackage:
-		return textWording.goAdded + ": constructors of structs"
+		return "added to the Go API: constructors of structs"
 	}
 	return ""
 }

@@ -13,32 +13,19 @@ import (
 	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
-// A wording has the terms for additions and removals.
-type wording struct {
-	added, removed     string
-	goAdded, goRemoved string
-	one, many          string // what follows "version 1" and "versions 1-2"
-}
-
-var (
-	textWording = wording{"added", "removed", "added to the Go API", "removed from the Go API", " ", " "}
-	// jsonWording never changes, because scripts may match it.
-	jsonWording = wording{"new", "gone", "new in Go", "gone in Go", " is ", " are "}
-)
-
 // singleVersion matches the end of a value such as "(int32, versions 0)".
 var singleVersion = regexp.MustCompile(`, versions (\d+)\)`)
 
 // Explain describes a difference for people, such as "versions 0-3 removed".
 func (r *Report) Explain(d compare.Difference) string {
-	text := r.explain(d, textWording)
+	text := r.explain(d)
 	if d.Old == nil || d.New == nil {
 		return singleVersion.ReplaceAllString(text, ", version $1)")
 	}
 	return text
 }
 
-func (r *Report) explain(d compare.Difference, w wording) string {
+func (r *Report) explain(d compare.Difference) string {
 	was, is := "", ""
 	if d.Old != nil {
 		was = d.Old.Value
@@ -48,7 +35,7 @@ func (r *Report) explain(d compare.Difference, w wording) string {
 	}
 	switch d.Kind {
 	case compare.MessageAdded, compare.FieldAdded:
-		text := fmt.Sprintf("%s (%s)", w.added, is)
+		text := fmt.Sprintf("added (%s)", is)
 		if d.Former != "" {
 			text = fmt.Sprintf("is now a different field (%s); the former %s is called %s", is, lastName(d.Field), d.Former)
 		}
@@ -57,9 +44,9 @@ func (r *Report) explain(d compare.Difference, w wording) string {
 		}
 		return text
 	case compare.MessageRemoved, compare.FieldRemoved:
-		return fmt.Sprintf("%s (%s)", w.removed, was)
+		return fmt.Sprintf("removed (%s)", was)
 	case compare.ValidVersions:
-		text := explainValid(was, is, w)
+		text := explainValid(was, is)
 		if old, current := r.both(d.Message); isRedescribed(old, current) {
 			return fmt.Sprintf("the same record, but encode version %s instead of %s", is, was)
 		} else if current != nil && current.Type == model.Header && d.Class == compare.Words {
@@ -100,9 +87,9 @@ func (r *Report) explain(d compare.Difference, w wording) string {
 	case compare.Listeners:
 		return explainListeners(was, is)
 	case upgrade.GoAdded:
-		return w.goAdded + ": " + is
+		return "added to the Go API: " + is
 	case upgrade.GoRemoved:
-		return w.goRemoved + ": " + was
+		return "removed from the Go API: " + was
 	case upgrade.GoComparable:
 		return "== no longer compiles"
 	}
@@ -123,24 +110,24 @@ func isRedescribed(old, current *model.Message) bool {
 func lastName(path string) string { return path[strings.LastIndexByte(path, '.')+1:] }
 
 // explainValid describes a change of validVersions.
-func explainValid(was, is string, w wording) string {
+func explainValid(was, is string) string {
 	old, errOld := model.ParseVersions(was)
 	current, errNew := model.ParseVersions(is)
 	switch {
 	case errOld != nil || errNew != nil:
 		return fmt.Sprintf("versions %s, was %s", is, was)
 	case current.Empty():
-		return fmt.Sprintf("%s (%s)", w.removed, versionsText(old))
+		return fmt.Sprintf("removed (%s)", versionsText(old))
 	case old.Empty():
-		return fmt.Sprintf("%s (%s)", w.added, versionsText(current))
+		return fmt.Sprintf("added (%s)", versionsText(current))
 	}
 	var parts []string
 	removed, added := without(old, current), without(current, old)
 	for _, v := range removed {
-		parts = append(parts, w.versions(v)+w.removed)
+		parts = append(parts, versionsText(v)+" removed")
 	}
 	for _, v := range added {
-		parts = append(parts, w.versions(v)+w.added)
+		parts = append(parts, versionsText(v)+" added")
 	}
 	return strings.Join(parts, ", ")
 }
@@ -159,14 +146,6 @@ func versionsText(v model.Versions) string {
 		return fmt.Sprintf("version %d", v.Low)
 	}
 	return "versions " + v.String()
-}
-
-// versions returns the start of a statement about v.
-func (w wording) versions(v model.Versions) string {
-	if v.Low == v.High {
-		return versionsText(v) + w.one
-	}
-	return versionsText(v) + w.many
 }
 
 // explainListeners names the listeners that a request was removed from or added

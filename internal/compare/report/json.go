@@ -23,7 +23,7 @@ type jsonDifference struct {
 	Go       string       `json:"go,omitempty"`
 	GoTypes  *jsonGoTypes `json:"goTypes,omitempty"`
 	Text     string       `json:"text"`
-	// Explanation corresponds to the text of the other formats.
+	// Explanation is the text of the other formats.
 	Explanation string `json:"explanation"`
 	// MissingFrom is the first version without a field that the latest version no
 	// longer has, and Instead lists the fields that this version has instead.
@@ -71,7 +71,7 @@ func (r *Report) json(w io.Writer) error {
 	for _, f := range r.diffs {
 		d := jsonDifference{
 			Package: r.Package, Class: f.Class, Kind: f.Kind, API: f.API, Message: f.Message, Partner: f.Partner, Field: f.Field, Others: f.Others,
-			Go: goName(f), Text: f.Text(), Explanation: r.explain(f, jsonWording), Unstable: f.Unstable,
+			Go: goName(f), Text: f.Text(), Explanation: r.Explain(f), Unstable: f.Unstable,
 			Old: newJSONLocation(f.Old), New: newJSONLocation(f.New),
 		}
 		if was, is, differ := r.typesDiffer(f); differ {

@@ -21,12 +21,12 @@ func (r *Report) markdown(w io.Writer) error {
 		fmt.Fprintf(&b, "\n%s\n", advice)
 	}
 	if len(r.Verdicts) > 0 {
-		for _, a := range r.Answers() {
-			fmt.Fprintf(&b, "\n## %s\n\n", a.Question)
-			for _, line := range a.Lines {
+		for _, s := range r.Sections() {
+			fmt.Fprintf(&b, "\n## %s\n\n", s.Heading)
+			for _, line := range s.Lines {
 				fmt.Fprintf(&b, "- %s\n", escapeMarkdown(line))
 			}
-			if len(a.Lines) == 0 {
+			if len(s.Lines) == 0 {
 				b.WriteString("None.\n")
 			}
 		}

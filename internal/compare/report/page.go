@@ -32,7 +32,7 @@ details { margin-bottom: 1em }
 <h1>{{.Title}}</h1>
 <p>{{.Summary}}</p>
 {{with .Advice}}<p>{{.}}</p>
-{{end}}{{if .Verdicts}}{{range .Answers}}<h2>{{.Question}}</h2>
+{{end}}{{if .Verdicts}}{{range .Sections}}<h2>{{.Heading}}</h2>
 {{with .Lines}}<ul>
 {{range .}}<li>{{.}}
 {{end}}</ul>

@@ -9,7 +9,7 @@ import (
 // width is the column at which the summary wraps.
 const width = 110
 
-// text prints the answers, then the differences.
+// text prints the summary, then the differences.
 func (r *Report) text(w io.Writer) error {
 	if len(r.Verdicts) == 0 && r.Package == "" {
 		return nil
@@ -20,13 +20,13 @@ func (r *Report) text(w io.Writer) error {
 		b.WriteString(advice + "\n")
 	}
 	if len(r.Verdicts) > 0 {
-		for _, a := range r.Answers() {
-			if len(a.Lines) == 0 {
-				fmt.Fprintf(&b, "\n%s: none\n", a.Question)
+		for _, s := range r.Sections() {
+			if len(s.Lines) == 0 {
+				fmt.Fprintf(&b, "\n%s: none\n", s.Heading)
 				continue
 			}
-			fmt.Fprintf(&b, "\n%s:\n", a.Question)
-			for _, line := range a.Lines {
+			fmt.Fprintf(&b, "\n%s:\n", s.Heading)
+			for _, line := range s.Lines {
 				b.WriteString(wrap(line))
 			}
 		}

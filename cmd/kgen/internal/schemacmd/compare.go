@@ -22,8 +22,8 @@ import (
 var CompareCommand = base.Command{
 	Usage: "compare [flags] OLD NEW",
 	Short: "compare two sets of schemas",
-	Long: `Compare reports the differences between two sets of schemas. It summarizes wire
-compatibility, compile errors, behavior changes and additions. It then lists every
+	Long: `Compare reports the differences between two sets of schemas. It summarizes protocol
+changes, compile errors, behavior changes and additions. It then lists every
 difference under the first class that applies:
 
 ` + describeClasses() + `

@@ -12,23 +12,23 @@ import (
 	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
-// An Answer is one section of the summary. It has no lines if it has no changes.
-type Answer struct {
-	Question string // the heading
-	Lines    []string
+// A Section is one part of the summary. It has no lines if it has no changes.
+type Section struct {
+	Heading string
+	Lines   []string
 }
 
-// Answers summarizes the differences, before the details.
-func (r *Report) Answers() []Answer {
-	return []Answer{
-		{"Wire compatibility", r.peers()},
+// Sections returns the summary, which precedes the details.
+func (r *Report) Sections() []Section {
+	return []Section{
+		{"Protocol changes", r.peers()},
 		{"Compile errors", r.broken()},
 		{"Behavior changes", r.meaning()},
 		{"Additions", r.news()},
 	}
 }
 
-// maxItems limits the items in a line of an answer. The details list them all.
+// maxItems limits the items in a line of an section. The details list them all.
 const maxItems = 12
 
 // A listing groups items under labels, in the order of their first items.

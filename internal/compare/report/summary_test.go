@@ -42,10 +42,10 @@ func packageOf(t *testing.T, schemas ...string) *upgrade.Package {
 	return upgrade.Declared(set)
 }
 
-// Each answer must have the expected lines. Which releases of Kafka support which
+// Each section must have the expected lines. Which releases of Kafka support which
 // versions is known from its documentation: version 4 of Fetch exists since 0.11,
 // version 1 of WriteTxnMarkers since 2.8, and version 2 of AlterPartition since 3.3.
-func TestAnswers(t *testing.T) {
+func TestSummary(t *testing.T) {
 	const none = `"fields": []`
 	const keep = "Use -history to keep the old versions of: "
 	latest := releases.Names()[len(releases.Names())-1]
@@ -129,9 +129,9 @@ func TestAnswers(t *testing.T) {
 	} {
 		from, to := packageOf(t, test.old...), packageOf(t, test.new...)
 		r := New(name, from, to, upgrade.Compare(from, to))
-		for i, answer := range r.Answers() {
-			if d := cmp.Diff(strings.Split(test.want[i], "\n"), strings.Split(strings.Join(answer.Lines, "\n"), "\n")); d != "" {
-				t.Errorf("%s: %s (-want +got):\n%s", name, answer.Question, d)
+		for i, section := range r.Sections() {
+			if d := cmp.Diff(strings.Split(test.want[i], "\n"), strings.Split(strings.Join(section.Lines, "\n"), "\n")); d != "" {
+				t.Errorf("%s: %s (-want +got):\n%s", name, section.Heading, d)
 			}
 		}
 	}
@@ -143,7 +143,7 @@ func TestHistoryIsSuggestedOnlyWhereItHelps(t *testing.T) {
 		"-schemas new.jar": true, "-versions OffsetFetch=3+": true, "-versions Fetch=4+": false, "-history -since 0.11": false,
 	} {
 		diffs := append(upgrade.Compare(from, to), upgrade.ArgumentsDifference("kgen", "kgen "+flags, "registry.go"))
-		lines := New("", from, to, diffs).Answers()[0].Lines
+		lines := New("", from, to, diffs).Sections()[0].Lines
 		if got := strings.Contains(strings.Join(lines, "\n"), "-history"); got != want {
 			t.Errorf("%s: got %q, want a mention of -history: %v", flags, lines, want)
 		}
@@ -192,7 +192,7 @@ func TestNewMethods(t *testing.T) {
 	}
 	add(upgrade.WholePackage, "Keys", "", "func() []Key")
 	r := New("", pkg, pkg, diffs)
-	if d := cmp.Diff([]string{"Methods: Reset", "Functions: constructors of structs, Keys"}, r.Answers()[3].Lines); d != "" {
+	if d := cmp.Diff([]string{"Methods: Reset", "Functions: constructors of structs, Keys"}, r.Sections()[3].Lines); d != "" {
 		t.Errorf("additions (-want +got):\n%s", d)
 	}
 	want := []Group{
