@@ -259,8 +259,9 @@
 //
 // The default rule checks the numbers, bools and non-nullable strings in a literal,
 // var, new or make. The absent rule skips ignorable fields and packages generated
-// with -omit-absent. See docs/generated-code.md for the defaults that unset reports,
-// and docs/vet.md for what vet can miss.
+// with -omit-absent, but reports a topic name without the ID that replaces it. See
+// docs/generated-code.md for the defaults that unset reports, and docs/vet.md for
+// what vet can miss.
 //
 // Packages are named as for go vet, and default to the current directory. A directory
 // pattern may point into another module. Vet skips generated files and selects the
@@ -334,8 +335,8 @@
 //
 //	kgen compare [flags] OLD NEW
 //
-// Compare reports the differences between two sets of schemas. It summarizes wire
-// compatibility, compile errors, behavior changes and additions. It then lists every
+// Compare reports the differences between two sets of schemas. It summarizes protocol
+// changes, compile errors, behavior changes and additions. It then lists every
 // difference under the first class that applies:
 //
 //	wire    the encoding of a shared version or a stored record changes
@@ -811,7 +812,7 @@
 // # What an update changes for your Go code
 //
 // With -report, generate compares the new Go code with the code that it replaces and
-// summarizes the effect on your program: wire compatibility, compile errors, behavior
+// summarizes the effect on your program: protocol changes, compile errors, behavior
 // changes and additions. It then lists every difference, classified as in
 // "kgen help compare". It does not need the old schemas.
 //

@@ -34,6 +34,7 @@ type field struct {
 	hasMetadata bool
 	versions    model.Versions
 	nullable    bool
+	isTopicName bool
 	omittable   bool // Encode skips the field in versions that lack it, instead of failing
 }
 
@@ -132,6 +133,7 @@ func (c *catalog) addMetadata(s *structType, parsed schemafacts.Struct, omitAbse
 		f.hasMetadata = true
 		f.versions = model.Versions(metadata.Versions)
 		f.nullable = !model.Versions(metadata.Nullable).Empty()
+		f.isTopicName = metadata.Entity == "topicName"
 		f.omittable = metadata.Ignorable || omitAbsent
 		if inner := c.elementOf(f.Type()); inner != nil {
 			inner.versions = inner.versions.Hull(f.versions)

@@ -17,7 +17,8 @@ type creation struct {
 	direct, possible history
 }
 
-// checkCreation applies the rules "default" and "unset" if e creates a generated struct.
+// checkCreation applies the rules "default" and "unset", and "absent" for topic names,
+// if e creates a generated struct.
 func (c *checker) checkCreation(e ast.Expr) {
 	s := c.createdType(e)
 	if s == nil {
@@ -31,7 +32,8 @@ func (c *checker) checkCreation(e ast.Expr) {
 	}
 	v.hasData = v.literal != nil && slices.ContainsFunc(v.literal.Elts, c.isData)
 	mayLoseDefault := len(c.missingDefaults(v, s)) > 0 && !c.isConstructorCall(e)
-	if !mayLoseDefault && !slices.ContainsFunc(s.fields, hasTrap) {
+	name, _ := topicFields(s)
+	if !mayLoseDefault && name == nil && !slices.ContainsFunc(s.fields, hasTrap) {
 		return // the common case needs no search of the graph
 	}
 	v.direct, v.possible = c.directHistory(c.nodeOf(e), s), c.possibleHistory(c.nodeOf(e), s)
@@ -40,6 +42,7 @@ func (c *checker) checkCreation(e ast.Expr) {
 	}
 	c.checkUnset(v)
 	c.checkDefaults(v)
+	c.checkTopicName(v)
 }
 
 // isData reports whether a keyed element does more than provide capacity, as s[:0] and make(T, 0, n) do.

@@ -30,6 +30,36 @@ func (c *checker) checkAbsent(target, value ast.Expr, holder *node) {
 		f, version, f.versions)
 }
 
+// checkTopicName reports a topic that has a name but no ID, and is encoded only in constant
+// versions that have IDs instead of names. Encode drops the name without an error.
+func (c *checker) checkTopicName(v *creation) {
+	name, id := topicFields(v.typ)
+	if name == nil || v.sets(id) {
+		return
+	}
+	isNamed := v.named[name.Name()] != "" || v.direct.has(assigned, onField(name))
+	if isNamed && c.isNeverEncoded(v, name) && c.mayEncode(v.possible, id) {
+		c.report(v.expr, ruleAbsent, nil, "%s is only in versions %s, so the topic is lost; set %s too",
+			name, name.versions, id.Name())
+	}
+}
+
+// topicFields returns the topic name of s and the ID that replaces it in later versions, or nil.
+func topicFields(s *structType) (name, id *field) {
+	for _, f := range s.fields {
+		switch {
+		case f.isTopicName:
+			name = f
+		case f.Name() == "TopicId":
+			id = f
+		}
+	}
+	if name == nil || id == nil || id.versions.Low <= name.versions.High {
+		return nil, nil
+	}
+	return name, id
+}
+
 // versionAfter returns the constant version in which the s in holder is encoded after
 // target, within the same branch of the same function.
 func (c *checker) versionAfter(target ast.Expr, holder *node, s *structType) (version int16, found bool) {

@@ -25,8 +25,9 @@ at run time. The rules are:
 ` + describeRules() + `
 The default rule checks the numbers, bools and non-nullable strings in a literal,
 var, new or make. The absent rule skips ignorable fields and packages generated
-with -omit-absent. See docs/generated-code.md for the defaults that unset reports,
-and docs/vet.md for what vet can miss.
+with -omit-absent, but reports a topic name without the ID that replaces it. See
+docs/generated-code.md for the defaults that unset reports, and docs/vet.md for
+what vet can miss.
 
 Packages are named as for go vet, and default to the current directory. A directory
 pattern may point into another module. Vet skips generated files and selects the

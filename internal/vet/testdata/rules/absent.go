@@ -77,3 +77,23 @@ func dependsOnConstant() {
 	}
 	(&heartbeat{GroupInstanceId: id}).Encode(nil, version)
 }
+
+func topicNames(id kwire.UUID, version int16) {
+	type topic = kafka.ProduceRequestTopicProduceData // version 13 replaces Name with TopicId
+
+	named := topic{Name: "orders"} // want ProduceRequestTopicProduceData.Name is only in versions 3-12, so the topic is lost; set TopicId too
+	(&kafka.ProduceRequest{TopicData: []topic{named}}).Encode(nil, 13)
+
+	var assigned topic // want [absent]
+	assigned.Name = "orders"
+	kafka.AppendRequest(nil, 1, "", &kafka.ProduceRequest{TopicData: []topic{assigned}}, 13)
+
+	(&kafka.ProduceRequest{TopicData: []topic{{Name: "orders"}}}).Encode(nil, 12)
+	(&kafka.ProduceRequest{TopicData: []topic{{Name: "orders"}}}).Encode(nil, version)
+	(&kafka.ProduceRequest{TopicData: []topic{{Name: "orders", TopicId: id}}}).Encode(nil, 13)
+	(&kafka.ProduceRequest{TopicData: []topic{{TopicId: id}}}).Encode(nil, 13)
+
+	resolved := kafka.ProduceRequest{TopicData: []topic{{Name: "orders"}}}
+	resolved.TopicData[0].TopicId = id
+	resolved.Encode(nil, 13)
+}
