@@ -2054,7 +2054,8 @@ PartitionProduceData: Index int32 3+; Records records 3+ null=3+`
 func (*ProduceRequest) NewResponse() *ProduceResponse { return NewProduceResponse() }
 
 // FindTopicData returns the first element of TopicData with the given key, or
-// nil if there is none.
+// nil if there is none. All parts of the key must match. In a decoded message,
+// a part that the version lacks (name or topicId) has its default.
 func (m *ProduceRequest) FindTopicData(name string, topicId kwire.UUID) *ProduceRequestTopicProduceData {
 	for i := range m.TopicData {
 		if e := &m.TopicData[i]; e.Name == name && e.TopicId == topicId {
@@ -2076,7 +2077,8 @@ NodeEndpoint: NodeId int32 10+ entity=brokerId key; Host string 10+; Port int32 
 }
 
 // FindResponse returns the first element of Responses with the given key, or
-// nil if there is none.
+// nil if there is none. All parts of the key must match. In a decoded message,
+// a part that the version lacks (name or topicId) has its default.
 func (m *ProduceResponse) FindResponse(name string, topicId kwire.UUID) *ProduceResponseTopicProduceResponse {
 	for i := range m.Responses {
 		if e := &m.Responses[i]; e.Name == name && e.TopicId == topicId {

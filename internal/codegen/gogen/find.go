@@ -45,7 +45,7 @@ func (g *messageGen) finders() []findData {
 // finder plans the Find method for the array f. It returns false if the
 // elements have no map keys, or if Go cannot compare a key with ==.
 func (g *messageGen) finder(f *model.Field) (findData, bool) {
-	var params, conditions []string
+	var params, conditions, partial []string
 	for _, key := range liveFields(f.Type.Elem.Struct) {
 		if !key.MapKey {
 			continue
@@ -62,11 +62,18 @@ func (g *messageGen) finder(f *model.Field) (findData, bool) {
 		}
 		params = append(params, param+" "+goType)
 		conditions = append(conditions, condition)
+		if !key.Versions.ContainsAll(f.Versions) {
+			partial = append(partial, param)
+		}
+	}
+	doc := fmt.Sprintf("returns the first element of %s with the given key, or nil if there is none.", fieldName(f.Name))
+	if len(params) > 1 && len(partial) > 0 {
+		doc += fmt.Sprintf(" All parts of the key must match. In a decoded message, a part that the version lacks (%s) has its default.",
+			strings.Join(partial, " or "))
 	}
 	return findData{
 		Field: fieldName(f.Name), Elem: g.structNames[f.Type.Elem.Struct],
-		Params: strings.Join(params, ", "), Condition: strings.Join(conditions, " && "),
-		Doc: fmt.Sprintf("returns the first element of %s with the given key, or nil if there is none.", fieldName(f.Name)),
+		Params: strings.Join(params, ", "), Condition: strings.Join(conditions, " && "), Doc: doc,
 	}, len(params) > 0
 }
 
