@@ -564,7 +564,7 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
 		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = codec.MakeNamedOuter[FetchRequestTopic](d, n, &slabs.fetchRequestPartitionList, true)
+			m.Topics = codec.MakeOuter[FetchRequestTopic](n, &slabs.fetchRequestPartitionList)
 		} else if n > len(m.Topics) {
 			clear(m.Topics[len(m.Topics):n])
 		}
@@ -626,7 +626,7 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeNamedOuter[FetchRequestTopic](d, n, &slabs.fetchRequestPartitionList, version <= 12)
+		m.Topics = codec.MakeOuter[FetchRequestTopic](n, &slabs.fetchRequestPartitionList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

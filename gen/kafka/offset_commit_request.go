@@ -300,7 +300,7 @@ func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version 
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
 		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = codec.MakeNamedOuter[OffsetCommitRequestTopic](d, n, &slabs.offsetCommitRequestPartitionList, true)
+			m.Topics = codec.MakeOuter[OffsetCommitRequestTopic](n, &slabs.offsetCommitRequestPartitionList)
 		} else if n > len(m.Topics) {
 			clear(m.Topics[len(m.Topics):n])
 		}
@@ -325,7 +325,7 @@ func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version 
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeNamedOuter[OffsetCommitRequestTopic](d, n, &slabs.offsetCommitRequestPartitionList, version <= 9)
+		m.Topics = codec.MakeOuter[OffsetCommitRequestTopic](n, &slabs.offsetCommitRequestPartitionList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

@@ -210,7 +210,7 @@ func (m *OffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, version
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
 		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = codec.MakeNamedOuter[OffsetCommitResponseTopic](d, n, &slabs.offsetCommitResponsePartitionList, true)
+			m.Topics = codec.MakeOuter[OffsetCommitResponseTopic](n, &slabs.offsetCommitResponsePartitionList)
 		} else if n > len(m.Topics) {
 			clear(m.Topics[len(m.Topics):n])
 		}
@@ -231,7 +231,7 @@ func (m *OffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, version
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeNamedOuter[OffsetCommitResponseTopic](d, n, &slabs.offsetCommitResponsePartitionList, version <= 9)
+		m.Topics = codec.MakeOuter[OffsetCommitResponseTopic](n, &slabs.offsetCommitResponsePartitionList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

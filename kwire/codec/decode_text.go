@@ -16,9 +16,9 @@ const (
 // justify a new chunk.
 func (d *Decoder) ExpectTopics(n int) { d.loneString = n == 1 }
 
-// ExpectShort hints that src is usually short. If it is, its strings share an
-// allocation with other parts of the message, and keep those alive. The message must
-// therefore have no bytes fields, which can be large or secret.
+// ExpectShort hints that src is usually short. If it is, all strings are slices of one
+// copy of it. The message must have no bytes fields, because a string would keep the
+// copy of any secrets in them alive.
 func (d *Decoder) ExpectShort(src []byte) { d.isShort = len(src) <= maxShort }
 
 // setString sets s to b[start:end] and returns end. A field that already holds the

@@ -11,8 +11,8 @@ import (
 // compile.
 const Generation3 = true
 
-// Generation4 is like Generation3, for code that needs [MakeOuter], [MakeNamedOuter],
-// [AppendValue] or [FrameError].
+// Generation4 is like Generation3, for code that needs [MakeOuter], [AppendValue],
+// [Decoder.ExpectShort] or [FrameError].
 const Generation4 = true
 
 // UnknownKeyName returns the text for an unknown API key.

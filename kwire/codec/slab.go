@@ -61,25 +61,6 @@ func MakeOuter[Outer, Inner any](n int, inner *Slab[Inner]) []Outer {
 	return both.outer[:]
 }
 
-// MakeNamedOuter is like [MakeOuter] for topics. If they have names in this version
-// and the input is short, a single topic also shares its allocation with its name.
-// See [Decoder.ExpectShort].
-//
-//go:noinline
-func MakeNamedOuter[Outer, Inner any](d *Decoder, n int, inner *Slab[Inner], haveNames bool) []Outer {
-	if n != 1 || !haveNames || !d.isShort || d.text != "" {
-		return MakeOuter[Outer](n, inner)
-	}
-	all := new(struct {
-		outer [1]Outer
-		inner [1]Inner
-		name  [32]byte // longer names are allocated separately
-	})
-	inner.chunk, inner.used = all.inner[:], 0
-	d.chunk, d.used = all.name[:], 0
-	return all.outer[:]
-}
-
 // chunkLen returns the number of elements for a new chunk from which a slice of
 // n elements is needed. If the slice is so large that it should be allocated
 // separately, it returns n.

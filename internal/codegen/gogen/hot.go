@@ -18,8 +18,8 @@ func isHot(m *model.Message) bool {
 	return m.Type == model.Header || slices.Contains(hotAPIs, m.APIName())
 }
 
-// isUsuallyShort reports whether decoding may put the strings of the message into the same
-// allocation as its other parts. Headers do not qualify, because their input includes the body.
+// isUsuallyShort reports whether decoding may copy a short input as a whole, instead of
+// string by string. Headers do not qualify, because their input includes the body.
 func (g *messageGen) isUsuallyShort() bool {
 	hasBytes := g.hasFieldOf(model.Bytes) || g.hasFieldOf(model.Records)
 	return isHot(g.m) && g.m.Type != model.Header && g.hasFieldOf(model.String) && !hasBytes
@@ -32,17 +32,6 @@ func (g *messageGen) hasFieldOf(kind model.Kind) bool {
 			return f.Type.Kind == kind || (f.Type.Kind == model.Array && f.Type.Elem.Kind == kind)
 		})
 	})
-}
-
-// topicNameGuard returns the versions of v in which s has a topic name, or nil if there are none.
-func topicNameGuard(s *model.Struct, v model.Versions) *guard {
-	for _, f := range liveFields(s) {
-		if named := f.Versions.Intersect(v); f.EntityType == "topicName" && !named.Empty() {
-			g := guardOf(named, v)
-			return &g
-		}
-	}
-	return nil
 }
 
 // A splitBody has a plan for each layout of a hot message, so that its functions test

@@ -62,9 +62,6 @@ func (p *planner) array(f *model.Field, v model.Versions, at field, form lengthF
 	if p.s == p.g.m.Body && isHot(p.g.m) {
 		st.InnerSlab = p.g.innerSlab(s)
 	}
-	if st.InnerSlab != "" && p.g.isUsuallyShort() {
-		st.Named = topicNameGuard(s, v)
-	}
 	expected := ""
 	if p.g.usesSlabs[s] {
 		st.ClearSpare = true

@@ -176,9 +176,6 @@ type arrayStep struct {
 	// InnerSlab is set for a top-level array of a hot message whose elements
 	// hold an array of structs, and names the slab of that array.
 	InnerSlab string
-	// Named is set if there is an InnerSlab, the message is usually short, and the
-	// elements have a topic name in the versions that satisfy it.
-	Named *guard
 	// ClearSpare is set if decoding writes through slices or pointers in the
 	// elements. Filtering a slice in place leaves copies of live elements beyond
 	// its length, so those must be cleared before they are reused.

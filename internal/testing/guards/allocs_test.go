@@ -4,7 +4,6 @@
 package guards
 
 import (
-	"slices"
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -137,18 +136,12 @@ func TestDecodeAllocations(t *testing.T) {
 // A small message takes one allocation for itself, one for its topic and partition,
 // and one for its strings. None of them grows with the records.
 func TestSmallDecodeAllocations(t *testing.T) {
-	// These have no topic, or no string other than its name.
-	twoAllocations := []string{"heartbeat-request", "produce-response", "fetch-request", "offsetcommit-response"}
 	forEachCase(t, func(t *testing.T, c workload.Case) {
 		if !c.Small {
 			return
 		}
 		decode := func() error { return c.New().Decode(c.Wire, c.Version) }
-		limit := 3
-		if slices.Contains(twoAllocations, c.Name) {
-			limit = 2
-		}
-		atMost(t, "Decode", limit, decode)
+		atMost(t, "Decode", 3, decode)
 		if used := memoryOf(decode); used > 512 {
 			t.Errorf("Decode allocates %d bytes, limit 512", used)
 		}

@@ -26,8 +26,8 @@ func decodeInto(t *testing.T, m kwire.Message, data []byte, version int16) {
 	}
 }
 
-// The strings of a short message share allocations. They must survive both a change of
-// the input and the next Decode, whether or not they fit.
+// The strings of a message share allocations. They must survive both a change of the
+// input and the next Decode, whether the input is short or long.
 func TestRetainedStringsNeverChange(t *testing.T) {
 	fetch := func(text string) *kafka.FetchRequest {
 		m := kafka.NewFetchRequest()
@@ -53,25 +53,27 @@ func TestRetainedStringsNeverChange(t *testing.T) {
 	}
 }
 
-// Programs keep topic names as map keys, long after they have dropped the message.
-func TestTopicNameDoesNotRetainLargeData(t *testing.T) {
-	t.Run("records", func(t *testing.T) {
-		const version = 12
-		sent := &kafka.FetchResponse{Responses: []kafka.FetchResponseFetchableTopicResponse{{
-			Topic: "orders", Partitions: []kafka.FetchResponsePartitionData{{Records: []byte("records")}},
+// Programs keep topic names as map keys, long after they have dropped the message. A name
+// must therefore not share an allocation with anything that has pointers.
+func TestTopicNameDoesNotRetainOtherData(t *testing.T) {
+	const version = 8
+	commit := func(partitions int) *kafka.OffsetCommitResponse {
+		m := &kafka.OffsetCommitResponse{Topics: []kafka.OffsetCommitResponseTopic{{
+			Name: "orders", Partitions: make([]kafka.OffsetCommitResponsePartition, partitions),
 		}}}
-		buffer := append(make([]byte, 0, 1<<20), encode(t, sent, version)...)
-		m := new(kafka.FetchResponse)
-		decodeInto(t, m, buffer, version)
-		wantCollected(t, weak.Make(&buffer[0]), m.Responses[0].Topic)
-	})
-	t.Run("partitions", func(t *testing.T) {
-		const version = 8
-		sent := &kafka.OffsetCommitResponse{Topics: []kafka.OffsetCommitResponseTopic{{
-			Name: "orders", Partitions: make([]kafka.OffsetCommitResponsePartition, 1000),
-		}}}
+		m.Topics[0].UnknownTags.Set(7, []byte("aliases the input"))
+		return m
+	}
+	t.Run("input", func(t *testing.T) {
+		buffer := append(make([]byte, 0, 1<<20), encode(t, commit(1), version)...)
 		m := new(kafka.OffsetCommitResponse)
-		decodeInto(t, m, encode(t, sent, version), version)
+		decodeInto(t, m, buffer, version)
+		wantCollected(t, weak.Make(&buffer[0]), m.Topics[0].Name)
+	})
+	t.Run("later contents", func(t *testing.T) {
+		m := new(kafka.OffsetCommitResponse)
+		decodeInto(t, m, encode(t, commit(1), version), version)
+		decodeInto(t, m, encode(t, commit(1000), version), version)
 		wantCollected(t, weak.Make(&m.Topics[0].Partitions[0]), m.Topics[0].Name)
 	})
 }

@@ -210,7 +210,7 @@ func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int1
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Responses")
 	d.ExpectTopics(n)
 	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = codec.MakeNamedOuter[ProduceResponseTopicProduceResponse](d, n, &slabs.produceResponsePartitionProduceResponseList, true)
+		m.Responses = codec.MakeOuter[ProduceResponseTopicProduceResponse](n, &slabs.produceResponsePartitionProduceResponseList)
 	} else if n > len(m.Responses) {
 		clear(m.Responses[len(m.Responses):n])
 	}

@@ -429,7 +429,7 @@ func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int1
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Responses")
 		d.ExpectTopics(n)
 		if n > cap(m.Responses) || m.Responses == nil {
-			m.Responses = codec.MakeNamedOuter[ProduceResponseTopicProduceResponse](d, n, &slabs.produceResponsePartitionProduceResponseList, true)
+			m.Responses = codec.MakeOuter[ProduceResponseTopicProduceResponse](n, &slabs.produceResponsePartitionProduceResponseList)
 		} else if n > len(m.Responses) {
 			clear(m.Responses[len(m.Responses):n])
 		}
@@ -451,7 +451,7 @@ func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int1
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Responses")
 	d.ExpectTopics(n)
 	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = codec.MakeNamedOuter[ProduceResponseTopicProduceResponse](d, n, &slabs.produceResponsePartitionProduceResponseList, version <= 12)
+		m.Responses = codec.MakeOuter[ProduceResponseTopicProduceResponse](n, &slabs.produceResponsePartitionProduceResponseList)
 	} else if n > len(m.Responses) {
 		clear(m.Responses[len(m.Responses):n])
 	}
