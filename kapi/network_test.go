@@ -124,7 +124,7 @@ func (n *network) dial(_ context.Context, addr string) (net.Conn, error) {
 	}()
 	n.dials.Add(1)
 	n.count(node, 1)
-	return &networkConn{client, n, node, sync.OnceFunc(func() { n.count(node, -1) })}, nil
+	return &networkConn{client, n, sync.OnceFunc(func() { n.count(node, -1) })}, nil
 }
 
 func (n *network) count(node, delta int) {
@@ -149,12 +149,8 @@ func (n *network) allClosed() bool {
 type networkConn struct {
 	net.Conn
 	network *network
-	node    int
 	closed  func()
 }
-
-// RemoteAddr ignores the host name that was dialed: all names lead to the same machine.
-func (c *networkConn) RemoteAddr() net.Addr { return &net.TCPAddr{IP: net.IPv6loopback, Port: c.node} }
 
 func (c *networkConn) Write(b []byte) (int, error) {
 	if c.network.onWrite != nil && c.network.onWrite() != nil {

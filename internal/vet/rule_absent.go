@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/kgen-go/kgen/internal/vet/load"
 )
 
 // checkAbsent reports a field that is set although the same function goes on to encode the
@@ -38,10 +40,24 @@ func (c *checker) checkTopicName(v *creation) {
 		return
 	}
 	isNamed := v.named[name.Name()] != "" || v.direct.has(assigned, onField(name))
-	if isNamed && c.isNeverEncoded(v, name) && c.mayEncode(v.possible, id) {
+	isLost := isNamed && c.isNeverEncoded(v, name) && c.mayEncode(v.possible, id)
+	// A package that knows about the ID can supply it in more ways than the graph follows.
+	if isLost && !c.mentions(id) {
 		c.report(v.expr, ruleAbsent, nil, "%s is only in versions %s, so the topic is lost; set %s too",
 			name, name.versions, id.Name())
 	}
+}
+
+// mentions reports whether hand-written code in the current package refers to f.
+func (c *checker) mentions(f *field) bool {
+	return slices.ContainsFunc(c.pkg.Files, func(file *load.File) bool {
+		for n := range ast.Preorder(file.Syntax) {
+			if name, ok := n.(*ast.Ident); ok && c.info.Uses[name] == f.Var {
+				return !file.ByKgen
+			}
+		}
+		return false
+	})
 }
 
 // topicFields returns the topic name of s and the ID that replaces it in later versions, or nil.

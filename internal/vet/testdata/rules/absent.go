@@ -78,7 +78,7 @@ func dependsOnConstant() {
 	(&heartbeat{GroupInstanceId: id}).Encode(nil, version)
 }
 
-func topicNames(id kwire.UUID, version int16) {
+func topicNames(version int16) {
 	type topic = kafka.ProduceRequestTopicProduceData // version 13 replaces Name with TopicId
 
 	named := topic{Name: "orders"} // want ProduceRequestTopicProduceData.Name is only in versions 3-12, so the topic is lost; set TopicId too
@@ -90,10 +90,18 @@ func topicNames(id kwire.UUID, version int16) {
 
 	(&kafka.ProduceRequest{TopicData: []topic{{Name: "orders"}}}).Encode(nil, 12)
 	(&kafka.ProduceRequest{TopicData: []topic{{Name: "orders"}}}).Encode(nil, version)
-	(&kafka.ProduceRequest{TopicData: []topic{{Name: "orders", TopicId: id}}}).Encode(nil, 13)
-	(&kafka.ProduceRequest{TopicData: []topic{{TopicId: id}}}).Encode(nil, 13)
+}
 
-	resolved := kafka.ProduceRequest{TopicData: []topic{{Name: "orders"}}}
-	resolved.TopicData[0].TopicId = id
-	resolved.Encode(nil, 13)
+func topicIDs(id kwire.UUID) {
+	type topic = kafka.OffsetCommitResponseTopic // version 10 replaces Name with TopicId
+
+	(&kafka.OffsetCommitResponse{Topics: []topic{{Name: "orders", TopicId: id}}}).Encode(nil, 10)
+
+	copied := topic{Name: "orders"}
+	copy(copied.TopicId[:], id[:])
+	(&kafka.OffsetCommitResponse{Topics: []topic{copied}}).Encode(nil, 10)
+
+	replaced := kafka.OffsetCommitResponse{Topics: []topic{{Name: "orders"}}}
+	replaced.Topics[0] = topic{TopicId: id}
+	replaced.Encode(nil, 10)
 }
