@@ -3,21 +3,31 @@ package kapi
 import (
 	"context"
 	"errors"
-	"net"
+	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kwire"
 )
 
 // This file chooses the broker for lookups and other requests that any broker can serve.
+//
+// They go to the first candidate until it fails. A call may also take a detour to another
+// broker although the first one works. That broker may be dead, so a detour is brief.
 
 // anyAddr stands for whichever broker is reachable.
 const anyAddr = ""
+
+// maxStall is how long a call waits for a busy broker before a detour. Tests shorten it.
+var maxStall = time.Second
+
+// maxDetour limits the time to get a connection on a detour.
+const maxDetour = 2 * time.Second
 
 // An endpoint is an address to connect to.
 type endpoint struct {
 	addr        string
 	hasFallback bool // leave time before the caller's deadline to try other addresses
+	impatient   bool // fail with errBusy instead of waiting longer than maxStall
 }
 
 // acquireAny is like acquire for any broker. If the first choice lacks the API, as it may
@@ -27,7 +37,8 @@ func (s *session) acquireAny(ctx context.Context, key kafka.Key, l lane) (*Conn,
 		_, found := conn.versions[key]
 		return found
 	}
-	conn, err := s.firstReachable(ctx, s.candidates(l), func(to endpoint) (*Conn, error) { return s.acquire(ctx, to, l) })
+	acquire := func(to endpoint) (*Conn, error) { return s.acquireOrDetour(ctx, to, l) }
+	conn, err := s.firstReachable(ctx, acquire)
 	if err != nil || hasAPI(conn) {
 		return conn, err
 	}
@@ -36,32 +47,62 @@ func (s *session) acquireAny(ctx context.Context, key kafka.Key, l lane) (*Conn,
 		return conn, nil
 	}
 	s.release(conn, l)
-	return s.acquireAt(ctx, other.addr, key, l)
+	if conn, err := s.detour(ctx, endpoint{addr: other.addr}, l); err == nil {
+		return conn, nil
+	}
+	return s.firstReachable(ctx, acquire)
 }
 
-// candidates returns the addresses to try for a request in lane l. It prefers a broker that
-// can take the request now, so that one slow broker does not hold up the lookups for others.
-func (s *session) candidates(l lane) []string {
-	addrs := s.cluster.brokers.candidates()
-	if len(addrs) < 2 || s.pool(addrs[0]).isReady(l) {
-		return addrs
-	}
-	for _, addr := range s.cluster.brokers.alternatives(addrs[0]) {
-		if s.pool(addr).isReady(l) {
-			return withFirst(addrs, addr)
+// acquireOrDetour is like acquire, but tries the other brokers while this one is throttling
+// or busy. Otherwise it would hold up the lookups for calls to those brokers.
+func (s *session) acquireOrDetour(ctx context.Context, to endpoint, l lane) (*Conn, error) {
+	var tried []string
+	to.impatient = true
+	for {
+		conn, err := s.acquire(ctx, to, l)
+		if err != errBusy {
+			return conn, err
 		}
+		other, found := s.cluster.brokers.otherBroker(to.addr, tried)
+		if !found {
+			to.impatient = false
+			continue
+		}
+		if conn, err := s.detour(ctx, endpoint{addr: other, impatient: true}, l); err == nil {
+			return conn, nil
+		}
+		tried = append(tried, other)
 	}
-	return addrs
+}
+
+// detour is like acquire but gives up after maxDetour.
+func (s *session) detour(ctx context.Context, to endpoint, l lane) (*Conn, error) {
+	ctx, cancel := context.WithTimeout(ctx, maxDetour)
+	defer cancel()
+	return s.acquire(ctx, to, l)
+}
+
+// rotate makes the next broker the first candidate, if it is reachable.
+func (s *session) rotate(ctx context.Context) {
+	next, found := s.cluster.brokers.next()
+	if !found {
+		return
+	}
+	if conn, err := s.detour(ctx, endpoint{addr: next, impatient: true}, defaultLane); err == nil {
+		s.release(conn, defaultLane)
+		s.cluster.brokers.promote(next)
+	}
 }
 
 // firstReachable calls connect for each address until it succeeds.
-func (s *session) firstReachable(ctx context.Context, addrs []string, connect func(endpoint) (*Conn, error)) (*Conn, error) {
+func (s *session) firstReachable(ctx context.Context, connect func(endpoint) (*Conn, error)) (*Conn, error) {
+	addrs := s.cluster.brokers.candidates()
 	if len(addrs) == 0 {
 		return nil, errors.New("kapi: Config.Addrs is empty")
 	}
 	var errs []error
 	for restarted := false; len(addrs) > 0; {
-		conn, err := connect(endpoint{addrs[0], len(addrs) > 1})
+		conn, err := connect(endpoint{addr: addrs[0], hasFallback: len(addrs) > 1})
 		if err == nil {
 			return conn, nil
 		}
@@ -87,14 +128,11 @@ func (c *Cluster) learn(resp *kafka.MetadataResponse) {
 	c.routes.add(brokerRoutes(resp))
 }
 
-// discover records the brokers in the response to a program's own Metadata request, if no
-// lookup has listed them yet. The response may be of any generated package.
+// discover records the brokers in the response to a program's own Metadata request, which
+// may be of any generated package.
 func (c *Cluster) discover(resp kwire.Message) {
-	if c.brokers.hasMetadata() {
-		return
-	}
 	brokers := field(resp, "Brokers")
-	if !isSet(brokers) {
+	if !isSet(brokers) || c.brokers.isCurrent(brokers.Len()) {
 		return
 	}
 	const noController = -1
@@ -107,30 +145,6 @@ func (c *Cluster) discover(resp kwire.Message) {
 		})
 	}
 	c.learn(metadata)
-}
-
-// retireAlias stops using an alias once a connection shows which broker is behind it.
-func (s *session) retireAlias() {
-	alias, found := s.cluster.brokers.firstAlias()
-	if !found {
-		return
-	}
-	usesAlias := func(conn *Conn) bool { return conn.addr == alias }
-	aliased := s.findConn(usesAlias)
-	if aliased == nil {
-		return
-	}
-	direct := s.findConn(func(conn *Conn) bool { return !usesAlias(conn) && haveSamePeer(conn, aliased) })
-	if direct != nil && s.cluster.brokers.replaceAlias(alias, direct.addr) {
-		s.closeIdle(usesAlias)
-	}
-}
-
-// haveSamePeer reports whether a and b are TCP connections to the same IP address and port.
-func haveSamePeer(a, b net.Conn) bool {
-	x, _ := a.RemoteAddr().(*net.TCPAddr)
-	y, _ := b.RemoteAddr().(*net.TCPAddr)
-	return x != nil && y != nil && x.IP.Equal(y.IP) && x.Port == y.Port
 }
 
 // demote steers later calls away from a broker that failed.

@@ -136,9 +136,11 @@ func TestRetriesDoNotReturnToFailedBroker(t *testing.T) {
 func TestThrottledBrokerDoesNotDelayLookups(t *testing.T) {
 	n := newNetwork()
 	throttleGroup(n, "g0")
+	n.down[1].Store(true) // the first detour fails
 	c := n.connect(t, 0)
+	must(c.Metadata(t.Context()))
 	must(kapi.Ask(t.Context(), c, heartbeat))
-	wantError(t, errOf(kapi.Ask(patientContext(t), c, &kafka.HeartbeatRequest{GroupId: "g1"})), nil)
+	wantError(t, errOf(kapi.Ask(patientContext(t), c, &kafka.HeartbeatRequest{GroupId: "g2"})), nil)
 	wantError(t, errOf(kapi.Ask(shortContext(t), c, heartbeat)), context.DeadlineExceeded)
 }
 
@@ -147,6 +149,7 @@ func TestBusyBrokerDoesNotDelayLookups(t *testing.T) {
 	on(n, func(int32, *kafka.LeaveGroupRequest, *kafka.LeaveGroupResponse) error { return nil })
 	c := n.connect(t, 1)
 	c.Timeout = time.Hour
+	must(c.Metadata(t.Context()))
 	wait := background(t, 1, func(int) { wantError(t, errOf(kapi.Ask(t.Context(), c, heartbeat)), nil) })
 	g.await(t, 1)
 	wantError(t, errOf(kapi.Ask(patientContext(t), c, &kafka.LeaveGroupRequest{GroupId: "g1"})), nil)
@@ -154,36 +157,72 @@ func TestBusyBrokerDoesNotDelayLookups(t *testing.T) {
 	wait()
 }
 
-func TestBootstrapAliasSharesLimitAndThrottle(t *testing.T) {
-	n := newNetwork()
-	throttleGroup(n, "g0")
-	var servedBy []int32
-	on(n, func(node int32, _ *kafka.DescribeAclsRequest, _ *kafka.DescribeAclsResponse) error {
-		servedBy = append(servedBy, node)
+// A tunnel reaches broker 0 of a network. Dialing an advertised address hangs.
+type tunnel struct {
+	*kapi.Cluster
+	deadDials atomic.Int32
+}
+
+func newTunnel(t *testing.T, n *network) *tunnel {
+	tunnel := new(tunnel)
+	dial := func(ctx context.Context, addr string) (net.Conn, error) {
+		if addr == "tunnel:0" {
+			return n.dial(ctx, addr)
+		}
+		tunnel.deadDials.Add(1)
+		<-ctx.Done()
+		return nil, ctx.Err()
+	}
+	tunnel.Cluster = must(kapi.Config{Addrs: []string{"tunnel:0"}, Dial: dial}.Connect(t.Context()))
+	t.Cleanup(func() { tunnel.Close() })
+	tunnel.Timeout = time.Hour
+	must(tunnel.Metadata(t.Context()))
+	return tunnel
+}
+
+// failDescribeAcls makes DescribeAcls fail with each of errs in turn, and then succeed.
+func failDescribeAcls(n *network, errs ...error) {
+	var calls atomic.Int32
+	on(n, func(int32, *kafka.DescribeAclsRequest, *kafka.DescribeAclsResponse) error {
+		if i := int(calls.Add(1)) - 1; i < len(errs) {
+			return errs[i]
+		}
 		return nil
 	})
-	c := n.bootstrap(t, "alias:0")
-	must(c.Metadata(t.Context()))
-	must(kapi.Ask(t.Context(), c, heartbeat))
-	must(kapi.Ask(patientContext(t), c, kafka.NewDescribeAclsRequest()))
-	if slices.Contains(servedBy, 0) {
-		t.Error("broker 0 got a request while it throttled the client")
-	}
-	if open, _ := n.conns(); open != 1 {
-		t.Errorf("%d connections to one broker, want 1", open)
+}
+
+func TestTunnelIsRedialedAfterDisconnect(t *testing.T) {
+	n := newNetwork()
+	failDescribeAcls(n, errHangUp)
+	c := newTunnel(t, n)
+	wantError(t, errOf(kapi.Ask(patientContext(t), c.Cluster, kafka.NewDescribeAclsRequest())), nil)
+	if got := c.deadDials.Load(); got != 0 {
+		t.Errorf("dialed %d advertised addresses, want none", got)
 	}
 }
 
-// Through a tunnel, the advertised addresses are unreachable.
-func TestBootstrapAliasStaysInUse(t *testing.T) {
+func TestRetryReturnsFromDetourToDeadHost(t *testing.T) {
 	n := newNetwork()
-	c := n.bootstrap(t, "tunnel:0")
-	for range 3 {
-		must(c.Metadata(t.Context()))
+	failDescribeAcls(n, slices.Repeat([]error{kerror.RequestTimedOut.Err()}, 3)...)
+	c := newTunnel(t, n)
+	for range 2 {
+		wantError(t, errOf(kapi.Ask(patientContext(t), c.Cluster, kafka.NewDescribeAclsRequest())), nil)
 	}
-	if got := n.dials.Load(); got != 1 {
-		t.Errorf("dialed %d times, want 1", got)
+	if got := c.deadDials.Load(); got != 1 {
+		t.Errorf("dialed %d advertised addresses, want 1", got)
 	}
+}
+
+func TestSecondNameDoesNotEvadeThrottle(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, _ *kafka.DescribeAclsRequest, resp *kafka.DescribeAclsResponse) error {
+		resp.ThrottleTimeMs = longThrottleMs
+		return nil
+	})
+	c := must(kapi.Config{Addrs: []string{"memory:0", "alias:0"}, Dial: n.dial}.Connect(t.Context()))
+	defer c.Close()
+	must(kapi.Ask(t.Context(), c, kafka.NewDescribeAclsRequest()))
+	wantError(t, errOf(kapi.Ask(shortContext(t), c, kafka.NewDescribeAclsRequest())), context.DeadlineExceeded)
 }
 
 func TestAnyBrokerRequestFindsBrokerWithAPI(t *testing.T) {

@@ -32,7 +32,11 @@ type brokerResponse struct {
 
 // broadcast implements AskAll. Only the type of resp matters.
 func (s *session) broadcast(ctx context.Context, req, resp kwire.Message) ([]brokerResponse, error) {
-	all, err := s.awaitRecipients(ctx)
+	var all []brokerResponse
+	err := s.retry(ctx, func() (again bool, err error) {
+		all, err = s.recipients(ctx)
+		return isTemporary(err), err
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -48,23 +52,14 @@ func (s *session) broadcast(ctx context.Context, req, resp kwire.Message) ([]bro
 
 // askOnlyBroker implements Ask for a request that does not say which broker it is for.
 func (s *session) askOnlyBroker(ctx context.Context, req, resp kwire.Message) (kwire.Message, error) {
-	all, err := s.awaitRecipients(ctx)
-	if err != nil {
+	all, err := s.recipients(ctx)
+	if err != nil && err != errNoBrokers {
 		return nil, err
 	}
 	if len(all) > 1 {
 		return nil, fmt.Errorf("%s must be sent to a particular broker: use Cluster.Broker and DoContext", req.Info().Name)
 	}
 	return s.askWhole(ctx, routeKey{target: AnyBroker}, req, resp)
-}
-
-// awaitRecipients is like recipients, with retries.
-func (s *session) awaitRecipients(ctx context.Context) (all []brokerResponse, err error) {
-	err = s.retry(ctx, func() (again bool, err error) {
-		all, err = s.recipients(ctx)
-		return isTemporary(err), err
-	})
-	return all, err
 }
 
 // recipients lists the brokers. It bypasses the cache, which may lack a new one.

@@ -12,9 +12,8 @@ import (
 // A brokerList holds the addresses to try for a request that any broker can serve, best
 // first. It is safe for concurrent use.
 //
-// An address that the metadata does not list is an alias: another name for a broker, or a
-// load balancer. It does not share the throttle and the connection limit of the broker
-// behind it, so the list never switches to an alias unless the brokers before it fail.
+// An address that the metadata does not list is an alias: another name for a broker, a load
+// balancer or a tunnel. It may be the only address that the client can reach.
 type brokerList struct {
 	bootstrap []string // constant
 
@@ -22,16 +21,22 @@ type brokerList struct {
 	addrs      []string            // replaced but never modified
 	identities map[string]identity // by address; nil until the first metadata
 	failedAt   map[string]time.Time
+	learnedAt  time.Time
+	count      int // the number of brokers in the last metadata
 }
 
-// avoidFor is how long an address that failed is used only if those before it fail too.
-const avoidFor = time.Minute
+const (
+	avoidFor        = time.Minute // how long an address that failed is excluded from detours
+	currentFor      = time.Minute // see isCurrent
+	maxCoordinators = 3           // see addCoordinators
+)
 
 // reset forgets everything but the bootstrap servers.
 func (l *brokerList) reset() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.addrs, l.identities, l.failedAt = l.bootstrap, nil, map[string]time.Time{}
+	l.addrs, l.identities, l.count = l.bootstrap, nil, 0
+	l.failedAt = map[string]time.Time{}
 }
 
 func (l *brokerList) candidates() []string {
@@ -46,85 +51,96 @@ func (l *brokerList) identityAt(addr string) identity {
 	return l.identities[addr]
 }
 
-func (l *brokerList) hasMetadata() bool {
+// isCurrent reports whether metadata with count brokers is unlikely to be worth learning.
+func (l *brokerList) isCurrent(count int) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.identities != nil
+	return count == l.count && time.Since(l.learnedAt) < currentFor
 }
 
-// isAlias reports whether addr is known to be an alias. The caller holds l.mu.
 func (l *brokerList) isAlias(addr string) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.identities != nil && !l.isListed(addr)
+}
+
+// isListed reports whether the metadata has addr. The caller holds l.mu.
+func (l *brokerList) isListed(addr string) bool {
 	_, listed := l.identities[addr]
-	return l.identities != nil && !listed
+	return listed
 }
 
-// isHealthy reports whether it is worth switching to addr although the first candidate
-// works. The caller holds l.mu.
-func (l *brokerList) isHealthy(addr string) bool {
-	return !l.isAlias(addr) && time.Since(l.failedAt[addr]) > avoidFor
-}
+// isAvoided reports whether addr has failed recently. The caller holds l.mu.
+func (l *brokerList) isAvoided(addr string) bool { return time.Since(l.failedAt[addr]) < avoidFor }
 
-// alternatives returns the healthy addresses that do not lead to the broker at addr.
-func (l *brokerList) alternatives(addr string) []string {
+// otherBroker returns an address for a detour from addr. Both must be listed, because an
+// alias could lead to the same broker and evade its throttle.
+func (l *brokerList) otherBroker(addr string, except []string) (other string, found bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.isAlias(addr) {
-		return nil
+	if !l.isListed(addr) {
+		return "", false
 	}
-	return slices.DeleteFunc(slices.Clone(l.addrs), func(other string) bool { return other == addr || !l.isHealthy(other) })
+	for _, other := range l.addrs {
+		if other != addr && l.isListed(other) && !l.isAvoided(other) && !slices.Contains(except, other) {
+			return other, true
+		}
+	}
+	return "", false
 }
 
-// rotate makes the next healthy address the first candidate, if there is one.
-func (l *brokerList) rotate() {
+// next returns the best candidate after the first, unless all of those have failed recently.
+func (l *brokerList) next() (addr string, found bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if len(l.addrs) < 2 {
-		return
+	for i, addr := range l.addrs {
+		if i > 0 && !l.isAvoided(addr) {
+			return addr, true
+		}
 	}
-	if i := slices.IndexFunc(l.addrs[1:], l.isHealthy); i >= 0 {
-		l.addrs = withFirst(withLast(l.addrs, l.addrs[0]), l.addrs[1+i])
-	}
+	return "", false
+}
+
+// promote makes addr the first candidate, and the previous one the last.
+func (l *brokerList) promote(addr string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.addrs = withFirst(withLast(l.addrs, l.addrs[0]), addr)
 }
 
 // demote records that addr failed, and makes it the last candidate.
 func (l *brokerList) demote(addr string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	maps.DeleteFunc(l.failedAt, func(addr string, _ time.Time) bool { return !l.isAvoided(addr) })
 	if slices.Contains(l.addrs, addr) {
 		l.addrs, l.failedAt[addr] = withLast(l.addrs, addr), time.Now()
 	}
 }
 
-// firstAlias returns the first candidate if it is an alias.
-func (l *brokerList) firstAlias() (alias string, found bool) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.addrs[0], l.isAlias(l.addrs[0])
-}
-
-// replaceAlias swaps alias for addr as the first candidate. It reports false if addr is an
-// alias too.
-func (l *brokerList) replaceAlias(alias, addr string) bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.isAlias(addr) {
-		return false
-	}
-	l.addrs = withFirst(withLast(l.addrs, alias), addr)
-	return true
-}
-
-// addCoordinators adds the addresses in routes as the last candidates.
+// addCoordinators adds the addresses in routes as fallbacks until there is metadata. It keeps
+// only the latest few, because nothing reports that a coordinator has left.
 func (l *brokerList) addCoordinators(routes map[routeKey]route) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	addrs := slices.Clone(l.addrs)
+	if l.identities != nil {
+		return
+	}
+	var coordinators, bootstrap []string
 	for _, r := range routes {
-		if r.err == nil && r.addr != anyAddr {
-			addrs = append(addrs, r.addr)
+		if r.err == nil && r.addr != anyAddr && !slices.Contains(l.bootstrap, r.addr) {
+			coordinators = append(coordinators, r.addr)
 		}
 	}
-	l.addrs = unique(addrs)
+	for _, addr := range l.addrs {
+		if slices.Contains(l.bootstrap, addr) {
+			bootstrap = append(bootstrap, addr)
+		} else {
+			coordinators = append(coordinators, addr)
+		}
+	}
+	coordinators = unique(coordinators)
+	l.addrs = unique(slices.Concat(l.addrs[:1], bootstrap, coordinators[:min(len(coordinators), maxCoordinators)]))
 }
 
 // learn replaces the brokers with those in resp, and reports whether any have joined, left
@@ -144,10 +160,9 @@ func (l *brokerList) learn(resp *kafka.MetadataResponse) (changed bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	changed = l.identities != nil && !maps.Equal(l.identities, identities)
-	l.identities = identities
-	known := slices.DeleteFunc(slices.Clone(l.addrs), l.isAlias)
+	l.identities, l.count, l.learnedAt = identities, len(resp.Brokers), time.Now()
+	known := slices.DeleteFunc(slices.Clone(l.addrs), func(addr string) bool { return !l.isListed(addr) })
 	l.addrs = unique(slices.Concat(l.addrs[:1], known, listed, l.bootstrap))
-	maps.DeleteFunc(l.failedAt, func(_ string, at time.Time) bool { return time.Since(at) > avoidFor })
 	return changed
 }
 

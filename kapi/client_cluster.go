@@ -84,7 +84,7 @@ func (c *Cluster) configure(conn *Conn) {
 // for lookups. If none is reachable, the error joins the error of each.
 func (c *Cluster) Any(ctx context.Context) (*Conn, error) {
 	s := c.session()
-	return s.firstReachable(ctx, c.brokers.candidates(), func(to endpoint) (*Conn, error) { return s.sharedConn(ctx, to) })
+	return s.firstReachable(ctx, func(to endpoint) (*Conn, error) { return s.sharedConn(ctx, to) })
 }
 
 // Broker returns a connection to the broker with the given node ID, for requests that

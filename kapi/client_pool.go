@@ -34,14 +34,26 @@ type pool struct {
 // A semaphore admits waiters in order of arrival. A nil semaphore admits everyone.
 type semaphore chan struct{}
 
-// enter waits for a slot in sem, unless the call is interrupted.
-func (s *session) enter(ctx context.Context, sem semaphore) error {
+// enter waits for a slot in sem, unless the call is interrupted. If the caller is impatient,
+// it returns errBusy after maxStall.
+func (s *session) enter(ctx context.Context, sem semaphore, impatient bool) error {
 	if err := s.interrupted(ctx); err != nil || sem == nil {
 		return err
 	}
 	select {
 	case sem <- struct{}{}:
 		return nil
+	default:
+	}
+	var stalled <-chan time.Time
+	if impatient {
+		stalled = time.After(maxStall)
+	}
+	select {
+	case sem <- struct{}{}:
+		return nil
+	case <-stalled:
+		return errBusy
 	case <-ctx.Done():
 		return ctx.Err()
 	case <-s.life.Done():
@@ -68,17 +80,14 @@ func (s *session) pool(addr string) *pool {
 	return p
 }
 
-// isReady reports whether a request in lane l would start without waiting.
-func (p *pool) isReady(l lane) bool {
-	isFull := p.slots[l] != nil && len(p.slots[l]) == cap(p.slots[l])
-	return !isFull && p.peer.throttle.remaining() <= 0
-}
-
 // acquire returns a connection for exclusive use. The caller must release it.
 func (s *session) acquire(ctx context.Context, to endpoint, l lane) (conn *Conn, err error) {
 	p := s.pool(to.addr)
 	knownOutage := p.outage.Load()
-	if err := s.enter(ctx, p.slots[l]); err != nil {
+	if to.impatient && p.peer.throttle.remaining() > maxStall {
+		return nil, errBusy
+	}
+	if err := s.enter(ctx, p.slots[l], to.impatient); err != nil {
 		return nil, err
 	}
 	defer func() {

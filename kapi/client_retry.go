@@ -46,7 +46,7 @@ func (s *session) backOff(ctx context.Context, b *backoff) bool {
 	}
 	b.retries++
 	if b.retries > rotateAfter {
-		s.cluster.brokers.rotate()
+		s.rotate(ctx)
 	}
 	return true
 }

@@ -112,7 +112,7 @@ func (s *session) use(ctx context.Context, conn *Conn, l lane, f func(*Conn) err
 	}
 	err := f(conn)
 	if conn.broken {
-		s.suspect(ctx, conn.addr)
+		s.suspect(ctx, conn.addr, isDisconnect(err))
 	}
 	if !stop() {
 		conn.broken = true
@@ -122,11 +122,15 @@ func (s *session) use(ctx context.Context, conn *Conn, l lane, f func(*Conn) err
 
 // suspect steers later calls away from a broker whose connection failed. Cancellation
 // says nothing about the broker, but a missed deadline may be the only sign that it hangs.
-func (s *session) suspect(ctx context.Context, addr string) {
+// An alias that merely disconnected deserves another dial before the addresses behind it.
+func (s *session) suspect(ctx context.Context, addr string, disconnected bool) {
 	switch s.interrupted(ctx) {
 	case nil:
 		s.pool(addr).peer.failures.Add(1)
-		s.cluster.demote(addr)
+		s.cluster.routes.forget(addr)
+		if !disconnected || !s.cluster.brokers.isAlias(addr) {
+			s.cluster.brokers.demote(addr)
+		}
 		s.closeIdle(func(conn *Conn) bool { return conn.addr == addr })
 	case context.DeadlineExceeded:
 		s.cluster.demote(addr)
@@ -169,7 +173,6 @@ func (s *session) open(ctx context.Context, p *pool, to endpoint) (*Conn, error)
 		conn.Close()
 		return nil, errClusterClosed
 	}
-	s.retireAlias()
 	return conn, nil
 }
 

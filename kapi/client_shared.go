@@ -12,7 +12,7 @@ import (
 func (s *session) sharedConn(ctx context.Context, to endpoint) (*Conn, error) {
 	p := s.pool(to.addr)
 	knownOutage := p.outage.Load()
-	if err := s.enter(ctx, p.sharing); err != nil {
+	if err := s.enter(ctx, p.sharing, false); err != nil {
 		return nil, err
 	}
 	defer p.sharing.leave()
@@ -40,7 +40,7 @@ func (s *session) sharedConn(ctx context.Context, to endpoint) (*Conn, error) {
 	}
 	conn.onFailure = func() {
 		s.discard(conn)
-		s.suspect(context.Background(), to.addr)
+		s.suspect(context.Background(), to.addr, false)
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -9,7 +9,10 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-func init() { minBackoff, maxBackoff = time.Millisecond, 8*time.Millisecond }
+func init() {
+	minBackoff, maxBackoff = time.Millisecond, 8*time.Millisecond
+	maxStall = 20 * time.Millisecond
+}
 
 // HandleAny is like Handle for requests and responses with the types of req and resp.
 func HandleAny(s *Server, req, resp kwire.Message, f func(h *kafka.RequestHeader, req, resp kwire.Message) error) {

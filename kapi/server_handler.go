@@ -47,7 +47,7 @@ func Handle[Req Request[Resp], Resp kwire.Message](s *Server, f func(h *kafka.Re
 // HandleContext is like [Handle] but also passes f the context of the connection. It is
 // canceled when the client disconnects or the server is closed, and carries the values
 // from [Server.ConnContext]. A disconnect goes unnoticed while 4 KiB or more of pipelined
-// requests are waiting, and does not cancel Produce with Acks 0.
+// requests are waiting, and during Produce with Acks 0, whose client need not wait.
 func HandleContext[Req Request[Resp], Resp kwire.Message](
 	s *Server, f func(ctx context.Context, h *kafka.RequestHeader, req Req, resp Resp) error,
 ) {
