@@ -135,8 +135,8 @@ func (c *Cluster) discover(resp kwire.Message) {
 	if !isSet(brokers) || c.brokers.isCurrent(brokers.Len()) {
 		return
 	}
-	const noController = -1
-	metadata := &kafka.MetadataResponse{ClusterId: stringValue(field(resp, "ClusterId")), ControllerId: noController}
+	metadata := kafka.NewMetadataResponse()
+	metadata.ClusterId = stringValue(field(resp, "ClusterId"))
 	for _, b := range brokers.Seq2() {
 		metadata.Brokers = append(metadata.Brokers, kafka.MetadataResponseBroker{
 			NodeId: int32(intValue(b.FieldByName("NodeId"))),
