@@ -335,9 +335,10 @@
 //
 //	kgen compare [flags] OLD NEW
 //
-// Compare reports the differences between two sets of schemas. It summarizes protocol
-// changes, compile errors, behavior changes and additions. It then lists every
-// difference under the first class that applies:
+// Compare reports the differences between two sets of schemas. It summarizes what no
+// longer works with other programs, what no longer compiles, what compiles but means
+// something else, and what is new. It then lists every difference under the first
+// class that applies:
 //
 //	wire    the encoding of a shared version or a stored record changes
 //	drops   a version or an API that older peers may need was removed
@@ -812,9 +813,9 @@
 // # What an update changes for your Go code
 //
 // With -report, generate compares the new Go code with the code that it replaces and
-// summarizes the effect on your program: protocol changes, compile errors, behavior
-// changes and additions. It then lists every difference, classified as in
-// "kgen help compare". It does not need the old schemas.
+// explains the effect on your program: what no longer interoperates, what no longer
+// compiles, what compiles but behaves differently, and what is new. It then lists every
+// difference, classified as in "kgen help compare". It does not need the old schemas.
 //
 // If you publish the package, the report recommends a version bump: major for wire,
 // drops and source, minor for added, and patch for words, which here includes changes to

@@ -97,9 +97,9 @@ var reportTopic = base.Command{
 	Usage: "report",
 	Short: "what an update changes for your Go code",
 	Long: `With -report, generate compares the new Go code with the code that it replaces and
-summarizes the effect on your program: protocol changes, compile errors, behavior
-changes and additions. It then lists every difference, classified as in
-"kgen help compare". It does not need the old schemas.
+explains the effect on your program: what no longer interoperates, what no longer
+compiles, what compiles but behaves differently, and what is new. It then lists every
+difference, classified as in "kgen help compare". It does not need the old schemas.
 
 If you publish the package, the report recommends a version bump: major for wire,
 drops and source, minor for added, and patch for words, which here includes changes to

@@ -27,7 +27,7 @@ func (r *Report) markdown(w io.Writer) error {
 				fmt.Fprintf(&b, "- %s\n", escapeMarkdown(line))
 			}
 			if len(s.Lines) == 0 {
-				b.WriteString("None.\n")
+				b.WriteString("Nothing.\n")
 			}
 		}
 		b.WriteString("\n## Details\n")

@@ -36,7 +36,7 @@ details { margin-bottom: 1em }
 {{with .Lines}}<ul>
 {{range .}}<li>{{.}}
 {{end}}</ul>
-{{else}}<p>None.</p>
+{{else}}<p>Nothing.</p>
 {{end}}{{end}}<h2>Details</h2>
 <details>
 <summary>Classes</summary>

@@ -21,10 +21,10 @@ type Section struct {
 // Sections returns the summary, which precedes the details.
 func (r *Report) Sections() []Section {
 	return []Section{
-		{"Protocol changes", r.peers()},
-		{"Compile errors", r.broken()},
-		{"Behavior changes", r.meaning()},
-		{"Additions", r.news()},
+		{"What no longer works with other programs", r.peers()},
+		{"What no longer compiles", r.broken()},
+		{"What compiles, but means something else", r.meaning()},
+		{"What is new", r.news()},
 	}
 }
 

@@ -22,7 +22,7 @@ func (r *Report) text(w io.Writer) error {
 	if len(r.Verdicts) > 0 {
 		for _, s := range r.Sections() {
 			if len(s.Lines) == 0 {
-				fmt.Fprintf(&b, "\n%s: none\n", s.Heading)
+				fmt.Fprintf(&b, "\n%s: nothing\n", s.Heading)
 				continue
 			}
 			fmt.Fprintf(&b, "\n%s:\n", s.Heading)

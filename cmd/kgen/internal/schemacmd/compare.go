@@ -22,9 +22,10 @@ import (
 var CompareCommand = base.Command{
 	Usage: "compare [flags] OLD NEW",
 	Short: "compare two sets of schemas",
-	Long: `Compare reports the differences between two sets of schemas. It summarizes protocol
-changes, compile errors, behavior changes and additions. It then lists every
-difference under the first class that applies:
+	Long: `Compare reports the differences between two sets of schemas. It summarizes what no
+longer works with other programs, what no longer compiles, what compiles but means
+something else, and what is new. It then lists every difference under the first
+class that applies:
 
 ` + describeClasses() + `
 For example, changing the type of a field in a shared version is a wire change.
