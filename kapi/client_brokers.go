@@ -51,7 +51,7 @@ func (l *brokerList) identityAt(addr string) identity {
 	return l.identities[addr]
 }
 
-// isCurrent reports whether metadata with count brokers is unlikely to be worth learning.
+// isCurrent reports whether the list comes from recent metadata with count brokers.
 func (l *brokerList) isCurrent(count int) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()

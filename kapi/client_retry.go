@@ -25,8 +25,8 @@ type backoff struct {
 	retries      int
 }
 
-// rotateAfter is the number of retries after which each further one looks up its route at
-// another broker. One that is starting or has lost the controller gives outdated answers.
+// rotateAfter is the number of retries after which each further retry sends its lookup to
+// another broker. A broker that is starting or has lost the controller has stale metadata.
 const rotateAfter = 2
 
 // backOff waits before a retry. It reports false if Patience has run out or the call is

@@ -122,7 +122,7 @@ func (s *session) use(ctx context.Context, conn *Conn, l lane, f func(*Conn) err
 
 // suspect steers later calls away from a broker whose connection failed. Cancellation
 // says nothing about the broker, but a missed deadline may be the only sign that it hangs.
-// An alias that merely disconnected deserves another dial before the addresses behind it.
+// An alias keeps its place after a disconnect, because it may be the only reachable address.
 func (s *session) suspect(ctx context.Context, addr string, disconnected bool) {
 	switch s.interrupted(ctx) {
 	case nil:

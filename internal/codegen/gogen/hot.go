@@ -21,16 +21,16 @@ func isHot(m *model.Message) bool {
 // isUsuallyShort reports whether decoding may copy a short input as a whole, instead of
 // string by string. Headers do not qualify, because their input includes the body.
 func (g *messageGen) isUsuallyShort() bool {
-	hasBytes := g.hasFieldOf(model.Bytes) || g.hasFieldOf(model.Records)
-	return isHot(g.m) && g.m.Type != model.Header && g.hasFieldOf(model.String) && !hasBytes
+	if !isHot(g.m) || g.m.Type == model.Header {
+		return false
+	}
+	return g.hasFieldOf(model.String) && !g.hasFieldOf(model.Bytes) && !g.hasFieldOf(model.Records)
 }
 
 // hasFieldOf reports whether the message has a field or an array of the given kind, at any depth.
 func (g *messageGen) hasFieldOf(kind model.Kind) bool {
-	return slices.ContainsFunc(g.all(), func(s *model.Struct) bool {
-		return slices.ContainsFunc(liveFields(s), func(f *model.Field) bool {
-			return f.Type.Kind == kind || (f.Type.Kind == model.Array && f.Type.Elem.Kind == kind)
-		})
+	return g.hasField(func(f *model.Field) bool {
+		return f.Type.Kind == kind || (f.Type.Kind == model.Array && f.Type.Elem.Kind == kind)
 	})
 }
 

@@ -57,7 +57,8 @@ func (r renderer) messageFile(m *model.Message, opts Options) (File, error) {
 	g.omitAbsent = opts.OmitAbsent
 	g.needsIsDefault = g.comparedStructs()
 	d := g.data()
-	h := header{Package: opts.Package, From: m.File, Standard: g.standardPackages(), Codec: true, Codes: g.hasErrorCodes()}
+	h := header{Package: opts.Package, From: m.File, Standard: g.standardPackages(), Codec: true}
+	h.Codes = g.hasField((*model.Field).IsErrorCode)
 	h.dropUnused = !g.encodes
 	file, err := r.goFile(fileName(m.Name), h, "message", d)
 	if err != nil || len(opts.Overrides) == 0 {
@@ -66,12 +67,9 @@ func (r renderer) messageFile(m *model.Message, opts Options) (File, error) {
 	return moveCodecLast(file, d.SlabsType)
 }
 
-// hasErrorCodes reports whether any struct of the message has a field for an
-// error code.
-func (g *messageGen) hasErrorCodes() bool {
-	return slices.ContainsFunc(g.all(), func(s *model.Struct) bool {
-		return slices.ContainsFunc(liveFields(s), (*model.Field).IsErrorCode)
-	})
+// hasField reports whether any struct of the message has a field that matches.
+func (g *messageGen) hasField(match func(*model.Field) bool) bool {
+	return slices.ContainsFunc(g.all(), func(s *model.Struct) bool { return slices.ContainsFunc(liveFields(s), match) })
 }
 
 func (g *messageGen) data() *messageData {

@@ -51,8 +51,13 @@ func (opts *generateOptions) arguments() []string {
 // hasStampedFlags reports whether the command line sets a flag that the registry records,
 // even if only to its default.
 func (opts *generateOptions) hasStampedFlags() bool {
+	return opts.hasFlag(func(name string) bool { return !slices.Contains(notStamped, name) })
+}
+
+// hasFlag reports whether the command line sets a flag whose name matches.
+func (opts *generateOptions) hasFlag(match func(name string) bool) bool {
 	found := false
-	opts.flags.Visit(func(f *flag.Flag) { found = found || !slices.Contains(notStamped, f.Name) })
+	opts.flags.Visit(func(f *flag.Flag) { found = found || match(f.Name) })
 	return found
 }
 

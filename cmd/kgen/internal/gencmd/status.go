@@ -2,7 +2,6 @@ package gencmd
 
 import (
 	"cmp"
-	"flag"
 	"fmt"
 	"io"
 	"io/fs"
@@ -64,8 +63,10 @@ func warnLostFlags(plan *output.Plan, opts *generateOptions, std base.Stdio) {
 	if err != nil || len(recorded) == 0 {
 		return
 	}
-	if name := packageOf(registry); name != packageOf(registryOf(plan.After())) {
-		recorded = append(recorded, "-package", name)
+	oldName, _ := packageOf(registry)
+	newName, _ := packageOf(registryOf(plan.After()))
+	if oldName != newName {
+		recorded = append(recorded, "-package", oldName)
 	}
 	where := ""
 	if dir, _ := shortPath(plan.Dir); dir != "." {
@@ -145,9 +146,7 @@ func remedy(plan *output.Plan, opts *generateOptions) string {
 	if _, found := readPackage(plan.Dir); !found && hasPackagesBelow(plan.Dir) {
 		return "to check the packages below this directory, run kgen -check " + dir + "/..."
 	}
-	plain := true // without flags that shape the output
-	opts.flags.Visit(func(f *flag.Flag) { plain = plain && slices.Contains(notStamped, f.Name) && f.Name != "out" })
-	if plain {
+	if !opts.hasStampedFlags() && !opts.hasFlag(func(name string) bool { return name == "out" }) {
 		return "run kgen generate to write"
 	}
 	return "run kgen without -check to write"
