@@ -1,7 +1,7 @@
 #!/bin/sh
-# Regenerates layout.png for decoding.md. Set CHROMIUM if the browser has another name.
+# Regenerates docs/layout.png. Set CHROMIUM if the browser has another name.
 set -eu
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 

@@ -1,4 +1,4 @@
-package docs_test
+package manual
 
 import (
 	"bytes"
@@ -19,10 +19,10 @@ func TestLines(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
-	page := readPage(t, "generating.md")
+	page := readPage(t, docs+"generating.md")
 	tenAPIs := regexp.MustCompile("ApiVersions,Metadata,Produce,[^`]*").FindString(page)
 	kgen := filepath.Join(t.TempDir(), "kgen.exe")
-	if out, err := exec.Command("go", "build", "-o", kgen, "../cmd/kgen").CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "build", "-o", kgen, root+"/cmd/kgen").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	for _, row := range table(t, page, "package") {
@@ -52,7 +52,7 @@ func TestLines(t *testing.T) {
 // TestHeadlines compares the figures in the README with the tables that they come from.
 func TestHeadlines(t *testing.T) {
 	text := collapseSpace(readPage(t, readme))
-	means := table(t, readPage(t, "performance.md"), "workloads")
+	means := table(t, readPage(t, docs+"performance.md"), "workloads")
 	all, small := findRow(t, means, "all"), findRow(t, means, "small")
 	const cases, decode, encode = 1, 2, 5 // columns
 	for _, want := range []string{
@@ -65,7 +65,7 @@ func TestHeadlines(t *testing.T) {
 		}
 	}
 
-	sizes := table(t, readPage(t, "generating.md"), "package")
+	sizes := table(t, readPage(t, docs+"generating.md"), "package")
 	for name, phrase := range map[string]string{"whole protocol": "protocol is", "ten APIs, client": "client are"} {
 		want := findRow(t, sizes, name)[2]
 		match := regexp.MustCompile(phrase + ` about ([\d,]+) lines`).FindStringSubmatch(text)

@@ -3,7 +3,7 @@
 # package alone (the median of five), and the size of a program that links all of it.
 # Prints the table of docs/generating.md.
 set -euo pipefail
-root=$(cd "$(dirname "$0")/.." && pwd)
+root=$(cd "$(dirname "$0")/../.." && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"

@@ -1,4 +1,4 @@
-package docs_test
+package manual
 
 import (
 	"bufio"
@@ -24,16 +24,16 @@ type fixtures struct {
 
 func newFixtures(t *testing.T) *fixtures {
 	t.Helper()
-	root, err := filepath.Abs("..")
+	dir, err := filepath.Abs(root)
 	if err != nil {
 		t.Fatal(err)
 	}
-	f := &fixtures{root: root, broker: filepath.Join(t.TempDir(), "broker.exe")}
+	f := &fixtures{root: dir, broker: filepath.Join(t.TempDir(), "broker.exe")}
 	f.buildKgen = sync.OnceValue(func() error { return f.build("bin/kgen", "./cmd/kgen") })
 	f.buildBroker = sync.OnceValue(func() error { return f.build(f.broker, "./examples/fakebroker/cmd") })
 
 	setup := newReader(t, f, "setup.md")
-	setup.apply(parseBlocks(readPage(t, "setup.md"))[0])
+	setup.apply(parseBlocks(readPage(t, docs+"setup.md"))[0])
 	f.module = setup.module
 	return f
 }

@@ -1,4 +1,4 @@
-// Package docs_test checks README.md and the pages in this directory against the product.
+// Package manual checks README.md and the pages in docs against the product.
 //
 // TestPages follows each page from top to bottom in a module of its own, set up as in setup.md. A page that creates
 // its module with "mkdir ../app" starts in the root of the repository instead, after make.
@@ -20,7 +20,7 @@
 //
 // A page that uses localhost:9092 gets its own fake broker, and one that names a jar listed in jars finds it in its
 // module. Finally, the module must pass go vet and kgen vet.
-package docs_test
+package manual
 
 import (
 	"os/exec"
@@ -28,7 +28,12 @@ import (
 	"testing"
 )
 
-const readme = "../README.md"
+// Paths relative to this directory.
+const (
+	root   = "../../.."
+	readme = root + "/README.md"
+	docs   = root + "/docs/"
+)
 
 func TestPages(t *testing.T) {
 	if testing.Short() {
@@ -47,10 +52,10 @@ func TestPages(t *testing.T) {
 	}
 }
 
-// pages returns the paths of the README and of every page in this directory.
+// pages returns the paths of the README and of every page in docs.
 func pages(t *testing.T) []string {
 	t.Helper()
-	paths, err := filepath.Glob("*.md")
+	paths, err := filepath.Glob(docs + "*.md")
 	if err != nil || len(paths) == 0 {
 		t.Fatal("no pages", err)
 	}
