@@ -1,0 +1,22 @@
+package kwire
+
+// Add appends an element to a slice of generated structs, sets its fields to their
+// defaults and returns a pointer to it. Unlike a struct literal, it also sets the
+// defaults that are not Go's zero values:
+//
+//	topic := kwire.Add(&req.Topics)
+//	topic.Topic = "orders"
+//	kwire.Add(&topic.Partitions).FetchOffset = 42
+//
+// The pointer is valid until the next Add or append to the same slice, which may move
+// the elements. Finish one element before you add the next.
+func Add[S ~[]E, E any](list *S) *E {
+	var zero E
+	*list = append(*list, zero)
+	added := &(*list)[len(*list)-1]
+	// Code from early releases has the method only if a default is not zero.
+	if s, ok := any(added).(interface{ SetDefaults() }); ok {
+		s.SetDefaults()
+	}
+	return added
+}
