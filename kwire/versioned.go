@@ -1,0 +1,25 @@
+package kwire
+
+import "encoding/binary"
+
+// AppendVersioned appends the version in two bytes, followed by m encoded in that
+// version. This is the format of ConsumerProtocolSubscription and
+// ConsumerProtocolAssignment in the bytes fields of JoinGroup and SyncGroup. After an
+// error it returns dst unchanged.
+func AppendVersioned(dst []byte, m Message, version int16) ([]byte, error) {
+	return appendBody(dst, binary.BigEndian.AppendUint16(dst, uint16(version)), m, version)
+}
+
+// DecodeVersioned decodes data in the format of [AppendVersioned] into m, and returns
+// the version that it used. Bytes fields of m alias data.
+//
+// Like Kafka, it accepts a newer version than the highest one that m supports. It then
+// decodes the highest one and ignores the bytes that follow. Decoding is [Lenient].
+func DecodeVersioned(data []byte, m Message) (version int16, err error) {
+	info := m.Info()
+	if len(data) < 2 {
+		return 0, &Error{Message: info.Name, Path: "Version", Err: ErrShortBuffer, Detail: shortDetail(2, len(data))}
+	}
+	version = min(int16(binary.BigEndian.Uint16(data)), info.Highest)
+	return version, m.DecodeWith(data[2:], version, Lenient)
+}
