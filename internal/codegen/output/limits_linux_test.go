@@ -38,7 +38,7 @@ func TestWritePart(t *testing.T) {
 	defer signal.Reset(syscall.SIGXFSZ)
 	var err error
 	limited(t, syscall.RLIMIT_FSIZE, maxSize, func() { err = plan.write(t.Context()) })
-	if !errors.Is(err, syscall.EFBIG) || !strings.HasSuffix(err.Error(), "; nothing was changed") {
+	if !errors.Is(err, syscall.EFBIG) || !strings.HasSuffix(err.Error(), "; nothing in that directory was changed") {
 		t.Errorf("got error %v, want %v and that nothing was changed", err, syscall.EFBIG)
 	}
 	if d := cmp.Diff(before, readTree(t, dir)); d != "" {

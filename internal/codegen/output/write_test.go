@@ -131,7 +131,7 @@ func TestWriteFailsAtTheEnd(t *testing.T) {
 	}
 	plan = compare(t, dir, File{"nowhere/a.go", []byte(generated(""))})
 	_, cause := os.Open(filepath.Join(dir, "nowhere", "a.go"))
-	want := "cannot write " + filepath.Join(dir, "nowhere", "a.go") + ": " + errors.Unwrap(cause).Error() + "; nothing was changed"
+	want := "cannot write " + filepath.Join(dir, "nowhere", "a.go") + ": " + errors.Unwrap(cause).Error() + "; nothing in that directory was changed"
 	if err := plan.write(t.Context()); err == nil || err.Error() != want {
 		t.Errorf("got error %v, want %s", err, want)
 	}
@@ -156,7 +156,7 @@ func TestWriteFlushes(t *testing.T) {
 		}
 		return nil
 	}
-	want := "cannot write " + filepath.Join(dir, "c.go") + ": the disk fails; nothing was changed"
+	want := "cannot write " + filepath.Join(dir, "c.go") + ": the disk fails; nothing in that directory was changed"
 	if err := plan.write(t.Context()); !errors.Is(err, failure) || err.Error() != want {
 		t.Errorf("got error %v, want %s", err, want)
 	}
@@ -175,7 +175,7 @@ func TestWriteKeepsPermissions(t *testing.T) {
 	plan := compare(t, dir, File{"a.go", []byte(generated("// new"))})
 	t.Cleanup(func() { flush = (*os.File).Sync })
 	flush = func(f *os.File) error { return errors.Join(f.Close(), os.Remove(f.Name())) }
-	if err := plan.write(t.Context()); !errors.Is(err, fs.ErrNotExist) || !strings.HasSuffix(err.Error(), "; nothing was changed") {
+	if err := plan.write(t.Context()); !errors.Is(err, fs.ErrNotExist) || !strings.HasSuffix(err.Error(), "; nothing in that directory was changed") {
 		t.Errorf("got error %v, want %v and that nothing was changed", err, fs.ErrNotExist)
 	}
 }
