@@ -32,16 +32,17 @@ func (v moduleVersion) String() string { return strings.TrimSpace(v.Path + " " +
 // argument returns v in the syntax of the go command's arguments.
 func (v moduleVersion) argument() string { return strings.TrimSuffix(v.Path+"@"+v.Version, "@") }
 
-func readModFile(ctx context.Context, dir string) (*modFile, error) {
-	return readJSON(ctx, dir, "off", "mod")
+func (m *Module) readModFile(ctx context.Context) (*modFile, error) {
+	return m.readJSON(ctx, m.Dir, "off", "mod")
 }
 
-func readWorkFile(ctx context.Context, path string) (*modFile, error) {
-	return readJSON(ctx, filepath.Dir(path), path, "work")
+func (m *Module) readWorkFile(ctx context.Context) (*modFile, error) {
+	return m.readJSON(ctx, filepath.Dir(m.Workspace), m.Workspace, "work")
 }
 
-func readJSON(ctx context.Context, dir, gowork, command string) (*modFile, error) {
-	out, err := runGo(ctx, dir, gowork, command, "edit", "-json")
+// readJSON reads the go.mod or go.work file in dir.
+func (m *Module) readJSON(ctx context.Context, dir, gowork, command string) (*modFile, error) {
+	out, err := m.runIn(ctx, gowork, command, "edit", "-json")
 	if err != nil {
 		return nil, err
 	}
@@ -53,9 +54,12 @@ func readJSON(ctx context.Context, dir, gowork, command string) (*modFile, error
 }
 
 // kgenVersion returns the version of kgen that f requires, or "".
-func (f *modFile) kgenVersion() string {
-	for _, required := range f.Require {
-		if required.Path == kgenModule {
+func (f *modFile) kgenVersion() string { return versionOf(kgenModule, f.Require) }
+
+// versionOf returns the version of a module in a list of requirements, or "".
+func versionOf(path string, requirements []moduleVersion) string {
+	for _, required := range requirements {
+		if required.Path == path {
 			return required.Version
 		}
 	}
