@@ -133,3 +133,16 @@ func ExampleFail() {
 	fmt.Println(resp.FindTopic("orders").ErrorCode)
 	// Output: NOT_CONTROLLER
 }
+
+func ExampleErrorResponse() {
+	req := kafka.NewProduceRequest()
+	topic := kwire.Add(&req.TopicData)
+	topic.Name = "orders"
+	kwire.Add(&topic.PartitionData).Index = 3
+
+	resp := req.NewResponse()
+	kreflect.ErrorResponse(resp, req, 9, kerror.NotLeaderOrFollower)
+	p := resp.Responses[0].PartitionResponses[0]
+	fmt.Println(p.Index, p.ErrorCode, p.BaseOffset)
+	// Output: 3 NOT_LEADER_OR_FOLLOWER -1
+}
