@@ -15,14 +15,15 @@ import (
 
 const kgenPrefix = "github.com/kgen-go/kgen/"
 
-// RedirectImports makes the Go files import the copy of the runtime in the given module.
-// It returns an error if a file imports a package of kgen that is not copied.
-func RedirectImports(files []output.File, module string) error {
+// RedirectImports makes the Go files import the copy of the runtime in the given module, which has
+// the named optional packages. It returns an error if a file imports another package of kgen.
+func RedirectImports(files []output.File, module string, names ...string) error {
+	copied := copiedPackages(names)
 	for i, f := range files {
 		if path.Ext(f.Name) != ".go" {
 			continue
 		}
-		content, err := redirect(f.Content, module)
+		content, err := redirect(f.Content, module, copied)
 		if err != nil {
 			return fmt.Errorf("%s: %w", f.Name, err)
 		}
@@ -31,23 +32,46 @@ func RedirectImports(files []output.File, module string) error {
 	return nil
 }
 
-func redirect(source []byte, module string) ([]byte, error) {
+func redirect(source []byte, module string, copied map[string]bool) ([]byte, error) {
+	imports, err := kgenImports(source)
+	if err != nil {
+		return nil, err
+	}
+	for _, imported := range slices.Backward(imports) {
+		if !copied[imported.pkg] {
+			return nil, notCopiedError(imported.pkg)
+		}
+		redirected := strconv.Quote(path.Join(module, Dir, imported.pkg))
+		source = slices.Concat(source[:imported.start], []byte(redirected), source[imported.end:])
+	}
+	return format.Source(source) // sorts the imports again
+}
+
+func notCopiedError(pkg string) error {
+	err := fmt.Errorf("a standalone package cannot import %s", kgenPrefix+pkg)
+	if slices.Contains(optionalPackages, pkg) {
+		return fmt.Errorf("%w without -copy %s", err, path.Base(pkg))
+	}
+	return err
+}
+
+// A kgenImport is an import of one of kgen's packages.
+type kgenImport struct {
+	pkg        string
+	start, end int // offsets of the quoted path
+}
+
+func kgenImports(source []byte) ([]kgenImport, error) {
 	file, err := parser.ParseFile(token.NewFileSet(), "", source, parser.ImportsOnly)
 	if err != nil {
 		return nil, err
 	}
-	for _, spec := range slices.Backward(file.Imports) {
+	var imports []kgenImport
+	for _, spec := range file.Imports {
 		imported, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
-		dir, isKgen := strings.CutPrefix(imported, kgenPrefix)
-		if !isKgen {
-			continue
+		if pkg, isKgen := strings.CutPrefix(imported, kgenPrefix); isKgen {
+			imports = append(imports, kgenImport{pkg, int(spec.Path.Pos() - file.FileStart), int(spec.Path.End() - file.FileStart)})
 		}
-		if !isCopied(dir) {
-			return nil, fmt.Errorf("a standalone package cannot import %s", imported)
-		}
-		start, end := spec.Path.Pos()-file.FileStart, spec.Path.End()-file.FileStart
-		copied := strconv.Quote(path.Join(module, Dir, dir))
-		source = slices.Concat(source[:start], []byte(copied), source[end:])
 	}
-	return format.Source(source) // sorts the imports again
+	return imports, nil
 }
