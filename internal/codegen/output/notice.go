@@ -1,0 +1,72 @@
+package output
+
+import (
+	"go/ast"
+	"go/build/constraint"
+	"go/format"
+	"go/parser"
+	"go/token"
+	"path/filepath"
+	"regexp"
+	"strings"
+)
+
+// Below returns content below a notice, such as a license, as a comment in the language of
+// the named file. The notice is plain text or Go comments, which a Go file keeps as they are.
+func Below(notice, name string, content []byte) []byte {
+	notice = strings.TrimSpace(strings.ReplaceAll(notice, "\r\n", "\n"))
+	formatted, groups := parseComments(notice)
+	switch ext := filepath.Ext(name); {
+	case groups == nil:
+		notice = comments[ext].wrap(notice)
+	case ext == ".go":
+		notice = formatted
+	default:
+		notice = comments[ext].wrap(plainText(groups))
+	}
+	return append([]byte(notice+"\n"), content...)
+}
+
+// wrap turns each line of text into a comment.
+func (c comment) wrap(text string) string {
+	var out strings.Builder
+	for line := range strings.Lines(text + "\n") {
+		if constraint.IsPlusBuild(c.begin + line) {
+			line = strings.Replace(line, "+build", "+ build", 1)
+		}
+		out.WriteString(strings.TrimSpace(c.begin+strings.TrimRight(line, " \t\r\n")+c.end) + "\n")
+	}
+	return out.String()
+}
+
+// parseComments returns text as gofmt formats it, and its comments. There are none
+// unless text consists only of Go comments.
+func parseComments(text string) (formatted string, groups []*ast.CommentGroup) {
+	const clause = "\npackage p\n"
+	fset := token.NewFileSet()
+	file, err := parser.ParseFile(fset, "", text+"\n"+clause, parser.ParseComments)
+	if err != nil {
+		return "", nil
+	}
+	var out strings.Builder
+	if err := format.Node(&out, fset, file); err != nil {
+		return "", nil
+	}
+	return strings.TrimSuffix(out.String(), clause), file.Comments
+}
+
+// leadingStar matches the decoration of a line in a block comment.
+var leadingStar = regexp.MustCompile(`(?m)^ ?\*( |$)`)
+
+// plainText returns the text of Go comments without their markers.
+func plainText(groups []*ast.CommentGroup) string {
+	var paragraphs []string
+	for _, group := range groups {
+		text := group.Text()
+		if strings.HasPrefix(group.List[0].Text, "/*") {
+			text = leadingStar.ReplaceAllString(text, "")
+		}
+		paragraphs = append(paragraphs, strings.TrimSpace(text))
+	}
+	return strings.TrimSpace(strings.Join(paragraphs, "\n\n"))
+}
