@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kgen-go/kgen/internal/codegen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/gotool/gomod"
 	"github.com/kgen-go/kgen/internal/text/phrase"
@@ -34,8 +33,7 @@ func (p *newPackage) checkDir() error {
 	if doc, _ := os.ReadFile(filepath.Join(p.dir, docFile)); bytes.Equal(doc, p.doc) {
 		return nil
 	}
-	registry, _ := os.ReadFile(filepath.Join(p.dir, codegen.RegistryFile))
-	if output.IsOwn(codegen.RegistryFile, registry) {
+	if _, found := readPackage(p.dir); found {
 		return fmt.Errorf("%s already contains a generated package; edit its directive and run go generate", p.dir)
 	}
 	entries, err := os.ReadDir(p.dir)
@@ -118,8 +116,7 @@ To check in CI that it is up to date:
 
 // lacksFraming reports whether the package has requests but no header to frame them with.
 func (p *newPackage) lacksFraming() bool {
-	has := func(suffix string) bool {
-		return slices.ContainsFunc(p.files, func(f output.File) bool { return strings.HasSuffix(f.Name, suffix) })
-	}
-	return has("_request.go") && !has("request_header.go")
+	names := generatedMessages(p.files)
+	isRequest := func(name string) bool { return strings.HasSuffix(name, "Request") }
+	return slices.ContainsFunc(names, isRequest) && !slices.Contains(names, "RequestHeader")
 }
