@@ -38,8 +38,8 @@ func commonStructRules() []Rule {
 			Purpose: "A struct must not contain itself, because malicious input could then nest without limit.",
 		},
 		{
-			ID: "struct-expansion", message: checkExpansion,
-			Purpose: "Reusing common structs must not add more than 100,000 fields to a message, summed over its versions.",
+			ID: "struct-expansion", Accepted: OnDemand, message: checkExpansion,
+			Purpose: "Reusing common structs must not add more than 1,000,000 fields to a message, summed over its versions.",
 		},
 		{
 			ID: "common-struct-versions", field: checkCommonCovers,
@@ -176,8 +176,8 @@ func checkCycles(c *checker, m *messageSpec) {
 }
 
 // maxExpansion limits the fields that the reuse of common structs adds to a message, summed over its versions.
-// Layouts and generated code expand every use, so a few nested structs could otherwise exhaust memory.
-const maxExpansion = 100_000
+// Layouts expand every use at about 1 kB per field, so a few nested structs could otherwise exhaust memory.
+const maxExpansion = 1_000_000
 
 func checkExpansion(c *checker, m *messageSpec) {
 	if m.valid.Empty() || m.valid.Open() {
