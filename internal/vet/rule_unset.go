@@ -1,16 +1,16 @@
 package vet
 
-// A trap is a default in Kafka's schemas that clients almost never want.
-type trap struct {
+// A harmfulDefault is a default in Kafka's schemas that clients almost never want.
+type harmfulDefault struct {
 	defaultExpr string // as in field.defaultExpr; a fork with another default is not affected
 	advice      string
 }
 
 const emptyString = `kwire.StringOf("")`
 
-var aclFilter = trap{emptyString, `the default "" matches no ACL; null matches all`}
+var aclFilter = harmfulDefault{emptyString, `the default "" matches no ACL; null matches all`}
 
-var traps = map[string]trap{
+var harmfulDefaults = map[string]harmfulDefault{
 	"ListOffsetsRequest.ReplicaId": {
 		"", "0 identifies a broker, for which Kafka ignores the isolation level; clients send -1",
 	},
@@ -28,18 +28,18 @@ var traps = map[string]trap{
 	"DeleteAclsRequestFilter.HostFilter":         aclFilter,
 }
 
-func hasTrap(f *field) bool {
-	trap, found := traps[f.String()]
-	return found && trap.defaultExpr == f.defaultExpr
+func hasHarmfulDefault(f *field) bool {
+	harmful, found := harmfulDefaults[f.String()]
+	return found && harmful.defaultExpr == f.defaultExpr
 }
 
 // checkUnset reports the fields of v that keep a harmful default.
-func (c *checker) checkUnset(v *creation) {
-	hasDefaults := len(v.named) == 0 && v.direct.has(defaulted, c.on(v.typ))
+func (c *checker) checkUnset(v *allocSite) {
+	hasDefaults := len(v.elements) == 0 && v.direct.has(defaulted, c.operandIs(v.typ))
 	for _, f := range v.typ.fields {
 		startsAtDefault := hasDefaults || f.defaultExpr == ""
-		if hasTrap(f) && startsAtDefault && !v.sets(f) {
-			c.report(v.expr, ruleUnset, nil, "%s is never set: %s", f, traps[f.String()].advice)
+		if hasHarmfulDefault(f) && startsAtDefault && !v.sets(f) {
+			c.report(v.expr, ruleUnset, nil, "%s is never set: %s", f, harmfulDefaults[f.String()].advice)
 		}
 	}
 }

@@ -63,10 +63,10 @@ func is[T any](x any) bool {
 type container interface{ Elem() types.Type }
 
 // structOf returns the generated struct that t is or points to, or nil.
-func (c *catalog) structOf(t types.Type) *structType { return c.structs[indirect(t)] }
+func (c *generatedTypes) structOf(t types.Type) *structType { return c.structs[indirect(t)] }
 
 // elementOf is like structOf, but also looks inside a container.
-func (c *catalog) elementOf(t types.Type) *structType {
+func (c *generatedTypes) elementOf(t types.Type) *structType {
 	if outer, ok := underlying(t).(container); ok {
 		t = outer.Elem()
 	}
@@ -75,52 +75,52 @@ func (c *catalog) elementOf(t types.Type) *structType {
 
 // mayBe reports whether a value of type t may be an s or a list of them, as opposed to a
 // message that merely contains one.
-func (c *catalog) mayBe(t types.Type, s *structType) bool {
+func (c *generatedTypes) mayBe(t types.Type, s *structType) bool {
 	if known := c.elementOf(t); known != nil {
 		return known == s
 	}
 	info, _, _ := types.LookupFieldOrMethod(underlying(t), true, nil, "Info")
 	isMessage := info != nil
-	return c.mayHold(t, s) && (s.isMessage || !isMessage)
+	return c.mayContain(t, s) && (s.isMessage || !isMessage)
 }
 
 // isInline reports whether the flow graph treats a struct field as part of the enclosing
 // value. Other fields have nodes of their own.
-func (c *catalog) isInline(v *types.Var) bool { return v.Embedded() || c.fields[v] != nil }
+func (c *generatedTypes) isInline(v *types.Var) bool { return v.Embedded() || c.fields[v] != nil }
 
-type holding struct {
+type containment struct {
 	outer types.Type
 	inner *structType
 }
 
-// mayHold reports whether a node of type t may contain an s at any depth.
-func (c *catalog) mayHold(t types.Type, s *structType) bool {
-	key := holding{t, s}
-	if _, known := c.holdCache[key]; !known {
-		c.holdCache[key] = false // stops at recursive types
-		c.holdCache[key] = c.structs[underlying(t)] == s || c.partMayHold(t, s)
+// mayContain reports whether a node of type t may contain an s at any depth.
+func (c *generatedTypes) mayContain(t types.Type, s *structType) bool {
+	key := containment{t, s}
+	if _, known := c.containsCache[key]; !known {
+		c.containsCache[key] = false // stops at recursive types
+		c.containsCache[key] = c.structs[underlying(t)] == s || c.partMayContain(t, s)
 	}
-	return c.holdCache[key]
+	return c.containsCache[key]
 }
 
-func (c *catalog) partMayHold(t types.Type, s *structType) bool {
+func (c *generatedTypes) partMayContain(t types.Type, s *structType) bool {
 	switch u := underlying(t).(type) {
 	case *types.Interface:
 		return t.String() != "error" && t.String() != "context.Context"
 	case container:
-		return c.mayHold(u.Elem(), s)
+		return c.mayContain(u.Elem(), s)
 	case *types.Signature:
 		isIterator := u.Params().Len() == 1 && is[*types.Signature](u.Params().At(0).Type())
-		return isIterator || c.mayHold(u.Results(), s)
+		return isIterator || c.mayContain(u.Results(), s)
 	case *types.Tuple:
 		for v := range u.Variables() {
-			if c.mayHold(v.Type(), s) {
+			if c.mayContain(v.Type(), s) {
 				return true
 			}
 		}
 	case *types.Struct:
 		for v := range u.Fields() {
-			if c.isInline(v) && c.mayHold(v.Type(), s) {
+			if c.isInline(v) && c.mayContain(v.Type(), s) {
 				return true
 			}
 		}

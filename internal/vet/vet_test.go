@@ -46,7 +46,7 @@ func TestRules(t *testing.T) {
 			t.Errorf("no test case for rule %s", rule.ID)
 		}
 	}
-	for name := range traps {
+	for name := range harmfulDefaults {
 		if !slices.ContainsFunc(diagnostics, func(d Diagnostic) bool { return strings.HasPrefix(d.Message, name) }) {
 			t.Errorf("no test case for the default of %s", name)
 		}
