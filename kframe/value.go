@@ -13,9 +13,9 @@ import (
 )
 
 // set stores a value in the rows. The content has no length and is nil for null.
-func (s *source) set(rows unsafe.Pointer, content []byte) {
+func (s *binding) set(rows unsafe.Pointer, content []byte) {
 	p := unsafe.Add(rows, s.offset)
-	switch s.form {
+	switch s.storage {
 	case text:
 		*(*string)(p) = string(content)
 		if s.recordsNull {
@@ -43,7 +43,7 @@ func (s *source) set(rows unsafe.Pointer, content []byte) {
 }
 
 // integer returns an integer of the message. Negative ones are extended to 64 bits.
-func (s *source) integer(b []byte) uint64 {
+func (s *binding) integer(b []byte) uint64 {
 	switch len(b) {
 	case 4:
 		n := binary.BigEndian.Uint32(b)
@@ -64,9 +64,9 @@ func (s *source) integer(b []byte) uint64 {
 }
 
 // equal reports whether two rows have the same value.
-func (s *source) equal(a, b unsafe.Pointer) bool {
+func (s *binding) equal(a, b unsafe.Pointer) bool {
 	a, b = unsafe.Add(a, s.column.offset), unsafe.Add(b, s.column.offset)
-	switch s.form {
+	switch s.storage {
 	case integer1, boolean:
 		return *(*uint8)(a) == *(*uint8)(b)
 	case integer2:
@@ -90,11 +90,11 @@ var errOverflow = errors.New("the value is out of range for the field")
 
 // append appends the value of a row as the version encodes it. The value without its
 // length is encoded[content:]. If it is null, content is -1.
-func (s *source) append(b []byte, row unsafe.Pointer, version int16) (encoded []byte, content int, err error) {
+func (s *binding) append(b []byte, row unsafe.Pointer, version int16) (encoded []byte, content int, err error) {
 	p := unsafe.Add(row, s.column.offset)
 	var value string
 	isNull := false
-	switch s.form {
+	switch s.storage {
 	case text:
 		value = *(*string)(p)
 	case nullString:
@@ -129,7 +129,7 @@ func (s *source) append(b []byte, row unsafe.Pointer, version int16) (encoded []
 	return append(b, value...), len(b), nil
 }
 
-func (s *source) appendNumber(b []byte, p unsafe.Pointer) ([]byte, error) {
+func (s *binding) appendNumber(b []byte, p unsafe.Pointer) ([]byte, error) {
 	size := s.column.goType.Size()
 	var n uint64
 	switch size {
@@ -155,7 +155,7 @@ func (s *source) appendNumber(b []byte, p unsafe.Pointer) ([]byte, error) {
 
 // isDefault reports whether encoders omit a tagged field with this value, which is not
 // null.
-func (s *source) isDefault(content []byte) bool {
+func (s *binding) isDefault(content []byte) bool {
 	if s.field.Kind == kreflect.Float64 { // -0.0 equals 0.0, and NaN does not equal itself
 		return math.Float64frombits(binary.BigEndian.Uint64(content)) == math.Float64frombits(binary.BigEndian.Uint64(s.deflt))
 	}

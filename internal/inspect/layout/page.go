@@ -92,7 +92,7 @@ func (p *Page) Facts() []Fact {
 	if len(first.Listeners) > 0 {
 		facts = append(facts, Fact{"Listeners", printable.Line(strings.Join(first.Listeners, ", "))})
 	}
-	if within, found := p.holders(); found {
+	if within, found := p.containers(); found {
 		facts = append(facts, within)
 	}
 	if !first.Deprecated.Empty() {
@@ -164,4 +164,13 @@ func legend(d *Decoded, palette Palette) string {
 		words = append(words, palette.Paint(c, c.String()))
 	}
 	return strings.Join(words, "  ")
+}
+
+// containers returns the fact about where the page's messages occur.
+func (p *Page) containers() (fact Fact, found bool) {
+	var list []string
+	for _, d := range p.Examples {
+		list = append(list, p.catalog.Containers(d.Message)...)
+	}
+	return Fact{"Within", strings.Join(list, "; ")}, len(list) > 0
 }

@@ -1,13 +1,9 @@
 package layout
 
-import (
-	"encoding/binary"
-	"fmt"
-	"hash/crc32"
-)
+import "fmt"
 
 // Versioned decodes src as the given message with its version before it. Some
-// files and the values of records have this form. It returns an error if the
+// files and the values of records are stored that way. It returns an error if the
 // message or its version is unknown.
 func (c *Catalog) Versioned(src []byte, name string, opts Options) (*Tree, error) {
 	m := c.Message(name)
@@ -27,22 +23,8 @@ func (c *Catalog) Versioned(src []byte, name string, opts Options) (*Tree, error
 	body := r.begin(name, "struct", "")
 	r.structure(m.Body)
 	r.end(body)
-	r.checkCRC(body)
+	r.checkSnapshotCRC(body)
 	t := &Tree{Bytes: src}
 	r.finish(root, t)
 	return t, nil
-}
-
-// checkCRC compares the checksum at the start of a producer state snapshot.
-func (r *reader) checkCRC(body *Node) {
-	const at, end = 2, 6
-	if r.fault != nil || r.message.Name != "ProducerSnapshot" {
-		return
-	}
-	stored, computed := binary.BigEndian.Uint32(r.src[at:]), crc32.Checksum(r.src[end:], crc32.MakeTable(crc32.Castagnoli))
-	if stored != computed {
-		n := body.Children[0]
-		n.Fault = checksumFault(at, fmt.Sprint(stored), fmt.Sprint(computed))
-		r.corrupt = append(r.corrupt, n.Fault)
-	}
 }

@@ -153,8 +153,8 @@ func TestBytesFields(t *testing.T) {
 					}
 					if within := catalog.Within(m, f); f.Type.Kind == model.Bytes && within == nil && !slices.Contains(opaque, f.Name) {
 						t.Errorf("%s.%s: if it contains a message, decode it; otherwise add it to opaque", m.Name, f.Name)
-					} else if within != nil && !slices.Contains(catalog.Holders(within), m.Name+"."+f.Name) {
-						t.Errorf("%s.%s: want it among the holders of %s, found %q", m.Name, f.Name, within.Name, catalog.Holders(within))
+					} else if within != nil && !slices.Contains(catalog.Containers(within), m.Name+"."+f.Name) {
+						t.Errorf("%s.%s: want it among the containers of %s, found %q", m.Name, f.Name, within.Name, catalog.Containers(within))
 					}
 				}
 			}
@@ -182,8 +182,8 @@ func TestAgreesWithKapi(t *testing.T) {
 			theirs = append(theirs, within.Info().Name)
 		}
 		for _, name := range []string{"ConsumerProtocolSubscription", "ConsumerProtocolAssignment"} {
-			for _, holder := range catalog.Holders(catalog.Message(name)) {
-				if strings.HasPrefix(holder, m.Info().Name+".") {
+			for _, container := range catalog.Containers(catalog.Message(name)) {
+				if strings.HasPrefix(container, m.Info().Name+".") {
 					ours = append(ours, name)
 				}
 			}
@@ -194,9 +194,9 @@ func TestAgreesWithKapi(t *testing.T) {
 	}
 }
 
-// TestHolders: Holders must describe where messages occur within records and
+// TestContainers: Containers must describe where messages occur within records and
 // other messages.
-func TestHolders(t *testing.T) {
+func TestContainers(t *testing.T) {
 	catalog := embedded(t)
 	for name, want := range map[string]string{
 		"OffsetCommitKey": "keys of records in __consumer_offsets, after their type (int16)", "TransactionLogValue": "values of records in __transaction_state, after their version (int16)",
@@ -204,18 +204,18 @@ func TestHolders(t *testing.T) {
 		"ConsumerProtocolAssignment": "DescribeGroupsResponse.MemberAssignment; GroupMetadataValue.assignment; SyncGroupRequest.Assignment; SyncGroupResponse.Assignment",
 		"VotersRecord":               "values of control records", "EndTxnMarker": "values of control records", "MetadataRequest": "",
 	} {
-		if got := strings.Join(catalog.Holders(find(t, catalog, name)), "; "); got != want {
+		if got := strings.Join(catalog.Containers(find(t, catalog, name)), "; "); got != want {
 			t.Errorf("%s: found %q, want %q", name, got, want)
 		}
 	}
 }
 
-// TestHoldersWithoutTheirSets: Holders must work even if the catalog has only
+// TestContainersWithoutTheirSets: Containers must work even if the catalog has only
 // one of the sets.
-func TestHoldersWithoutTheirSets(t *testing.T) {
+func TestContainersWithoutTheirSets(t *testing.T) {
 	for message, want := range map[string]string{"OffsetCommitKey": "__consumer_offsets", "RegisterBrokerRecord": "__cluster_metadata"} {
 		few := &layout.Catalog{Sets: []layout.Set{*embedded(t).SetWith(message)}}
-		if got := few.Holders(find(t, few, message)); len(got) != 1 || !strings.Contains(got[0], want) {
+		if got := few.Containers(find(t, few, message)); len(got) != 1 || !strings.Contains(got[0], want) {
 			t.Errorf("%s: %q, want %s", message, got, want)
 		}
 	}

@@ -10,39 +10,49 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// A rule describes what a selection selects: fields of one message, or an entity
+// The implementation treats a message as a tree and the result as a table:
+//
+//   - A selector is one call of Fields or Entity. A Selection has one or more.
+//   - A node is a struct or an array of plain values that a selector matches in a schema.
+//   - A row is one T. Each occurrence of a node in a frame yields a row.
+//   - A column is a field of T, or T itself if it is a single value.
+//   - A binding connects a column to the message field that fills it, for one node.
+//   - A program is the list of steps that finds the rows in one version of one message.
+//   - A cursor runs a program on a frame.
+
+// A selector describes what a selection selects: fields of one message, or an entity
 // in all messages.
-type rule struct {
+type selector struct {
 	message *kreflect.Message // nil for an entity
 	path    string
-	isValue bool   // T is a single value
-	place   *place // in message
+	isValue bool  // T is a single value
+	node    *node // in message
 
 	entity kreflect.Entity
 }
 
-// A place is a struct or a plain array in a message. There is one row for each
+// A node is a struct or a plain array in a message. There is one row for each
 // struct, or for each element of the array.
-type place struct {
-	path    []*kreflect.Field // from the body to the struct
-	array   *kreflect.Field   // the plain array, a field of this struct, or nil
-	sources []*source         // of the columns
-	indexes []*source         // the sources for columns that get an index
+type node struct {
+	path     []*kreflect.Field // from the body to the struct
+	array    *kreflect.Field   // the plain array, a field of this struct, or nil
+	bindings []*binding        // of the columns
+	indexes  []*binding        // the bindings for columns that get an index
 	// isResource is set if the value is the name of a resource, and its type the
-	// last source.
+	// last binding.
 	isResource bool
 
-	rule int // index in the rules of the selection
+	selector int // index in the selectors of the selection
 }
 
-// A source is the field from which a column gets its value.
-type source struct {
+// A binding connects a column to the field from which it gets its value.
+type binding struct {
 	column *column
 	field  *kreflect.Field
-	depth  int // of the struct with the field, in the path of the place
+	depth  int // of the struct with the field, in the path of the node
 
-	form   form
-	offset uintptr // in the rows
+	storage storage
+	offset  uintptr // in the rows
 	// recordsNull is set if the row must remember that a string was null.
 	recordsNull bool
 
@@ -53,55 +63,55 @@ type source struct {
 	deflt []byte // the default, encoded without a length. It is nil for null
 	level int    // of the array whose index the column gets
 	cell  int    // index in edit.cells
-	place int    // index of the place
+	node  int    // index of the node
 }
 
-// state is where a version has the field of a source.
+// state is where a version has the field of a binding.
 type state uint8
 
 const (
-	missing  state = iota // the version does not have it
-	around                // in a struct around the row
-	untagged              // in the row
-	tagged                // in the tagged fields of the row
+	missing   state = iota // the version does not have it
+	enclosing              // in a struct around the row
+	untagged               // in the row
+	tagged                 // in the tagged fields of the row
 )
 
-// isFor reports whether the rule selects fields of the message, also if it is from
+// isFor reports whether the selector selects fields of the message, also if it is from
 // another package.
-func (r *rule) isFor(m kwire.Info) bool {
-	if r.message == nil {
+func (sel *selector) isFor(m kwire.Info) bool {
+	if sel.message == nil {
 		return true
 	}
-	ours := r.message.Info
+	ours := sel.message.Info
 	return m.Name == ours.Name && m.Kind == ours.Kind && m.APIKey == ours.APIKey
 }
 
-// places returns the places that the rule selects in a version of a message.
-func (r *rule) places(m *kreflect.Message, version int16, columns []column) ([]*place, error) {
-	if r.message == nil {
-		return entityPlaces(m, version, r.entity, columns), nil
+// nodes returns the nodes that the selector selects in a version of a message.
+func (sel *selector) nodes(m *kreflect.Message, version int16, columns []column) ([]*node, error) {
+	if sel.message == nil {
+		return entityNodes(m, version, sel.entity, columns), nil
 	}
-	if !r.isFor(m.Info) {
+	if !sel.isFor(m.Info) {
 		return nil, nil
 	}
-	p, err := r.find(m, columns)
-	if err != nil || p == nil {
+	n, err := sel.find(m, columns)
+	if err != nil || n == nil {
 		return nil, err
 	}
-	return []*place{p}, nil
+	return []*node{n}, nil
 }
 
-// find returns the place that the path leads to. Other packages may contain an
+// find returns the node that the path leads to. Other packages may contain an
 // older or newer edition of the message. If such an edition does not have the
-// place, find returns nil. If it does not have one of the fields, the field has
+// node, find returns nil. If it does not have one of the fields, the field has
 // the default of the original message.
-func (r *rule) find(m *kreflect.Message, columns []column) (*place, error) {
-	original := r.place // nil if m is the original
-	p := new(place)
+func (sel *selector) find(m *kreflect.Message, columns []column) (*node, error) {
+	original := sel.node // nil if m is the original
+	n := new(node)
 	structs := []*kreflect.Struct{m.Body}
 	var names []string
-	if r.path != "" {
-		names = strings.Split(r.path, ".")
+	if sel.path != "" {
+		names = strings.Split(sel.path, ".")
 	}
 	var last *kreflect.Field
 	for i, name := range names {
@@ -116,58 +126,58 @@ func (r *rule) find(m *kreflect.Message, columns []column) (*place, error) {
 			}
 			return nil, unknownField(name, in)
 		}
-		p.path = append(p.path, last)
+		n.path = append(n.path, last)
 		structs = append(structs, last.Struct)
 	}
 	in := structs[len(structs)-1]
 	switch {
-	case in != nil && r.isValue:
+	case in != nil && sel.isValue:
 		what := "the message"
 		if last != nil {
 			what = last.GoName
 		}
 		return nil, fmt.Errorf("%s is a struct, not a single value: want a path to one of its fields", what)
-	case in == nil && !last.Array && !r.isValue:
+	case in == nil && !last.Array && !sel.isValue:
 		return nil, fmt.Errorf("%s has type %s, want a struct or an array", last.GoName, last.Type())
 	case in == nil:
-		p.path = p.path[:len(p.path)-1]
+		n.path = n.path[:len(n.path)-1]
 		structs = structs[:len(structs)-1]
 		if last.Array {
-			p.array = last
+			n.array = last
 		}
 	}
 	for i := range columns {
-		s := &source{column: &columns[i]}
-		if err := s.find(p, structs, last, r.isValue); err != nil {
+		s := &binding{column: &columns[i]}
+		if err := s.find(n, structs, last, sel.isValue); err != nil {
 			if original == nil || !errors.Is(err, errUnknownField) {
 				return nil, err
 			}
-			s.field, s.depth = original.sources[i].field, len(p.path)
+			s.field, s.depth = original.bindings[i].field, len(n.path)
 		}
-		isDuplicate := slices.ContainsFunc(p.sources, func(other *source) bool {
+		isDuplicate := slices.ContainsFunc(n.bindings, func(other *binding) bool {
 			return other.field == s.field && other.column.isIndex == s.column.isIndex
 		})
 		if isDuplicate {
 			return nil, fmt.Errorf("two fields of T map to %s", s.field.GoName)
 		}
-		if err := s.setForm(r.isValue); err != nil {
+		if err := s.setStorage(sel.isValue); err != nil {
 			return nil, err
 		}
-		p.sources = append(p.sources, s)
+		n.bindings = append(n.bindings, s)
 		if s.column.isIndex {
-			p.indexes = append(p.indexes, s)
+			n.indexes = append(n.indexes, s)
 		}
 	}
-	return p, nil
+	return n, nil
 }
 
-// find looks for the field of a source: in the struct of the place, and then in the
+// find looks for the field of a binding: in the struct of the node, and then in the
 // structs around it. Last is the field at the end of the path.
-func (s *source) find(p *place, structs []*kreflect.Struct, last *kreflect.Field, isValue bool) error {
+func (s *binding) find(n *node, structs []*kreflect.Struct, last *kreflect.Field, isValue bool) error {
 	c := s.column
-	next := append(slices.Clone(p.path), p.array) // the field of each struct that leads on
+	next := append(slices.Clone(n.path), n.array) // the field of each struct that leads on
 	if c.isIndex {
-		for s.depth = len(p.path); s.depth >= 0; s.depth-- {
+		for s.depth = len(n.path); s.depth >= 0; s.depth-- {
 			if f := next[s.depth]; f != nil && f.Array && isNamed(f, c.name) {
 				s.field = f
 				return nil
@@ -175,8 +185,8 @@ func (s *source) find(p *place, structs []*kreflect.Struct, last *kreflect.Field
 		}
 		return fmt.Errorf("#%s is not an array in the path", c.name)
 	}
-	s.depth = len(p.path)
-	if isValue || (p.array != nil && isNamed(last, c.name)) {
+	s.depth = len(n.path)
+	if isValue || (n.array != nil && isNamed(last, c.name)) {
 		s.field = last
 		return nil
 	}
@@ -197,15 +207,15 @@ func (s *source) find(p *place, structs []*kreflect.Struct, last *kreflect.Field
 	return nil
 }
 
-func (s *source) setForm(isValue bool) (err error) {
+func (s *binding) setStorage(isValue bool) (err error) {
 	if s.column.isIndex {
 		return nil
 	}
-	s.form, err = formOf(s.column.goType, s.field.Kind)
+	s.storage, err = storageOf(s.column.goType, s.field.Kind)
 	if err != nil {
 		return fmt.Errorf("%s has type %s, and %w", s.field.GoName, s.field.Kind, err)
 	}
-	s.recordsNull = isValue && s.form == text
+	s.recordsNull = isValue && s.storage == text
 	return nil
 }
 
@@ -238,9 +248,9 @@ func unknownField(name string, in *kreflect.Struct) error {
 	return fmt.Errorf("%w %q: %s has %s", errUnknownField, name, in.Name, strings.Join(names, ", "))
 }
 
-// entityPlaces returns a place for each field with the given entity that the version
+// entityNodes returns a node for each field with the given entity that the version
 // has.
-func entityPlaces(m *kreflect.Message, version int16, entity kreflect.Entity, columns []column) (places []*place) {
+func entityNodes(m *kreflect.Message, version int16, entity kreflect.Entity, columns []column) (nodes []*node) {
 	var visit func(s *kreflect.Struct, path []*kreflect.Field)
 	visit = func(s *kreflect.Struct, path []*kreflect.Field) {
 		for _, f := range s.Fields {
@@ -251,28 +261,28 @@ func entityPlaces(m *kreflect.Message, version int16, entity kreflect.Entity, co
 				visit(f.Struct, append(path[:len(path):len(path)], f))
 				continue
 			}
-			value := &source{column: &columns[0], field: f, depth: len(path)}
-			p := &place{path: path, sources: []*source{value}}
+			value := &binding{column: &columns[0], field: f, depth: len(path)}
+			n := &node{path: path, bindings: []*binding{value}}
 			if f.Array {
-				p.array = f
+				n.array = f
 			}
 			if entity == kreflect.TopicResource {
 				t := resourceType(s, f)
 				if t == nil {
 					continue
 				}
-				p.isResource = true
-				p.sources = append(p.sources, &source{column: &resourceColumn, field: t, depth: len(path), form: integer1})
+				n.isResource = true
+				n.bindings = append(n.bindings, &binding{column: &resourceColumn, field: t, depth: len(path), storage: integer1})
 			} else if f.Entity != entity {
 				continue
 			}
-			if value.setForm(true) == nil { // a custom schema may use the entity for another type
-				places = append(places, p)
+			if value.setStorage(true) == nil { // a custom schema may use the entity for another type
+				nodes = append(nodes, n)
 			}
 		}
 	}
 	visit(m.Body, nil)
-	return places
+	return nodes
 }
 
 // topicResource is the ResourceType of topics.

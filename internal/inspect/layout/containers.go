@@ -3,7 +3,6 @@ package layout
 import (
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/kgen-go/kgen/internal/kafkadata/embedded"
 	"github.com/kgen-go/kgen/internal/model"
@@ -14,9 +13,9 @@ func (c *Catalog) Within(m *model.Message, f *model.Field) *model.Message {
 	return c.Message(bytesMessages[bytesField{m.Name, f.Name}].Holds)
 }
 
-// Holders describes where m occurs within other messages and records. The
+// Containers describes where m occurs within other messages and records. The
 // result is empty for messages that are sent on their own.
-func (c *Catalog) Holders(m *model.Message) []string {
+func (c *Catalog) Containers(m *model.Message) []string {
 	var list []string
 	for _, f := range embedded.Fields {
 		if f.Holds == m.Name {
@@ -47,13 +46,4 @@ func (c *Catalog) Holders(m *model.Message) []string {
 		list = append(list, "values of control records")
 	}
 	return list
-}
-
-// holders returns the fact about where the page's messages occur.
-func (p *Page) holders() (fact Fact, found bool) {
-	var list []string
-	for _, d := range p.Examples {
-		list = append(list, p.catalog.Holders(d.Message)...)
-	}
-	return Fact{"Within", strings.Join(list, "; ")}, len(list) > 0
 }
