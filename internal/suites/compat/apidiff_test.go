@@ -1,47 +1,60 @@
 package compat
 
 import (
-	"archive/zip"
-	"bytes"
 	"flag"
-	"os"
-	"os/exec"
+	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
-	"testing/fstest"
 )
 
-// Apidiff knows more kinds of breaking changes than [Release.CheckAPI], but it has to be
-// downloaded and needs the git history. So only make lint runs these tests.
+// Apidiff has to be downloaded, so only make lint runs these tests.
 var apidiff = flag.String("apidiff", "", "run the apidiff command at this `package@version`")
 
-func TestAPIDiff(t *testing.T) {
+func needAPIDiff(t *testing.T) {
 	if *apidiff == "" {
 		t.Skip("make lint runs apidiff")
 	}
-	tree, err := workingTree()
-	if err != nil {
-		t.Fatal(err)
-	}
-	now := exportAPI(t, tree.root)
-	expectNone(t, func(r Release) (problems []Problem, _ error) {
-		t.Run(r.Name, func(t *testing.T) {
-			for _, line := range incompatible(t, exportAPI(t, checkOut(t, r)), now) {
-				problems = append(problems, Problem{line, "incompatible, according to apidiff", restoreName})
-			}
-		})
-		return problems, nil
+}
+
+const restoreNames = "Programs use these names. Restore them, and add new names for new signatures."
+
+func TestAPIOfRuntime(t *testing.T) {
+	needAPIDiff(t)
+	forEachCommit(t, releases, func(t *testing.T, r release, released *source) {
+		before, after := exportAPI(t, released.dir, kgenPath), exportAPI(t, workingTree.dir, kgenPath)
+		report(t, r, restoreNames, incompatible(t, before, after))
 	})
 }
 
-// These changes break programs but leave every line of api.txt in place.
+// Generated packages keep their API when they are regenerated, and so does the runtime
+// that -standalone copies.
+func TestAPIOfGeneratedCode(t *testing.T) {
+	needAPIDiff(t)
+	forEachCommit(t, releases, func(t *testing.T, r release, released *source) {
+		dir := r.generatedModule(t, released)
+		before := exportAPI(t, dir, "-allow-internal", appPath)
+		require(t, dir, workingTree)
+		goCommand(t, dir, "tool", "kgen", "-update", "./...")
+		after := exportAPI(t, dir, "-allow-internal", appPath)
+
+		var problems []problem
+		for _, p := range incompatible(t, "-allow-internal", before, after) {
+			if !strings.Contains(p.item, "/kwire/internal/") { // users cannot import these
+				problems = append(problems, p)
+			}
+		}
+		report(t, r, restoreNames, problems)
+	})
+}
+
+// The pinned apidiff must find breaks that a list of names and signatures would miss.
 func TestAPIDiffFindsSubtleBreaks(t *testing.T) {
-	if *apidiff == "" {
-		t.Skip("make lint runs apidiff")
-	}
+	needAPIDiff(t)
 	changes := map[string][2]string{
+		"removed":    {"func F() {}", ""},
 		"alias":      {"type K = int16", "type K int16"},
+		"comparable": {"type T struct{ A int }", "type T struct{ A int; b []int }"},
 		"unexported": {"type t int; func (t) M() {}; func F() t { return 0 }", "type t int; func F() t { return 0 }"},
 		"implements": {"type I interface{ m() }; type T int; func (T) m() {}", "type I interface{ m() }; type T int"},
 		"imported":   {`import "math/rand"; func F(rand.Rand) {}`, `import "math/rand/v2"; func F(rand.Rand) {}`},
@@ -50,65 +63,53 @@ func TestAPIDiffFindsSubtleBreaks(t *testing.T) {
 	}
 	var exported [2]string
 	for i := range exported {
-		module := fstest.MapFS{"go.mod": {Data: []byte("module " + modulePath + "\n\ngo 1.24\n")}}
-		for name, source := range changes {
-			module[name+"/p.go"] = &fstest.MapFile{Data: []byte("package p; " + source[i])}
-		}
 		dir := t.TempDir()
-		if err := os.CopyFS(dir, module); err != nil {
-			t.Fatal(err)
+		writeFile(t, filepath.Join(dir, "go.mod"), "module "+appPath+"\n\ngo 1.24\n")
+		for name, source := range changes {
+			writeFile(t, filepath.Join(dir, name, "p.go"), "package p; "+source[i])
 		}
-		exported[i] = exportAPI(t, dir)
+		exported[i] = exportAPI(t, dir, appPath)
 	}
-	report := strings.Join(incompatible(t, exported[0], exported[1]), "\n")
+	found := fmt.Sprint(incompatible(t, exported[0], exported[1]))
 	for name := range changes {
-		if got, want := strings.Contains(report, "/"+name+"."), name != "compatible"; got != want {
-			t.Errorf("package %s reported = %v, want %v:\n%s", name, got, want, report)
+		if got, want := strings.Contains(found, "/"+name+"."), name != "compatible"; got != want {
+			t.Errorf("package %s reported = %v, want %v:\n%s", name, got, want, found)
 		}
 	}
 }
 
-// checkOut returns a directory with the source of a release.
-func checkOut(t *testing.T, r Release) string {
-	if err := exec.Command("git", "cat-file", "-e", r.Name+"^{commit}").Run(); err != nil {
-		t.Skipf("this clone lacks %s: it is shallow, or the release is not tagged yet", r.Name)
-	}
-	data := stdout(t, r.tree.root, "git", "archive", "--format=zip", "-0", r.Name)
-	archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
-	if err != nil {
-		t.Fatal(err)
-	}
-	dir := t.TempDir()
-	if err := os.CopyFS(dir, archive); err != nil {
-		t.Fatal(err)
-	}
-	return dir
-}
-
-// exportAPI returns the name of a file with the API of the module in dir.
-func exportAPI(t *testing.T, dir string) string {
+// exportAPI returns the name of a file with the API of the module in dir. The last
+// argument is the module path.
+func exportAPI(t *testing.T, dir string, args ...string) string {
+	t.Helper()
 	file := filepath.Join(t.TempDir(), "api")
-	stdout(t, dir, "go", "run", *apidiff, "-m", "-w", file, modulePath)
+	runAPIDiff(t, dir, append([]string{"-w", file}, args...))
 	return file
 }
 
-// incompatible returns the breaking changes. Apidiff exits with 0 even if it finds some.
-func incompatible(t *testing.T, before, after string) []string {
-	var changes []string
-	for line := range strings.Lines(string(stdout(t, ".", "go", "run", *apidiff, "-m", "-incompatible", before, after))) {
-		changes = append(changes, strings.TrimSpace(strings.TrimPrefix(line, "- ")))
+// incompatible returns the breaking changes between two exported APIs, which are the last
+// arguments. Apidiff exits with 0 even if it finds some.
+func incompatible(t *testing.T, args ...string) []problem {
+	t.Helper()
+	var problems []problem
+	for line := range strings.Lines(runAPIDiff(t, ".", append([]string{"-incompatible"}, args...))) {
+		problems = append(problems, problem{strings.TrimSpace(strings.TrimPrefix(line, "- ")), "incompatible, according to apidiff"})
 	}
-	return changes
+	return problems
 }
 
-func stdout(t *testing.T, dir, name string, args ...string) []byte {
+func runAPIDiff(t *testing.T, dir string, args []string) string {
 	t.Helper()
-	var stderr bytes.Buffer
-	cmd := exec.Command(name, args...)
-	cmd.Dir, cmd.Stderr = dir, &stderr
-	out, err := cmd.Output()
-	if err != nil {
-		t.Fatalf("%v: %v\n%s", cmd, err, &stderr)
-	}
-	return out
+	bin, err := once("apidiff", func(bin string) error {
+		install := command(workingTree.dir, "go", "install", *apidiff)
+		install.Env = append(install.Environ(), "GOBIN="+bin)
+		if out, err := install.CombinedOutput(); err != nil {
+			return fmt.Errorf("%v: %w\n%s", install, err, out)
+		}
+		return nil
+	})
+	check(t, err)
+	out, err := output(dir, filepath.Join(bin, "apidiff"), append([]string{"-m"}, args...)...)
+	check(t, err)
+	return string(out)
 }

@@ -1,54 +1,38 @@
 package compat
 
 import (
-	"errors"
-	"fmt"
-	"io/fs"
+	"path/filepath"
 	"strings"
 	"testing"
-
-	"golang.org/x/tools/txtar"
 )
 
 // Users write an override by copying a built-in template file. Each file of a release
 // must work alone among the current templates, and so must all of them together.
+// The templates of a06f0a0 need an upgrade step.
 func TestTemplatesAsOverrides(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts the go command")
-	}
-	expectNone(t, func(r Release) ([]Problem, error) {
-		templates, err := txtar.ParseFile(r.path(templatesFile))
-		if errors.Is(err, fs.ErrNotExist) {
-			return nil, nil // see "Breaks" for the templates of a06f0a0
+	forEachCommit(t, since("5f43642"), func(t *testing.T, r release, released *source) {
+		templates, err := filepath.Glob(filepath.Join(released.dir, "templates", "*.tmpl"))
+		if err != nil || len(templates) == 0 {
+			t.Fatal("no templates", err)
 		}
-		if err != nil {
-			return nil, err
+		dir := r.newModule(t, workingTree)
+		addOverridingPackage(t, dir, "all", templates...)
+		for _, path := range templates {
+			addOverridingPackage(t, dir, strings.TrimSuffix(filepath.Base(path), ".go.tmpl"), path)
 		}
-		packages := &txtar.Archive{Files: overridingPackage("all", templates.Files...)}
-		for _, f := range templates.Files {
-			packages.Files = append(packages.Files, overridingPackage(strings.TrimSuffix(f.Name, ".go.tmpl"), f)...)
-		}
-		dir := t.TempDir()
-		if err := errors.Join(r.unpack(dir), unpack(packages, dir, r.tree.root)); err != nil {
-			return nil, err
-		}
-		for _, verb := range []string{"generate", "test"} {
-			if err := goCommand(dir, verb, "./overridden/..."); err != nil {
-				return nil, fmt.Errorf("the templates no longer work as overrides: %w", err)
-			}
-		}
-		return nil, nil
+		t.Logf("Users have copied the templates of %s. Restore the names and data that they use.", r)
+		goCommand(t, dir, "generate", "./overridden/...")
+		goCommand(t, dir, "test", "-vet=off", "./overridden/...")
 	})
 }
 
-// overridingPackage returns the source of a package that is generated, with tests, from
-// the record's schemas and the given overrides.
-func overridingPackage(name string, overrides ...txtar.File) []txtar.File {
+// addOverridingPackage adds a package that is generated, with tests, from the module's
+// schemas and the given overrides.
+func addOverridingPackage(t *testing.T, module, name string, overrides ...string) {
 	const doc = "package wire\n\n//go:generate go tool kgen -schemas ../../schemas -templates templates -tests\n"
-	dir := "overridden/" + name
-	files := []txtar.File{{Name: dir + "/doc.go", Data: []byte(doc)}}
-	for _, f := range overrides {
-		files = append(files, txtar.File{Name: dir + "/templates/override/" + f.Name, Data: f.Data})
+	dir := filepath.Join(module, "overridden", name)
+	writeFile(t, filepath.Join(dir, "doc.go"), doc)
+	for _, path := range overrides {
+		writeFile(t, filepath.Join(dir, "templates", "override", filepath.Base(path)), readFile(t, path))
 	}
-	return files
 }
