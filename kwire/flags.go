@@ -7,8 +7,8 @@ const (
 	// AliasStrings makes strings alias the input instead of copying
 	// them. Do not change the input while any of the strings is in use.
 	//
-	// This also applies if you decode into the same message again without this
-	// flag, because Decode keeps a string if the new one is equal.
+	// A later call without this flag never keeps a string that aliases its own input,
+	// but it keeps an equal string that aliases another buffer.
 	AliasStrings DecodeFlags = 1 << iota
 	// Lenient accepts everything that Kafka's own classes accept:
 	//

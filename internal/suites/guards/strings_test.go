@@ -1,6 +1,7 @@
 package guards
 
 import (
+	"bytes"
 	"runtime"
 	"strings"
 	"testing"
@@ -49,6 +50,34 @@ func TestRetainedStringsNeverChange(t *testing.T) {
 		}
 		if want := strings.ToUpper(text); m.Topics[0].Topic != want {
 			t.Errorf("the second topic is %q, want %q", m.Topics[0].Topic, want)
+		}
+	}
+}
+
+// A plain Decode must replace a string that an earlier call with AliasStrings left pointing
+// into the same buffer, although the two are equal.
+func TestDecodeCopiesStringsThatAliasItsInput(t *testing.T) {
+	for _, text := range []string{"short", strings.Repeat("long", 100)} {
+		heartbeat := kafka.NewHeartbeatRequest()
+		heartbeat.GroupId, heartbeat.GroupInstanceId = text, kwire.StringOf(text)
+		fetch := kafka.NewFetchRequest()
+		fetch.ClusterId = kwire.StringOf(text)  // tagged
+		fetch.RackId = strings.Repeat("r", 300) // too long to be copied as a whole
+		heartbeat.MemberId = fetch.RackId
+		for _, test := range []struct {
+			want    kwire.Message
+			version int16
+		}{{heartbeat, 3}, {heartbeat, 4}, {fetch, 12}, {&kafka.DeleteGroupsRequest{GroupsNames: []string{text}}, 0}} {
+			input := encode(t, test.want, test.version)
+			m := kafka.NewMessage(test.want.Info().Name)
+			if err := m.DecodeWith(input, test.version, kwire.AliasStrings); err != nil {
+				t.Fatal(err)
+			}
+			decodeInto(t, m, input, test.version)
+			clear(input)
+			if !bytes.Equal(encode(t, m, test.version), encode(t, test.want, test.version)) {
+				t.Errorf("v%d: clearing the input changed the message to %#v", test.version, m)
+			}
 		}
 	}
 }
