@@ -92,6 +92,7 @@ var examples = map[string]string{
 	"field-outside-struct":      `"versions": "3+", "fields": [ { "name": "Id", "versions": "0-2" } ]`,
 	"nullable-never":            `"versions": "3+", "nullableVersions": "0-2"`,
 	"default-json-null":         `"default": null`,
+	"nested-empty-struct":       `"type": "[]Row", "fields": [ { "type": "[]Cell", "versions": "0+", "fields": [ { "versions": "1+" } ] } ]`,
 	"file-name":                 `"name": "FetchRequest" in Fetch.json`,
 	"pair-valid-versions":       `"name": "ARequest", "validVersions": "0-3" and "name": "AResponse", "validVersions": "0-2"`,
 	"pair-flexible-versions":    `"name": "ARequest", "flexibleVersions": "2+" and "name": "AResponse", "flexibleVersions": "none"`,

@@ -30,6 +30,10 @@ func suspiciousRules() []Rule {
 			Purpose: "A default of null should be written in quotes. Without them, the field has no default.",
 		},
 		{
+			ID: "nested-empty-struct", Warning: true, message: checkNestedEmptyArrays,
+			Purpose: "The elements of an array inside another array should occupy at least one byte in every version. Otherwise decoding can take quadratic time and memory.",
+		},
+		{
 			ID: "file-name", Warning: true, set: checkFileNames,
 			Purpose: "The file of a schema should have the name of the message.",
 		},
