@@ -9,6 +9,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kenum"
+	"github.com/kgen-go/kgen/kwire"
 )
 
 // lag prints how many records all groups have left in each partition for which they
@@ -23,9 +24,8 @@ func lag(ctx context.Context, w io.Writer, c *kapi.Cluster) error {
 		if strings.EqualFold(listed.GroupType, "share") {
 			continue // share groups do not commit offsets
 		}
-		g := *kafka.NewOffsetFetchRequestGroup()
+		g := kwire.Add(&req.Groups)
 		g.GroupId, g.Topics = listed.GroupId, nil // null means all topics
-		req.Groups = append(req.Groups, g)
 	}
 	if len(req.Groups) == 0 {
 		return nil
@@ -64,18 +64,17 @@ func endOffsets(ctx context.Context, c *kapi.Cluster) (map[partition]int64, erro
 		return nil, err
 	}
 	req := kafka.NewListOffsetsRequest()
-	req.ReplicaId = -1 // a client
+	req.ReplicaId = -1 // a client; the default, 0, would be a broker
 	for _, t := range metadata.Topics {
-		topic := kafka.ListOffsetsRequestTopic{Name: t.Name.Value}
+		topic := kwire.Add(&req.Topics)
+		topic.Name = t.Name.Value
 		for _, p := range t.Partitions {
 			if p.LeaderId < 0 {
 				continue // Ask would wait for an election
 			}
-			latest := kafka.NewListOffsetsRequestPartition()
+			latest := kwire.Add(&topic.Partitions)
 			latest.PartitionIndex, latest.Timestamp = p.PartitionIndex, int64(kenum.OffsetSpecLatest)
-			topic.Partitions = append(topic.Partitions, *latest)
 		}
-		req.Topics = append(req.Topics, topic)
 	}
 	resp, err := kapi.Ask(ctx, c, req)
 	if err != nil {

@@ -1,8 +1,6 @@
 package client
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
@@ -50,14 +48,15 @@ func (c *Client) FindCoordinator(keyType int8, key string) (node int32, err erro
 func (c *Client) JoinGroup(group string, topics ...string) (*kafka.JoinGroupResponse, error) {
 	subscription := kafka.NewConsumerProtocolSubscription()
 	subscription.Topics = topics
-	metadata, err := versioned(subscription, 1)
+	metadata, err := kwire.AppendVersioned(nil, subscription, 1)
 	if err != nil {
 		return nil, err
 	}
 	req := kafka.NewJoinGroupRequest()
 	req.GroupId, req.SessionTimeoutMs, req.RebalanceTimeoutMs = group, timeoutMs, timeoutMs
 	req.ProtocolType = protocolType
-	req.Protocols = []kafka.JoinGroupRequestProtocol{{Name: protocolName, Metadata: metadata}}
+	protocol := kwire.Add(&req.Protocols)
+	protocol.Name, protocol.Metadata = protocolName, metadata
 	resp := kafka.NewJoinGroupResponse()
 	if err := c.Do(req, resp); err != nil {
 		return nil, err
@@ -76,17 +75,18 @@ func (c *Client) JoinGroup(group string, topics ...string) (*kafka.JoinGroupResp
 func (c *Client) SyncGroup(group string, joined *kafka.JoinGroupResponse, topics ...string) (*kafka.ConsumerProtocolAssignment, error) {
 	assignment := kafka.NewConsumerProtocolAssignment()
 	for _, topic := range topics {
-		assignment.AssignedPartitions = append(assignment.AssignedPartitions,
-			kafka.ConsumerProtocolAssignmentTopicPartition{Topic: topic, Partitions: []int32{0}})
+		t := kwire.Add(&assignment.AssignedPartitions)
+		t.Topic, t.Partitions = topic, []int32{0}
 	}
-	content, err := versioned(assignment, 0)
+	content, err := kwire.AppendVersioned(nil, assignment, 0)
 	if err != nil {
 		return nil, err
 	}
 	req := kafka.NewSyncGroupRequest()
 	req.GroupId, req.GenerationId, req.MemberId = group, joined.GenerationId, joined.MemberId
 	req.ProtocolType, req.ProtocolName = kwire.StringOf(protocolType), kwire.StringOf(protocolName)
-	req.Assignments = []kafka.SyncGroupRequestAssignment{{MemberId: joined.MemberId, Assignment: content}}
+	member := kwire.Add(&req.Assignments)
+	member.MemberId, member.Assignment = joined.MemberId, content
 	resp := kafka.NewSyncGroupResponse()
 	if err := c.Do(req, resp); err != nil {
 		return nil, err
@@ -94,16 +94,12 @@ func (c *Client) SyncGroup(group string, joined *kafka.JoinGroupResponse, topics
 	if err := resp.ErrorCode.Err(); err != nil {
 		return nil, err
 	}
-	if len(resp.Assignment) < 2 {
+	if len(resp.Assignment) == 0 {
 		return nil, errMissing
 	}
 	got := kafka.NewConsumerProtocolAssignment()
-	return got, got.Decode(resp.Assignment[2:], int16(binary.BigEndian.Uint16(resp.Assignment)))
-}
-
-// versioned encodes m with a version prefix, as the consumer protocol requires.
-func versioned(m kwire.Message, version int16) ([]byte, error) {
-	return m.Encode(binary.BigEndian.AppendUint16(nil, uint16(version)), version)
+	_, err = kwire.DecodeVersioned(resp.Assignment, got)
+	return got, err
 }
 
 // Heartbeat keeps the client in a classic group.
@@ -126,7 +122,7 @@ func (c *Client) LeaveGroup(group, member string) error {
 		return err
 	}
 	if version >= 3 {
-		req.Members = []kafka.LeaveGroupRequestMemberIdentity{{MemberId: member}}
+		kwire.Add(&req.Members).MemberId = member
 	} else {
 		req.MemberId = member
 	}

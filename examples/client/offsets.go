@@ -13,11 +13,10 @@ func (c *Client) CommitOffset(group string, joined *kafka.JoinGroupResponse, top
 	if joined != nil {
 		req.GenerationIdOrMemberEpoch, req.MemberId = joined.GenerationId, joined.MemberId
 	}
-	partition := *kafka.NewOffsetCommitRequestPartition()
+	t := kwire.Add(&req.Topics)
+	t.Name, t.TopicId = topic.Name, topic.ID
+	partition := kwire.Add(&t.Partitions)
 	partition.CommittedOffset, partition.CommittedMetadata = offset, kwire.StringOf(note)
-	req.Topics = []kafka.OffsetCommitRequestTopic{{
-		Name: topic.Name, TopicId: topic.ID, Partitions: []kafka.OffsetCommitRequestPartition{partition},
-	}}
 	resp := kafka.NewOffsetCommitResponse()
 	if err := c.Do(req, resp); err != nil {
 		return err
@@ -38,12 +37,13 @@ func (c *Client) CommittedOffset(group string, topic Topic) (offset int64, note 
 	}
 	if version < 8 {
 		req.GroupId = group
-		req.Topics = []kafka.OffsetFetchRequestTopic{{Name: topic.Name, PartitionIndexes: []int32{0}}}
+		t := kwire.Add(&req.Topics)
+		t.Name, t.PartitionIndexes = topic.Name, []int32{0}
 	} else {
-		g := *kafka.NewOffsetFetchRequestGroup()
+		g := kwire.Add(&req.Groups)
 		g.GroupId = group
-		g.Topics = []kafka.OffsetFetchRequestTopics{{Name: topic.Name, TopicId: topic.ID, PartitionIndexes: []int32{0}}}
-		req.Groups = []kafka.OffsetFetchRequestGroup{g}
+		t := kwire.Add(&g.Topics)
+		t.Name, t.TopicId, t.PartitionIndexes = topic.Name, topic.ID, []int32{0}
 	}
 	resp := kafka.NewOffsetFetchResponse()
 	if err := c.Do(req, resp); err != nil {
@@ -77,7 +77,9 @@ func (c *Client) CommittedOffset(group string, topic Topic) (offset int64, note 
 func (c *Client) DeleteOffset(group, topic string) error {
 	req := kafka.NewOffsetDeleteRequest()
 	req.GroupId = group
-	req.Topics = []kafka.OffsetDeleteRequestTopic{{Name: topic, Partitions: []kafka.OffsetDeleteRequestPartition{{}}}}
+	t := kwire.Add(&req.Topics)
+	t.Name = topic
+	kwire.Add(&t.Partitions) // partition 0
 	resp := kafka.NewOffsetDeleteResponse()
 	if err := c.Do(req, resp); err != nil {
 		return err

@@ -25,7 +25,8 @@ type Topic struct {
 func (c *Client) CreateTopic(name string) error {
 	req := kafka.NewCreateTopicsRequest()
 	req.TimeoutMs = timeoutMs
-	req.Topics = []kafka.CreateTopicsRequestCreatableTopic{{Name: name, NumPartitions: 1, ReplicationFactor: 1}}
+	t := kwire.Add(&req.Topics)
+	t.Name, t.NumPartitions, t.ReplicationFactor = name, 1, 1
 	resp := kafka.NewCreateTopicsResponse()
 	if err := c.Do(req, resp); err != nil {
 		return err
@@ -39,7 +40,7 @@ func (c *Client) CreateTopic(name string) error {
 // Metadata returns the partitions of a topic, and the brokers.
 func (c *Client) Metadata(topic string) (*kafka.MetadataResponse, error) {
 	req := kafka.NewMetadataRequest()
-	req.Topics = []kafka.MetadataRequestTopic{{Name: kwire.StringOf(topic)}}
+	kwire.Add(&req.Topics).Name = kwire.StringOf(topic)
 	resp := kafka.NewMetadataResponse()
 	if err := c.Do(req, resp); err != nil {
 		return nil, err
@@ -54,7 +55,9 @@ func (c *Client) Metadata(topic string) (*kafka.MetadataResponse, error) {
 func (c *Client) DescribeTopic(name string) (map[string]string, error) {
 	const topicResource = 2
 	req := kafka.NewDescribeConfigsRequest()
-	req.Resources = []kafka.DescribeConfigsRequestResource{{ResourceType: topicResource, ResourceName: name}}
+	resource := kwire.Add(&req.Resources)
+	resource.ResourceType, resource.ResourceName = topicResource, name
+	resource.ConfigurationKeys = nil // null means all keys
 	resp := kafka.NewDescribeConfigsResponse()
 	if err := c.Do(req, resp); err != nil {
 		return nil, err
@@ -74,9 +77,9 @@ func (c *Client) DescribeTopic(name string) (map[string]string, error) {
 func (c *Client) DeleteRecords(topic string, offset int64) (lowWatermark int64, err error) {
 	req := kafka.NewDeleteRecordsRequest()
 	req.TimeoutMs = timeoutMs
-	req.Topics = []kafka.DeleteRecordsRequestTopic{{
-		Name: topic, Partitions: []kafka.DeleteRecordsRequestPartition{{Offset: offset}},
-	}}
+	t := kwire.Add(&req.Topics)
+	t.Name = topic
+	kwire.Add(&t.Partitions).Offset = offset
 	resp := kafka.NewDeleteRecordsResponse()
 	if err := c.Do(req, resp); err != nil {
 		return 0, err
@@ -97,7 +100,7 @@ func (c *Client) DeleteTopic(name string) error {
 		return err
 	}
 	if version >= 6 {
-		req.Topics = []kafka.DeleteTopicsRequestDeleteTopicState{{Name: kwire.StringOf(name)}}
+		kwire.Add(&req.Topics).Name = kwire.StringOf(name)
 	} else {
 		req.TopicNames = []string{name}
 	}

@@ -90,7 +90,7 @@ func answerOne(conn net.Conn) {
 // does not allocate memory.
 func ExampleMetadataRequest_Encode() {
 	req := kafka.NewMetadataRequest()
-	req.Topics = []kafka.MetadataRequestTopic{{Name: kwire.StringOf("orders")}}
+	kwire.Add(&req.Topics).Name = kwire.StringOf("orders")
 
 	var buf []byte
 	for _, version := range []int16{1, 4, 9} {
