@@ -78,7 +78,7 @@ func (w *jsonWriter) structure(s *Struct, v reflect.Value) error {
 		value := v.Field(f.index)
 		switch {
 		case !f.Versions.Contains(w.version):
-			if !f.Ignorable && !f.isDefault(value) {
+			if !f.Ignorable && !f.isUnset(value) {
 				return fieldError(f.GoName, kwire.ErrFieldNotInVersion, "the field is set, but does not exist in this version")
 			}
 			continue

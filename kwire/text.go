@@ -9,8 +9,7 @@ import (
 )
 
 // The methods below allow encoding/json and similar packages to write and read
-// generated messages. For the JSON format of Kafka's own tools, use package
-// kreflect.
+// generated messages. The result is not the JSON format of Kafka's own tools.
 
 // MarshalText implements [encoding.TextMarshaler]. It returns the same text as
 // String.

@@ -17,7 +17,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// A difference is an intended difference between decoding in kgen and in Kafka.
+// A difference is an intended difference between kgen and Kafka.
 // The file testdata/differences.json lists them and is part of the documentation.
 type difference struct {
 	ID string
@@ -28,10 +28,11 @@ type difference struct {
 	//   - limit: both modes accept input that is too large for Kafka.
 	//   - text: invalid UTF-8 is preserved.
 	//   - write: kgen can encode a decoded message that Kafka cannot encode.
+	//   - absent: kgen omits a nil slice that the version lacks, where Kafka fails.
 	Mode string
 	// Error is the error of strict decoding, such as "ErrTagOrder". Detail is a
-	// regular expression that matches its text. In the modes lenient and limit,
-	// Detail matches Kafka's error.
+	// regular expression that matches its text. In the modes lenient, limit and
+	// absent, Detail matches Kafka's error.
 	Error, Detail string
 	Reason        string
 	Examples      []example
@@ -46,7 +47,7 @@ type example struct {
 	Version int16
 	Hex     string // may contain spaces
 	// Kafka is the value that Kafka reads. In the mode lenient, it is the value
-	// that kgen reads.
+	// that kgen reads, and in the mode absent, the value that kgen encodes as Hex.
 	Kafka json.RawMessage
 	// Again has the bytes that kgen encodes for the value, in the modes text and
 	// write. Kafka encodes other bytes or fails.
@@ -105,7 +106,7 @@ func (list differences) findLenient(kafkaError string) *difference {
 	return nil
 }
 
-// mode returns the difference with the given mode, which must be text or write:
+// mode returns the difference with the given mode, which must be text, write or absent:
 // these modes have only one difference.
 func (list differences) mode(t *testing.T, mode string) *difference {
 	for _, d := range list {
@@ -207,6 +208,10 @@ func TestDifferences(t *testing.T) {
 		for _, e := range d.Examples {
 			q := e.question(t)
 			v := kafka.ask([]question{q})[0]
+			if d.Mode == "absent" {
+				checkOmitted(t, d, e, v)
+				continue
+			}
 			before := d.count
 			list.check(t, q, v)
 			if d.count == before {
@@ -240,6 +245,19 @@ func sameValue(t *testing.T, id string, e example, got json.RawMessage) {
 	}
 	for _, wrong := range values.Compare(m, parseValue(t, e.Message, got)) {
 		t.Errorf("%s: Kafka reads %s: %s", id, got, wrong)
+	}
+}
+
+// checkOmitted checks that kgen encodes the value in the example, and that Kafka reads the result.
+func checkOmitted(t *testing.T, d *difference, e example, v verdict) {
+	t.Helper()
+	m := messages.New(e.Message)
+	if err := values.Fill(m, parseValue(t, e.Message, e.Kafka)); err != nil {
+		t.Fatal(err)
+	}
+	got, err := m.Encode(nil, e.Version)
+	if want := e.question(t).body; err != nil || !bytes.Equal(got, want) || v.Again != hex.EncodeToString(want) {
+		t.Errorf("%s: kgen writes %x, %v, and Kafka rewrites it as %s, want %x", d.ID, got, err, v.Again, want)
 	}
 }
 

@@ -47,7 +47,8 @@ type ConsumerGroupCurrentMemberAssignmentValue struct {
 // ConsumerGroupCurrentMemberAssignmentValue.AssignedPartitions, and an element
 // of ConsumerGroupCurrentMemberAssignmentValue.PartitionsPendingRevocation.
 //
-// The zero value differs from the defaults in AssignmentEpochs; see
+// The zero value differs from the defaults in AssignmentEpochs; append
+// elements with [kwire.Add], and see
 // [NewConsumerGroupCurrentMemberAssignmentValueTopicPartitions].
 //
 //	field             versions  wire type

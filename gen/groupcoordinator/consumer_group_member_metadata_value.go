@@ -148,9 +148,9 @@ func (m *ConsumerGroupMemberMetadataValue) SetDefaults() {
 }
 
 // GetClassicMemberMetadata returns ClassicMemberMetadata, or its defaults if
-// it is nil.
+// it or m is nil.
 func (m *ConsumerGroupMemberMetadataValue) GetClassicMemberMetadata() (s ConsumerGroupMemberMetadataValueClassicMemberMetadata) {
-	if m.ClassicMemberMetadata != nil {
+	if m != nil && m.ClassicMemberMetadata != nil {
 		return *m.ClassicMemberMetadata
 	}
 	s.SetDefaults()

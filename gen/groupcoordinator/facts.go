@@ -2,7 +2,7 @@
 
 package groupcoordinator
 
-// The linker omits methods in this file that a program does not use.
+// The linker omits the methods below if a program does not use them.
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupCurrentMemberAssignmentKey) SchemaFacts() string {

@@ -72,8 +72,8 @@ type GroupMetadataValue struct {
 // GroupMetadataValueMemberMetadata is an element of
 // GroupMetadataValue.Members.
 //
-// The zero value differs from the defaults in RebalanceTimeout; see
-// [NewGroupMetadataValueMemberMetadata].
+// The zero value differs from the defaults in RebalanceTimeout; append
+// elements with [kwire.Add], and see [NewGroupMetadataValueMemberMetadata].
 //
 //	field             versions  wire type
 //	memberId          0+        string

@@ -70,7 +70,8 @@ type StreamsGroupCurrentMemberAssignmentValue struct {
 // an element of
 // StreamsGroupCurrentMemberAssignmentValue.WarmupTasksPendingRevocation.
 //
-// The zero value differs from the defaults in AssignmentEpochs; see
+// The zero value differs from the defaults in AssignmentEpochs; append
+// elements with [kwire.Add], and see
 // [NewStreamsGroupCurrentMemberAssignmentValueTaskIds].
 //
 //	field             versions  wire type

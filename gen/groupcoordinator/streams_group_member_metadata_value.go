@@ -133,9 +133,9 @@ func (m *StreamsGroupMemberMetadataValue) SetDefaults() {
 	}
 }
 
-// GetUserEndpoint returns UserEndpoint, or its defaults if it is nil.
+// GetUserEndpoint returns UserEndpoint, or its defaults if it or m is nil.
 func (m *StreamsGroupMemberMetadataValue) GetUserEndpoint() (s StreamsGroupMemberMetadataValueEndpoint) {
-	if m.UserEndpoint != nil {
+	if m != nil && m.UserEndpoint != nil {
 		return *m.UserEndpoint
 	}
 	s.SetDefaults()

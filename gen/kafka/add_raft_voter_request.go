@@ -172,7 +172,7 @@ func (m *AddRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int16) 
 	if version >= 1 {
 		b = append(b, codec.BoolByte(m.AckWhenCommitted))
 	} else {
-		e.Absent(!m.AckWhenCommitted, "AckWhenCommitted")
+		e.AbsentWithDefault(!m.AckWhenCommitted, "AckWhenCommitted", "true")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }

@@ -50,8 +50,8 @@ type AlterClientQuotasRequestEntryData struct {
 // AlterClientQuotasRequestEntityData is an element of
 // AlterClientQuotasRequestEntryData.Entity.
 //
-// The zero value differs from the defaults in EntityName; see
-// [NewAlterClientQuotasRequestEntityData].
+// The zero value differs from the defaults in EntityName; append elements with
+// [kwire.Add], and see [NewAlterClientQuotasRequestEntityData].
 //
 //	field       versions  wire type
 //	EntityType  0+        string

@@ -34,8 +34,8 @@ type AlterClientQuotasResponse struct {
 // AlterClientQuotasResponseEntryData is an element of
 // AlterClientQuotasResponse.Entries.
 //
-// The zero value differs from the defaults in ErrorMessage; see
-// [NewAlterClientQuotasResponseEntryData].
+// The zero value differs from the defaults in ErrorMessage; append elements
+// with [kwire.Add], and see [NewAlterClientQuotasResponseEntryData].
 //
 //	field         versions  wire type
 //	ErrorCode     0+        int16
@@ -60,8 +60,8 @@ type AlterClientQuotasResponseEntryData struct {
 // AlterClientQuotasResponseEntityData is an element of
 // AlterClientQuotasResponseEntryData.Entity.
 //
-// The zero value differs from the defaults in EntityName; see
-// [NewAlterClientQuotasResponseEntityData].
+// The zero value differs from the defaults in EntityName; append elements with
+// [kwire.Add], and see [NewAlterClientQuotasResponseEntityData].
 //
 //	field       versions  wire type
 //	EntityType  0+        string

@@ -60,8 +60,8 @@ type AlterConfigsRequestResource struct {
 // AlterConfigsRequestAlterableConfig is an element of
 // AlterConfigsRequestResource.Configs.
 //
-// The zero value differs from the defaults in Value; see
-// [NewAlterConfigsRequestAlterableConfig].
+// The zero value differs from the defaults in Value; append elements with
+// [kwire.Add], and see [NewAlterConfigsRequestAlterableConfig].
 //
 //	field  versions  wire type
 //	Name   0+        string

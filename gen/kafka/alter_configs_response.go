@@ -37,8 +37,8 @@ type AlterConfigsResponse struct {
 // AlterConfigsResponseResourceResponse is an element of
 // AlterConfigsResponse.Responses.
 //
-// The zero value differs from the defaults in ErrorMessage; see
-// [NewAlterConfigsResponseResourceResponse].
+// The zero value differs from the defaults in ErrorMessage; append elements
+// with [kwire.Add], and see [NewAlterConfigsResponseResourceResponse].
 //
 //	field         versions  wire type
 //	ErrorCode     0+        int16

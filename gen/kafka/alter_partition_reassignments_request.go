@@ -177,7 +177,7 @@ func (m *AlterPartitionReassignmentsRequest) encode(e *codec.Encoder, b []byte, 
 	if version >= 1 {
 		b = append(b, codec.BoolByte(m.AllowReplicationFactorChange))
 	} else {
-		e.Absent(!m.AllowReplicationFactorChange, "AllowReplicationFactorChange")
+		e.AbsentWithDefault(!m.AllowReplicationFactorChange, "AllowReplicationFactorChange", "true")
 	}
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {

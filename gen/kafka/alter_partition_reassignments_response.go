@@ -72,7 +72,8 @@ type AlterPartitionReassignmentsResponseReassignableTopicResponse struct {
 // element of
 // AlterPartitionReassignmentsResponseReassignableTopicResponse.Partitions.
 //
-// The zero value differs from the defaults in ErrorMessage; see
+// The zero value differs from the defaults in ErrorMessage; append elements
+// with [kwire.Add], and see
 // [NewAlterPartitionReassignmentsResponseReassignablePartitionResponse].
 //
 //	field           versions  wire type

@@ -107,8 +107,8 @@ type AlterPartitionRequestPartitionData struct {
 // AlterPartitionRequestBrokerState is an element of
 // AlterPartitionRequestPartitionData.NewIsrWithEpochs.
 //
-// The zero value differs from the defaults in BrokerEpoch; see
-// [NewAlterPartitionRequestBrokerState].
+// The zero value differs from the defaults in BrokerEpoch; append elements
+// with [kwire.Add], and see [NewAlterPartitionRequestBrokerState].
 //
 //	field        versions  wire type
 //	BrokerId     3+        int32

@@ -32,8 +32,8 @@ type AlterUserScramCredentialsResponse struct {
 // AlterUserScramCredentialsResponseResult is an element of
 // AlterUserScramCredentialsResponse.Results.
 //
-// The zero value differs from the defaults in ErrorMessage; see
-// [NewAlterUserScramCredentialsResponseResult].
+// The zero value differs from the defaults in ErrorMessage; append elements
+// with [kwire.Add], and see [NewAlterUserScramCredentialsResponseResult].
 //
 //	field         versions  wire type
 //	User          0+        string

@@ -39,7 +39,8 @@ type ConsumerGroupDescribeResponse struct {
 // ConsumerGroupDescribeResponseDescribedGroup is an element of
 // ConsumerGroupDescribeResponse.Groups.
 //
-// The zero value differs from the defaults in AuthorizedOperations; see
+// The zero value differs from the defaults in AuthorizedOperations; append
+// elements with [kwire.Add], and see
 // [NewConsumerGroupDescribeResponseDescribedGroup].
 //
 //	field                 versions  wire type
@@ -98,8 +99,8 @@ type ConsumerGroupDescribeResponseDescribedGroup struct {
 // ConsumerGroupDescribeResponseMember is an element of
 // ConsumerGroupDescribeResponseDescribedGroup.Members.
 //
-// The zero value differs from the defaults in MemberType; see
-// [NewConsumerGroupDescribeResponseMember].
+// The zero value differs from the defaults in MemberType; append elements with
+// [kwire.Add], and see [NewConsumerGroupDescribeResponseMember].
 //
 //	field                 versions  wire type
 //	MemberId              0+        string

@@ -118,9 +118,9 @@ func (*ConsumerGroupHeartbeatResponse) Info() kwire.Info { return consumerGroupH
 // SetDefaults sets all fields to their defaults.
 func (m *ConsumerGroupHeartbeatResponse) SetDefaults() { *m = ConsumerGroupHeartbeatResponse{} }
 
-// GetAssignment returns Assignment, or its defaults if it is nil.
+// GetAssignment returns Assignment, or its defaults if it or m is nil.
 func (m *ConsumerGroupHeartbeatResponse) GetAssignment() (s ConsumerGroupHeartbeatResponseAssignment) {
-	if m.Assignment != nil {
+	if m != nil && m.Assignment != nil {
 		return *m.Assignment
 	}
 	s.SetDefaults()

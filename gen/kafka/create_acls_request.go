@@ -33,8 +33,8 @@ type CreateAclsRequest struct {
 
 // CreateAclsRequestAclCreation is an element of CreateAclsRequest.Creations.
 //
-// The zero value differs from the defaults in ResourcePatternType; see
-// [NewCreateAclsRequestAclCreation].
+// The zero value differs from the defaults in ResourcePatternType; append
+// elements with [kwire.Add], and see [NewCreateAclsRequestAclCreation].
 //
 //	field                versions  wire type
 //	ResourceType         1+        int8

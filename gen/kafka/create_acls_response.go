@@ -42,8 +42,8 @@ type CreateAclsResponse struct {
 // CreateAclsResponseAclCreationResult is an element of
 // CreateAclsResponse.Results.
 //
-// The zero value differs from the defaults in ErrorMessage; see
-// [NewCreateAclsResponseAclCreationResult].
+// The zero value differs from the defaults in ErrorMessage; append elements
+// with [kwire.Add], and see [NewCreateAclsResponseAclCreationResult].
 //
 //	field         versions  wire type
 //	ErrorCode     1+        int16

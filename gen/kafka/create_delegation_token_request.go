@@ -149,8 +149,8 @@ func (m *CreateDelegationTokenRequest) encode(e *codec.Encoder, b []byte, versio
 		b = e.NullString(b, codec.Compact, m.OwnerPrincipalType, "OwnerPrincipalType")
 		b = e.NullString(b, codec.Compact, m.OwnerPrincipalName, "OwnerPrincipalName")
 	} else {
-		e.Absent(m.OwnerPrincipalType != kwire.StringOf(""), "OwnerPrincipalType")
-		e.Absent(m.OwnerPrincipalName != kwire.StringOf(""), "OwnerPrincipalName")
+		e.AbsentWithDefault(m.OwnerPrincipalType != kwire.StringOf(""), "OwnerPrincipalType", "kwire.StringOf(\"\")")
+		e.AbsentWithDefault(m.OwnerPrincipalName != kwire.StringOf(""), "OwnerPrincipalName", "kwire.StringOf(\"\")")
 	}
 	b = codec.AppendLen(b, form, len(m.Renewers))
 	if e.Failed() {

@@ -41,8 +41,8 @@ type CreatePartitionsRequest struct {
 // CreatePartitionsRequestTopic is an element of
 // CreatePartitionsRequest.Topics.
 //
-// The zero value differs from the defaults in Assignments; see
-// [NewCreatePartitionsRequestTopic].
+// The zero value differs from the defaults in Assignments; append elements
+// with [kwire.Add], and see [NewCreatePartitionsRequestTopic].
 //
 //	field        versions  wire type
 //	Name         0+        string

@@ -111,8 +111,8 @@ type CreateTopicsRequestCreatableReplicaAssignment struct {
 // CreateTopicsRequestCreatableTopicConfig is an element of
 // CreateTopicsRequestCreatableTopic.Configs.
 //
-// The zero value differs from the defaults in Value; see
-// [NewCreateTopicsRequestCreatableTopicConfig].
+// The zero value differs from the defaults in Value; append elements with
+// [kwire.Add], and see [NewCreateTopicsRequestCreatableTopicConfig].
 //
 //	field  versions  wire type
 //	Name   2+        string

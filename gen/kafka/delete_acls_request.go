@@ -33,8 +33,8 @@ type DeleteAclsRequest struct {
 // DeleteAclsRequestFilter is an element of DeleteAclsRequest.Filters.
 //
 // The zero value differs from the defaults in ResourceNameFilter,
-// PatternTypeFilter, PrincipalFilter and HostFilter; see
-// [NewDeleteAclsRequestFilter].
+// PatternTypeFilter, PrincipalFilter and HostFilter; append elements with
+// [kwire.Add], and see [NewDeleteAclsRequestFilter].
 //
 //	field               versions  wire type
 //	ResourceTypeFilter  1+        int8

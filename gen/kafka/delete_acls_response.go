@@ -41,8 +41,8 @@ type DeleteAclsResponse struct {
 // DeleteAclsResponseFilterResult is an element of
 // DeleteAclsResponse.FilterResults.
 //
-// The zero value differs from the defaults in ErrorMessage; see
-// [NewDeleteAclsResponseFilterResult].
+// The zero value differs from the defaults in ErrorMessage; append elements
+// with [kwire.Add], and see [NewDeleteAclsResponseFilterResult].
 //
 //	field         versions  wire type
 //	ErrorCode     1+        int16
@@ -69,7 +69,8 @@ type DeleteAclsResponseFilterResult struct {
 // DeleteAclsResponseFilterResult.MatchingAcls.
 //
 // The zero value differs from the defaults in ErrorMessage and PatternType;
-// see [NewDeleteAclsResponseMatchingAcl].
+// append elements with [kwire.Add], and see
+// [NewDeleteAclsResponseMatchingAcl].
 //
 //	field           versions  wire type
 //	ErrorCode       1+        int16

@@ -58,8 +58,8 @@ type DescribeAclsResponse struct {
 // DescribeAclsResponseResource is an element of
 // DescribeAclsResponse.Resources.
 //
-// The zero value differs from the defaults in PatternType; see
-// [NewDescribeAclsResponseResource].
+// The zero value differs from the defaults in PatternType; append elements
+// with [kwire.Add], and see [NewDescribeAclsResponseResource].
 //
 //	field         versions  wire type
 //	ResourceType  1+        int8

@@ -33,8 +33,8 @@ type DescribeClientQuotasRequest struct {
 // DescribeClientQuotasRequestComponentData is an element of
 // DescribeClientQuotasRequest.Components.
 //
-// The zero value differs from the defaults in Match; see
-// [NewDescribeClientQuotasRequestComponentData].
+// The zero value differs from the defaults in Match; append elements with
+// [kwire.Add], and see [NewDescribeClientQuotasRequestComponentData].
 //
 //	field       versions  wire type
 //	EntityType  0+        string

@@ -69,8 +69,8 @@ type DescribeClientQuotasResponseEntryData struct {
 // DescribeClientQuotasResponseEntityData is an element of
 // DescribeClientQuotasResponseEntryData.Entity.
 //
-// The zero value differs from the defaults in EntityName; see
-// [NewDescribeClientQuotasResponseEntityData].
+// The zero value differs from the defaults in EntityName; append elements with
+// [kwire.Add], and see [NewDescribeClientQuotasResponseEntityData].
 //
 //	field       versions  wire type
 //	EntityType  0+        string

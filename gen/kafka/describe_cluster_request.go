@@ -108,7 +108,7 @@ func (m *DescribeClusterRequest) encode(e *codec.Encoder, b []byte, version int1
 	if version >= 1 {
 		b = append(b, byte(m.EndpointType))
 	} else {
-		e.Absent(m.EndpointType != 1, "EndpointType")
+		e.AbsentWithDefault(m.EndpointType != 1, "EndpointType", "1")
 	}
 	if version >= 2 {
 		b = append(b, codec.BoolByte(m.IncludeFencedBrokers))

@@ -190,7 +190,7 @@ func (m *DescribeClusterResponse) encode(e *codec.Encoder, b []byte, version int
 	if version >= 1 {
 		b = append(b, byte(m.EndpointType))
 	} else {
-		e.Absent(m.EndpointType != 1, "EndpointType")
+		e.AbsentWithDefault(m.EndpointType != 1, "EndpointType", "1")
 	}
 	b = e.String(b, codec.Compact, m.ClusterId, "ClusterId")
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ControllerId))
@@ -206,10 +206,8 @@ func (m *DescribeClusterResponse) encode(e *codec.Encoder, b []byte, version int
 		b = e.CompactNullString(b, elem.Rack, "Rack")
 		if version >= 2 {
 			b = append(b, codec.BoolByte(elem.IsFenced))
-		} else {
-			if elem.IsFenced {
-				return e.InElement(e.NotInVersion("IsFenced"), "Brokers", j)
-			}
+		} else if elem.IsFenced {
+			return e.InElement(e.NotInVersion("IsFenced"), "Brokers", j)
 		}
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {

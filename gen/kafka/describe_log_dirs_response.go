@@ -56,7 +56,8 @@ type DescribeLogDirsResponse struct {
 // DescribeLogDirsResponseResult is an element of
 // DescribeLogDirsResponse.Results.
 //
-// The zero value differs from the defaults in TotalBytes and UsableBytes; see
+// The zero value differs from the defaults in TotalBytes and UsableBytes;
+// append elements with [kwire.Add], and see
 // [NewDescribeLogDirsResponseResult].
 //
 //	field        versions  wire type

@@ -78,7 +78,8 @@ type DescribeProducersResponsePartitionResponse struct {
 // DescribeProducersResponsePartitionResponse.ActiveProducers.
 //
 // The zero value differs from the defaults in LastSequence, LastTimestamp and
-// CurrentTxnStartOffset; see [NewDescribeProducersResponseProducerState].
+// CurrentTxnStartOffset; append elements with [kwire.Add], and see
+// [NewDescribeProducersResponseProducerState].
 //
 //	field                  versions  wire type
 //	ProducerId             0+        int64

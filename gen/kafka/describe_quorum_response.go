@@ -70,8 +70,8 @@ type DescribeQuorumResponseTopicData struct {
 // DescribeQuorumResponsePartitionData is an element of
 // DescribeQuorumResponseTopicData.Partitions.
 //
-// The zero value differs from the defaults in ErrorMessage; see
-// [NewDescribeQuorumResponsePartitionData].
+// The zero value differs from the defaults in ErrorMessage; append elements
+// with [kwire.Add], and see [NewDescribeQuorumResponsePartitionData].
 //
 //	field           versions  wire type
 //	PartitionIndex  0+        int32
@@ -167,7 +167,8 @@ type DescribeQuorumResponseListener struct {
 // DescribeQuorumResponsePartitionData.Observers.
 //
 // The zero value differs from the defaults in LastFetchTimestamp and
-// LastCaughtUpTimestamp; see [NewDescribeQuorumResponseReplicaState].
+// LastCaughtUpTimestamp; append elements with [kwire.Add], and see
+// [NewDescribeQuorumResponseReplicaState].
 //
 //	field                  versions  wire type
 //	ReplicaId              0+        int32

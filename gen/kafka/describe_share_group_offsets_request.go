@@ -26,8 +26,8 @@ type DescribeShareGroupOffsetsRequest struct {
 // DescribeShareGroupOffsetsRequestGroup is an element of
 // DescribeShareGroupOffsetsRequest.Groups.
 //
-// The zero value differs from the defaults in Topics; see
-// [NewDescribeShareGroupOffsetsRequestGroup].
+// The zero value differs from the defaults in Topics; append elements with
+// [kwire.Add], and see [NewDescribeShareGroupOffsetsRequestGroup].
 //
 //	field    versions  wire type
 //	GroupId  0+        string

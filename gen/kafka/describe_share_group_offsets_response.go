@@ -87,8 +87,8 @@ type DescribeShareGroupOffsetsResponseTopic struct {
 // DescribeShareGroupOffsetsResponsePartition is an element of
 // DescribeShareGroupOffsetsResponseTopic.Partitions.
 //
-// The zero value differs from the defaults in Lag; see
-// [NewDescribeShareGroupOffsetsResponsePartition].
+// The zero value differs from the defaults in Lag; append elements with
+// [kwire.Add], and see [NewDescribeShareGroupOffsetsResponsePartition].
 //
 //	field           versions  wire type
 //	PartitionIndex  0+        int32

@@ -99,9 +99,9 @@ func (m *DescribeTopicPartitionsRequest) SetDefaults() {
 	}
 }
 
-// GetCursor returns Cursor, or its defaults if it is nil.
+// GetCursor returns Cursor, or its defaults if it or m is nil.
 func (m *DescribeTopicPartitionsRequest) GetCursor() (s DescribeTopicPartitionsRequestCursor) {
-	if m.Cursor != nil {
+	if m != nil && m.Cursor != nil {
 		return *m.Cursor
 	}
 	s.SetDefaults()

@@ -41,7 +41,8 @@ type DescribeTopicPartitionsResponse struct {
 // DescribeTopicPartitionsResponse.Topics.
 //
 // The zero value differs from the defaults in Name and
-// TopicAuthorizedOperations; see [NewDescribeTopicPartitionsResponseTopic].
+// TopicAuthorizedOperations; append elements with [kwire.Add], and see
+// [NewDescribeTopicPartitionsResponseTopic].
 //
 //	field                      versions  wire type
 //	ErrorCode                  0+        int16
@@ -81,8 +82,8 @@ type DescribeTopicPartitionsResponseTopic struct {
 // DescribeTopicPartitionsResponsePartition is an element of
 // DescribeTopicPartitionsResponseTopic.Partitions.
 //
-// The zero value differs from the defaults in LeaderEpoch; see
-// [NewDescribeTopicPartitionsResponsePartition].
+// The zero value differs from the defaults in LeaderEpoch; append elements
+// with [kwire.Add], and see [NewDescribeTopicPartitionsResponsePartition].
 //
 //	field                   versions  wire type
 //	ErrorCode               0+        int16
@@ -180,9 +181,9 @@ func (*DescribeTopicPartitionsResponse) Info() kwire.Info { return describeTopic
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeTopicPartitionsResponse) SetDefaults() { *m = DescribeTopicPartitionsResponse{} }
 
-// GetNextCursor returns NextCursor, or its defaults if it is nil.
+// GetNextCursor returns NextCursor, or its defaults if it or m is nil.
 func (m *DescribeTopicPartitionsResponse) GetNextCursor() (s DescribeTopicPartitionsResponseCursor) {
-	if m.NextCursor != nil {
+	if m != nil && m.NextCursor != nil {
 		return *m.NextCursor
 	}
 	s.SetDefaults()

@@ -46,8 +46,8 @@ type DescribeUserScramCredentialsResponse struct {
 // DescribeUserScramCredentialsResponseResult is an element of
 // DescribeUserScramCredentialsResponse.Results.
 //
-// The zero value differs from the defaults in ErrorMessage; see
-// [NewDescribeUserScramCredentialsResponseResult].
+// The zero value differs from the defaults in ErrorMessage; append elements
+// with [kwire.Add], and see [NewDescribeUserScramCredentialsResponseResult].
 //
 //	field            versions  wire type
 //	User             0+        string

@@ -10,7 +10,8 @@
 // In this package, start here:
 //
 //   - [NewMetadataRequest], and a New function for every other message, returns
-//     the message with each field at its default.
+//     the message with each field at its default. [kwire.Add] does the same for
+//     an element that it appends to a slice.
 //   - [MetadataRequest.Encode] and [MetadataRequest.Decode], which every message
 //     has, write and read its body in the given version.
 //   - [AppendRequest] and [DecodeResponse] write and read frames in clients.

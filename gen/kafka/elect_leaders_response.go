@@ -59,8 +59,8 @@ type ElectLeadersResponseReplicaElectionResult struct {
 // ElectLeadersResponsePartitionResult is an element of
 // ElectLeadersResponseReplicaElectionResult.PartitionResult.
 //
-// The zero value differs from the defaults in ErrorMessage; see
-// [NewElectLeadersResponsePartitionResult].
+// The zero value differs from the defaults in ErrorMessage; append elements
+// with [kwire.Add], and see [NewElectLeadersResponsePartitionResult].
 //
 //	field         versions  wire type
 //	PartitionId   0+        int32

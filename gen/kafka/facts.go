@@ -4,7 +4,7 @@ package kafka
 
 import "github.com/kgen-go/kgen/kwire"
 
-// The linker omits methods in this file that a program does not use.
+// The linker omits the methods below if a program does not use them.
 //
 // Find methods use linear search. For many lookups in a long array, use a map.
 
@@ -2054,11 +2054,19 @@ PartitionProduceData: Index int32 3+; Records records 3+ null=3+`
 func (*ProduceRequest) NewResponse() *ProduceResponse { return NewProduceResponse() }
 
 // FindTopicData returns the first element of TopicData with the given key, or
-// nil if there is none. All parts of the key must match. In a decoded message,
-// a part that the version lacks (name or topicId) has its default.
+// nil if there is none. Some versions lack Name or TopicId. If no element
+// matches exactly, such a part of the key is ignored in elements where it has
+// its default, provided that another part matches.
 func (m *ProduceRequest) FindTopicData(name string, topicId kwire.UUID) *ProduceRequestTopicProduceData {
 	for i := range m.TopicData {
 		if e := &m.TopicData[i]; e.Name == name && e.TopicId == topicId {
+			return e
+		}
+	}
+	for i := range m.TopicData {
+		if e := &m.TopicData[i]; (e.Name == name || e.Name == "") &&
+			(e.TopicId == topicId || e.TopicId == (kwire.UUID{})) &&
+			!(e.Name == "" && e.TopicId == (kwire.UUID{})) {
 			return e
 		}
 	}
@@ -2077,11 +2085,19 @@ NodeEndpoint: NodeId int32 10+ entity=brokerId key; Host string 10+; Port int32 
 }
 
 // FindResponse returns the first element of Responses with the given key, or
-// nil if there is none. All parts of the key must match. In a decoded message,
-// a part that the version lacks (name or topicId) has its default.
+// nil if there is none. Some versions lack Name or TopicId. If no element
+// matches exactly, such a part of the key is ignored in elements where it has
+// its default, provided that another part matches.
 func (m *ProduceResponse) FindResponse(name string, topicId kwire.UUID) *ProduceResponseTopicProduceResponse {
 	for i := range m.Responses {
 		if e := &m.Responses[i]; e.Name == name && e.TopicId == topicId {
+			return e
+		}
+	}
+	for i := range m.Responses {
+		if e := &m.Responses[i]; (e.Name == name || e.Name == "") &&
+			(e.TopicId == topicId || e.TopicId == (kwire.UUID{})) &&
+			!(e.Name == "" && e.TopicId == (kwire.UUID{})) {
 			return e
 		}
 	}

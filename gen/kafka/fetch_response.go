@@ -120,8 +120,8 @@ type FetchResponseFetchableTopicResponse struct {
 // FetchResponseFetchableTopicResponse.Partitions.
 //
 // The zero value differs from the defaults in LastStableOffset,
-// LogStartOffset, AbortedTransactions and PreferredReadReplica; see
-// [NewFetchResponsePartitionData].
+// LogStartOffset, AbortedTransactions and PreferredReadReplica; append
+// elements with [kwire.Add], and see [NewFetchResponsePartitionData].
 //
 //	field                 versions  wire type
 //	PartitionIndex        4+        int32
@@ -190,7 +190,11 @@ type FetchResponsePartitionData struct {
 	PreferredReadReplica int32
 
 	// Record batches read, the last of which may be truncated; the first may
-	// begin before FetchOffset. Null or empty when there are none.
+	// begin before FetchOffset. Empty when there are none.
+	//
+	// A server must set it even if there are no records or the partition has an
+	// error: use []byte{}. Nil is sent as null, which Kafka's brokers never
+	// send and clients such as sarama cannot decode.
 	//
 	// Can be null, default null.
 	Records []byte
@@ -416,27 +420,27 @@ func (m *FetchResponsePartitionData) SetDefaults() {
 	}
 }
 
-// GetDivergingEpoch returns DivergingEpoch, or its defaults if it is nil.
+// GetDivergingEpoch returns DivergingEpoch, or its defaults if it or m is nil.
 func (m *FetchResponsePartitionData) GetDivergingEpoch() (s FetchResponseEpochEndOffset) {
-	if m.DivergingEpoch != nil {
+	if m != nil && m.DivergingEpoch != nil {
 		return *m.DivergingEpoch
 	}
 	s.SetDefaults()
 	return s
 }
 
-// GetCurrentLeader returns CurrentLeader, or its defaults if it is nil.
+// GetCurrentLeader returns CurrentLeader, or its defaults if it or m is nil.
 func (m *FetchResponsePartitionData) GetCurrentLeader() (s FetchResponseLeaderIdAndEpoch) {
-	if m.CurrentLeader != nil {
+	if m != nil && m.CurrentLeader != nil {
 		return *m.CurrentLeader
 	}
 	s.SetDefaults()
 	return s
 }
 
-// GetSnapshotId returns SnapshotId, or its defaults if it is nil.
+// GetSnapshotId returns SnapshotId, or its defaults if it or m is nil.
 func (m *FetchResponsePartitionData) GetSnapshotId() (s FetchResponseSnapshotId) {
-	if m.SnapshotId != nil {
+	if m != nil && m.SnapshotId != nil {
 		return *m.SnapshotId
 	}
 	s.SetDefaults()
@@ -524,10 +528,8 @@ func (m *FetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte
 			p := b[len(b)-6:]
 			binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
 			binary.BigEndian.PutUint32(p[2:], uint32(m.SessionId))
-		} else {
-			if m.SessionId != 0 {
-				return e.NotInVersion("SessionId")
-			}
+		} else if m.SessionId != 0 {
+			return e.NotInVersion("SessionId")
 		}
 		b = codec.AppendClassicLen(b, len(m.Responses))
 		if e.Failed() {
@@ -809,10 +811,8 @@ func (m *FetchResponsePartitionData) encodeClassic(e *codec.Encoder, b []byte, v
 	}
 	if version >= 11 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.PreferredReadReplica))
-	} else {
-		if m.PreferredReadReplica != -1 {
-			return e.NotInVersion("PreferredReadReplica")
-		}
+	} else if m.PreferredReadReplica != -1 {
+		return e.NotInVersionWithDefault("PreferredReadReplica", "-1")
 	}
 	b = codec.AppendClassicLen(b, codec.NullableLen(m.Records))
 	b = e.Content(b, m.Records)

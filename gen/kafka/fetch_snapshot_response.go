@@ -244,9 +244,9 @@ func (m *FetchSnapshotResponsePartitionSnapshot) SetDefaults() {
 	*m = FetchSnapshotResponsePartitionSnapshot{}
 }
 
-// GetCurrentLeader returns CurrentLeader, or its defaults if it is nil.
+// GetCurrentLeader returns CurrentLeader, or its defaults if it or m is nil.
 func (m *FetchSnapshotResponsePartitionSnapshot) GetCurrentLeader() (s FetchSnapshotResponseLeaderIdAndEpoch) {
-	if m.CurrentLeader != nil {
+	if m != nil && m.CurrentLeader != nil {
 		return *m.CurrentLeader
 	}
 	s.SetDefaults()

@@ -106,10 +106,8 @@ func (m *HeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 		if version >= 3 {
 			b = e.ClassicNullString(b, m.GroupInstanceId, "GroupInstanceId")
-		} else {
-			if m.GroupInstanceId.Valid {
-				return e.NotInVersion("GroupInstanceId")
-			}
+		} else if m.GroupInstanceId.Valid {
+			return e.NotInVersion("GroupInstanceId")
 		}
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()

@@ -57,8 +57,8 @@ type IncrementalAlterConfigsRequestAlterConfigsResource struct {
 // IncrementalAlterConfigsRequestAlterableConfig is an element of
 // IncrementalAlterConfigsRequestAlterConfigsResource.Configs.
 //
-// The zero value differs from the defaults in Value; see
-// [NewIncrementalAlterConfigsRequestAlterableConfig].
+// The zero value differs from the defaults in Value; append elements with
+// [kwire.Add], and see [NewIncrementalAlterConfigsRequestAlterableConfig].
 //
 //	field            versions  wire type
 //	Name             0+        string

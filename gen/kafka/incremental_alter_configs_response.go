@@ -34,7 +34,8 @@ type IncrementalAlterConfigsResponse struct {
 // IncrementalAlterConfigsResponseAlterConfigsResourceResponse is an element of
 // IncrementalAlterConfigsResponse.Responses.
 //
-// The zero value differs from the defaults in ErrorMessage; see
+// The zero value differs from the defaults in ErrorMessage; append elements
+// with [kwire.Add], and see
 // [NewIncrementalAlterConfigsResponseAlterConfigsResourceResponse].
 //
 //	field         versions  wire type

@@ -159,8 +159,8 @@ func (m *InitProducerIdRequest) encode(e *codec.Encoder, b []byte, version int16
 		binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
 		binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
 	} else {
-		e.Absent(m.ProducerId != -1, "ProducerId")
-		e.Absent(m.ProducerEpoch != -1, "ProducerEpoch")
+		e.AbsentWithDefault(m.ProducerId != -1, "ProducerId", "-1")
+		e.AbsentWithDefault(m.ProducerEpoch != -1, "ProducerEpoch", "-1")
 	}
 	if version >= 6 {
 		b = codec.Extend(b, 2)

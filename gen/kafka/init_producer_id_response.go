@@ -146,8 +146,8 @@ func (m *InitProducerIdResponse) encode(e *codec.Encoder, b []byte, version int1
 		binary.BigEndian.PutUint64(p, uint64(m.OngoingTxnProducerId))
 		binary.BigEndian.PutUint16(p[8:], uint16(m.OngoingTxnProducerEpoch))
 	} else {
-		e.Absent(m.OngoingTxnProducerId != -1, "OngoingTxnProducerId")
-		e.Absent(m.OngoingTxnProducerEpoch != -1, "OngoingTxnProducerEpoch")
+		e.AbsentWithDefault(m.OngoingTxnProducerId != -1, "OngoingTxnProducerId", "-1")
+		e.AbsentWithDefault(m.OngoingTxnProducerEpoch != -1, "OngoingTxnProducerEpoch", "-1")
 	}
 	return e.Tags(b, form, m.UnknownTags)
 }

@@ -52,8 +52,8 @@ type LeaveGroupResponse struct {
 // LeaveGroupResponseMemberResponse is an element of
 // LeaveGroupResponse.Members.
 //
-// The zero value differs from the defaults in GroupInstanceId; see
-// [NewLeaveGroupResponseMemberResponse].
+// The zero value differs from the defaults in GroupInstanceId; append elements
+// with [kwire.Add], and see [NewLeaveGroupResponseMemberResponse].
 //
 //	field            versions  wire type
 //	MemberId         3+        string

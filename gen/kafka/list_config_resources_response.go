@@ -40,8 +40,8 @@ type ListConfigResourcesResponse struct {
 // ListConfigResourcesResponseConfigResource is an element of
 // ListConfigResourcesResponse.ConfigResources.
 //
-// The zero value differs from the defaults in ResourceType; see
-// [NewListConfigResourcesResponseConfigResource].
+// The zero value differs from the defaults in ResourceType; append elements
+// with [kwire.Add], and see [NewListConfigResourcesResponseConfigResource].
 //
 //	field         versions  wire type
 //	ResourceName  0+        string

@@ -89,8 +89,8 @@ type ListOffsetsRequestTopic struct {
 // ListOffsetsRequestPartition is an element of
 // ListOffsetsRequestTopic.Partitions.
 //
-// The zero value differs from the defaults in CurrentLeaderEpoch; see
-// [NewListOffsetsRequestPartition].
+// The zero value differs from the defaults in CurrentLeaderEpoch; append
+// elements with [kwire.Add], and see [NewListOffsetsRequestPartition].
 //
 //	field               versions  wire type
 //	PartitionIndex      1+        int32

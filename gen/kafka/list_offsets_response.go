@@ -71,7 +71,8 @@ type ListOffsetsResponseTopicResponse struct {
 // ListOffsetsResponseTopicResponse.Partitions.
 //
 // The zero value differs from the defaults in Timestamp, Offset and
-// LeaderEpoch; see [NewListOffsetsResponsePartitionResponse].
+// LeaderEpoch; append elements with [kwire.Add], and see
+// [NewListOffsetsResponsePartitionResponse].
 //
 //	field           versions  wire type
 //	PartitionIndex  1+        int32
@@ -257,10 +258,8 @@ func (m *ListOffsetsResponseTopicResponse) encodeClassic(e *codec.Encoder, b []b
 		binary.BigEndian.PutUint64(p[14:], uint64(elem.Offset))
 		if version >= 4 {
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.LeaderEpoch))
-		} else {
-			if elem.LeaderEpoch != -1 {
-				return e.InElement(e.NotInVersion("LeaderEpoch"), "Partitions", j)
-			}
+		} else if elem.LeaderEpoch != -1 {
+			return e.InElement(e.NotInVersionWithDefault("LeaderEpoch", "-1"), "Partitions", j)
 		}
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)

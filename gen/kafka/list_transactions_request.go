@@ -119,7 +119,7 @@ func (m *ListTransactionsRequest) encode(e *codec.Encoder, b []byte, version int
 	if version >= 1 {
 		b = binary.BigEndian.AppendUint64(b, uint64(m.DurationFilter))
 	} else {
-		e.Absent(m.DurationFilter != -1, "DurationFilter")
+		e.AbsentWithDefault(m.DurationFilter != -1, "DurationFilter", "-1")
 	}
 	if version >= 2 {
 		b = e.NullString(b, codec.Compact, m.TransactionalIdPattern, "TransactionalIdPattern")

@@ -132,7 +132,8 @@ type MetadataResponseBroker struct {
 // MetadataResponseTopic is an element of MetadataResponse.Topics.
 //
 // The zero value differs from the defaults in Name and
-// TopicAuthorizedOperations; see [NewMetadataResponseTopic].
+// TopicAuthorizedOperations; append elements with [kwire.Add], and see
+// [NewMetadataResponseTopic].
 //
 //	field                      versions  wire type
 //	ErrorCode                  0+        int16
@@ -179,8 +180,8 @@ type MetadataResponseTopic struct {
 
 // MetadataResponsePartition is an element of MetadataResponseTopic.Partitions.
 //
-// The zero value differs from the defaults in LeaderEpoch; see
-// [NewMetadataResponsePartition].
+// The zero value differs from the defaults in LeaderEpoch; append elements
+// with [kwire.Add], and see [NewMetadataResponsePartition].
 //
 //	field            versions  wire type
 //	ErrorCode        0+        int16
@@ -391,7 +392,7 @@ func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 	if version >= 8 && version <= 10 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ClusterAuthorizedOperations))
 	} else {
-		e.Absent(m.ClusterAuthorizedOperations != -2147483648, "ClusterAuthorizedOperations")
+		e.AbsentWithDefault(m.ClusterAuthorizedOperations != -2147483648, "ClusterAuthorizedOperations", "-2147483648")
 	}
 	if version >= 13 {
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
@@ -535,7 +536,7 @@ func (m *MetadataResponseTopic) encodeClassic(e *codec.Encoder, b []byte, versio
 	if version >= 8 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.TopicAuthorizedOperations))
 	} else {
-		e.Absent(m.TopicAuthorizedOperations != -2147483648, "TopicAuthorizedOperations")
+		e.AbsentWithDefault(m.TopicAuthorizedOperations != -2147483648, "TopicAuthorizedOperations", "-2147483648")
 	}
 	e.NoTags(m.UnknownTags)
 	return b

@@ -107,7 +107,8 @@ type OffsetCommitRequestTopic struct {
 // OffsetCommitRequestTopic.Partitions.
 //
 // The zero value differs from the defaults in CommittedLeaderEpoch and
-// CommittedMetadata; see [NewOffsetCommitRequestPartition].
+// CommittedMetadata; append elements with [kwire.Add], and see
+// [NewOffsetCommitRequestPartition].
 //
 //	field                 versions  wire type
 //	PartitionIndex        2+        int32
@@ -235,10 +236,8 @@ func (m *OffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int16) 
 		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 		if version >= 7 {
 			b = e.ClassicNullString(b, m.GroupInstanceId, "GroupInstanceId")
-		} else {
-			if m.GroupInstanceId.Valid {
-				return e.NotInVersion("GroupInstanceId")
-			}
+		} else if m.GroupInstanceId.Valid {
+			return e.NotInVersion("GroupInstanceId")
 		}
 		if version <= 4 {
 			b = binary.BigEndian.AppendUint64(b, uint64(m.RetentionTimeMs))

@@ -88,8 +88,8 @@ type OffsetFetchRequestTopic struct {
 
 // OffsetFetchRequestGroup is an element of OffsetFetchRequest.Groups.
 //
-// The zero value differs from the defaults in MemberEpoch and Topics; see
-// [NewOffsetFetchRequestGroup].
+// The zero value differs from the defaults in MemberEpoch and Topics; append
+// elements with [kwire.Add], and see [NewOffsetFetchRequestGroup].
 //
 //	field        versions  wire type
 //	GroupId      8+        string
@@ -288,7 +288,7 @@ func (m *OffsetFetchRequest) encode(e *codec.Encoder, b []byte, version int16) [
 		e.Absent(len(m.Groups) != 0, "Groups")
 	} else {
 		e.Absent(m.GroupId != "", "GroupId")
-		e.Absent(m.Topics == nil || len(m.Topics) != 0, "Topics")
+		e.Absent(len(m.Topics) != 0, "Topics")
 		b = codec.AppendCompactLen(b, len(m.Groups))
 		if e.Failed() {
 			return b

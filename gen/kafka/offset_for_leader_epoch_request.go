@@ -65,7 +65,8 @@ type OffsetForLeaderEpochRequestOffsetForLeaderTopic struct {
 // OffsetForLeaderEpochRequestOffsetForLeaderPartition is an element of
 // OffsetForLeaderEpochRequestOffsetForLeaderTopic.Partitions.
 //
-// The zero value differs from the defaults in CurrentLeaderEpoch; see
+// The zero value differs from the defaults in CurrentLeaderEpoch; append
+// elements with [kwire.Add], and see
 // [NewOffsetForLeaderEpochRequestOffsetForLeaderPartition].
 //
 //	field               versions  wire type

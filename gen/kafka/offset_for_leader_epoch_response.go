@@ -61,7 +61,8 @@ type OffsetForLeaderEpochResponseOffsetForLeaderTopicResult struct {
 // OffsetForLeaderEpochResponseEpochEndOffset is an element of
 // OffsetForLeaderEpochResponseOffsetForLeaderTopicResult.Partitions.
 //
-// The zero value differs from the defaults in LeaderEpoch and EndOffset; see
+// The zero value differs from the defaults in LeaderEpoch and EndOffset;
+// append elements with [kwire.Add], and see
 // [NewOffsetForLeaderEpochResponseEpochEndOffset].
 //
 //	field        versions  wire type

@@ -98,7 +98,8 @@ type ProduceResponseTopicProduceResponse struct {
 // ProduceResponseTopicProduceResponse.PartitionResponses.
 //
 // The zero value differs from the defaults in LogAppendTimeMs and
-// LogStartOffset; see [NewProduceResponsePartitionProduceResponse].
+// LogStartOffset; append elements with [kwire.Add], and see
+// [NewProduceResponsePartitionProduceResponse].
 //
 //	field            versions  wire type
 //	Index            3+        int32
@@ -312,9 +313,9 @@ func (m *ProduceResponsePartitionProduceResponse) SetDefaults() {
 	}
 }
 
-// GetCurrentLeader returns CurrentLeader, or its defaults if it is nil.
+// GetCurrentLeader returns CurrentLeader, or its defaults if it or m is nil.
 func (m *ProduceResponsePartitionProduceResponse) GetCurrentLeader() (s ProduceResponseLeaderIdAndEpoch) {
-	if m.CurrentLeader != nil {
+	if m != nil && m.CurrentLeader != nil {
 		return *m.CurrentLeader
 	}
 	s.SetDefaults()

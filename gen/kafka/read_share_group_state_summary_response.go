@@ -46,7 +46,8 @@ type ReadShareGroupStateSummaryResponseReadStateSummaryResult struct {
 // ReadShareGroupStateSummaryResponsePartitionResult is an element of
 // ReadShareGroupStateSummaryResponseReadStateSummaryResult.Partitions.
 //
-// The zero value differs from the defaults in DeliveryCompleteCount; see
+// The zero value differs from the defaults in DeliveryCompleteCount; append
+// elements with [kwire.Add], and see
 // [NewReadShareGroupStateSummaryResponsePartitionResult].
 //
 //	field                  versions  wire type

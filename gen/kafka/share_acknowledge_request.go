@@ -229,10 +229,8 @@ func (m *ShareAcknowledgeRequest) encode(e *codec.Encoder, b []byte, version int
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ShareSessionEpoch))
 	if version >= 2 {
 		b = append(b, codec.BoolByte(m.IsRenewAck))
-	} else {
-		if m.IsRenewAck {
-			return e.NotInVersion("IsRenewAck")
-		}
+	} else if m.IsRenewAck {
+		return e.NotInVersion("IsRenewAck")
 	}
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {

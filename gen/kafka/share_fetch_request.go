@@ -300,10 +300,8 @@ func (m *ShareFetchRequest) encode(e *codec.Encoder, b []byte, version int16) []
 		p = b[len(b)-2:]
 		p[0] = byte(m.ShareAcquireMode)
 		p[1] = codec.BoolByte(m.IsRenewAck)
-	} else {
-		if m.IsRenewAck {
-			return e.NotInVersion("IsRenewAck")
-		}
+	} else if m.IsRenewAck {
+		return e.NotInVersion("IsRenewAck")
 	}
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {

@@ -38,7 +38,8 @@ type ShareGroupDescribeResponse struct {
 // ShareGroupDescribeResponseDescribedGroup is an element of
 // ShareGroupDescribeResponse.Groups.
 //
-// The zero value differs from the defaults in AuthorizedOperations; see
+// The zero value differs from the defaults in AuthorizedOperations; append
+// elements with [kwire.Add], and see
 // [NewShareGroupDescribeResponseDescribedGroup].
 //
 //	field                 versions  wire type

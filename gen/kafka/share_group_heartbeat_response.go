@@ -117,9 +117,9 @@ func (*ShareGroupHeartbeatResponse) Info() kwire.Info { return shareGroupHeartbe
 // SetDefaults sets all fields to their defaults.
 func (m *ShareGroupHeartbeatResponse) SetDefaults() { *m = ShareGroupHeartbeatResponse{} }
 
-// GetAssignment returns Assignment, or its defaults if it is nil.
+// GetAssignment returns Assignment, or its defaults if it or m is nil.
 func (m *ShareGroupHeartbeatResponse) GetAssignment() (s ShareGroupHeartbeatResponseAssignment) {
-	if m.Assignment != nil {
+	if m != nil && m.Assignment != nil {
 		return *m.Assignment
 	}
 	s.SetDefaults()

@@ -35,7 +35,8 @@ type StreamsGroupDescribeResponse struct {
 // StreamsGroupDescribeResponseDescribedGroup is an element of
 // StreamsGroupDescribeResponse.Groups.
 //
-// The zero value differs from the defaults in AuthorizedOperations; see
+// The zero value differs from the defaults in AuthorizedOperations; append
+// elements with [kwire.Add], and see
 // [NewStreamsGroupDescribeResponseDescribedGroup].
 //
 //	field                      versions  wire type
@@ -557,19 +558,19 @@ func (m *StreamsGroupDescribeResponseDescribedGroup) SetDefaults() {
 	}
 }
 
-// GetTopology returns Topology, or its defaults if it is nil.
+// GetTopology returns Topology, or its defaults if it or m is nil.
 func (m *StreamsGroupDescribeResponseDescribedGroup) GetTopology() (s StreamsGroupDescribeResponseTopology) {
-	if m.Topology != nil {
+	if m != nil && m.Topology != nil {
 		return *m.Topology
 	}
 	s.SetDefaults()
 	return s
 }
 
-// GetTopologyDescription returns TopologyDescription, or its defaults if it is
-// nil.
+// GetTopologyDescription returns TopologyDescription, or its defaults if it or
+// m is nil.
 func (m *StreamsGroupDescribeResponseDescribedGroup) GetTopologyDescription() (s StreamsGroupDescribeResponseTopologyDescription) {
-	if m.TopologyDescription != nil {
+	if m != nil && m.TopologyDescription != nil {
 		return *m.TopologyDescription
 	}
 	s.SetDefaults()
@@ -608,9 +609,9 @@ func NewStreamsGroupDescribeResponseMember() *StreamsGroupDescribeResponseMember
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupDescribeResponseMember) SetDefaults() { *m = StreamsGroupDescribeResponseMember{} }
 
-// GetUserEndpoint returns UserEndpoint, or its defaults if it is nil.
+// GetUserEndpoint returns UserEndpoint, or its defaults if it or m is nil.
 func (m *StreamsGroupDescribeResponseMember) GetUserEndpoint() (s StreamsGroupDescribeResponseEndpoint) {
-	if m.UserEndpoint != nil {
+	if m != nil && m.UserEndpoint != nil {
 		return *m.UserEndpoint
 	}
 	s.SetDefaults()

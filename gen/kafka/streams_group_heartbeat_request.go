@@ -355,18 +355,18 @@ func (m *StreamsGroupHeartbeatRequest) SetDefaults() {
 	}
 }
 
-// GetTopology returns Topology, or its defaults if it is nil.
+// GetTopology returns Topology, or its defaults if it or m is nil.
 func (m *StreamsGroupHeartbeatRequest) GetTopology() (s StreamsGroupHeartbeatRequestTopology) {
-	if m.Topology != nil {
+	if m != nil && m.Topology != nil {
 		return *m.Topology
 	}
 	s.SetDefaults()
 	return s
 }
 
-// GetUserEndpoint returns UserEndpoint, or its defaults if it is nil.
+// GetUserEndpoint returns UserEndpoint, or its defaults if it or m is nil.
 func (m *StreamsGroupHeartbeatRequest) GetUserEndpoint() (s StreamsGroupHeartbeatRequestEndpoint) {
-	if m.UserEndpoint != nil {
+	if m != nil && m.UserEndpoint != nil {
 		return *m.UserEndpoint
 	}
 	s.SetDefaults()

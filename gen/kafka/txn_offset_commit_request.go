@@ -111,7 +111,8 @@ type TxnOffsetCommitRequestTopic struct {
 // TxnOffsetCommitRequestTopic.Partitions.
 //
 // The zero value differs from the defaults in CommittedLeaderEpoch and
-// CommittedMetadata; see [NewTxnOffsetCommitRequestPartition].
+// CommittedMetadata; append elements with [kwire.Add], and see
+// [NewTxnOffsetCommitRequestPartition].
 //
 //	field                 versions  wire type
 //	PartitionIndex        0+        int32
@@ -245,7 +246,7 @@ func (m *TxnOffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int1
 		b = e.String(b, codec.Compact, m.MemberId, "MemberId")
 		b = e.NullString(b, codec.Compact, m.GroupInstanceId, "GroupInstanceId")
 	} else {
-		e.Absent(m.GenerationIdOrMemberEpoch != -1, "GenerationIdOrMemberEpoch")
+		e.AbsentWithDefault(m.GenerationIdOrMemberEpoch != -1, "GenerationIdOrMemberEpoch", "-1")
 		e.Absent(m.MemberId != "", "MemberId")
 		e.Absent(m.GroupInstanceId.Valid, "GroupInstanceId")
 	}

@@ -48,8 +48,8 @@ type UpdateFeaturesRequest struct {
 // UpdateFeaturesRequestFeatureUpdateKey is an element of
 // UpdateFeaturesRequest.FeatureUpdates.
 //
-// The zero value differs from the defaults in UpgradeType; see
-// [NewUpdateFeaturesRequestFeatureUpdateKey].
+// The zero value differs from the defaults in UpgradeType; append elements
+// with [kwire.Add], and see [NewUpdateFeaturesRequestFeatureUpdateKey].
 //
 //	field            versions  wire type
 //	Feature          0+        string
@@ -166,7 +166,7 @@ func (m *UpdateFeaturesRequest) encode(e *codec.Encoder, b []byte, version int16
 		if version == 0 {
 			b = append(b, codec.BoolByte(elem.AllowDowngrade))
 			if elem.UpgradeType != 1 {
-				return e.InElement(e.NotInVersion("UpgradeType"), "FeatureUpdates", j)
+				return e.InElement(e.NotInVersionWithDefault("UpgradeType", "1"), "FeatureUpdates", j)
 			}
 		} else {
 			if elem.AllowDowngrade {

@@ -53,8 +53,8 @@ type UpdateFeaturesResponse struct {
 // UpdateFeaturesResponseUpdatableFeatureResult is an element of
 // UpdateFeaturesResponse.Results.
 //
-// The zero value differs from the defaults in ErrorMessage; see
-// [NewUpdateFeaturesResponseUpdatableFeatureResult].
+// The zero value differs from the defaults in ErrorMessage; append elements
+// with [kwire.Add], and see [NewUpdateFeaturesResponseUpdatableFeatureResult].
 //
 //	field         versions  wire type
 //	Feature       0-1       string

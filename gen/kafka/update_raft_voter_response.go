@@ -90,9 +90,9 @@ func (*UpdateRaftVoterResponse) Info() kwire.Info { return updateRaftVoterRespon
 // SetDefaults sets all fields to their defaults.
 func (m *UpdateRaftVoterResponse) SetDefaults() { *m = UpdateRaftVoterResponse{} }
 
-// GetCurrentLeader returns CurrentLeader, or its defaults if it is nil.
+// GetCurrentLeader returns CurrentLeader, or its defaults if it or m is nil.
 func (m *UpdateRaftVoterResponse) GetCurrentLeader() (s UpdateRaftVoterResponseCurrentLeader) {
-	if m.CurrentLeader != nil {
+	if m != nil && m.CurrentLeader != nil {
 		return *m.CurrentLeader
 	}
 	s.SetDefaults()

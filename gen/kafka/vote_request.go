@@ -251,10 +251,8 @@ func (m *VoteRequestTopicData) encode(e *codec.Encoder, b []byte, version int16)
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.LastOffset))
 		if version >= 2 {
 			b = append(b, codec.BoolByte(elem.PreVote))
-		} else {
-			if elem.PreVote {
-				return e.InElement(e.NotInVersion("PreVote"), "Partitions", j)
-			}
+		} else if elem.PreVote {
+			return e.InElement(e.NotInVersion("PreVote"), "Partitions", j)
 		}
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0)

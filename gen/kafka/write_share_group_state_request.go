@@ -50,7 +50,8 @@ type WriteShareGroupStateRequestWriteStateData struct {
 // WriteShareGroupStateRequestPartitionData is an element of
 // WriteShareGroupStateRequestWriteStateData.Partitions.
 //
-// The zero value differs from the defaults in DeliveryCompleteCount; see
+// The zero value differs from the defaults in DeliveryCompleteCount; append
+// elements with [kwire.Add], and see
 // [NewWriteShareGroupStateRequestPartitionData].
 //
 //	field                  versions  wire type

@@ -39,8 +39,8 @@ type ClientQuotaRecord struct {
 
 // ClientQuotaRecordEntityData is an element of ClientQuotaRecord.Entity.
 //
-// The zero value differs from the defaults in EntityName; see
-// [NewClientQuotaRecordEntityData].
+// The zero value differs from the defaults in EntityName; append elements with
+// [kwire.Add], and see [NewClientQuotaRecordEntityData].
 //
 //	field       versions  wire type
 //	EntityType  0+        string

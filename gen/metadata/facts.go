@@ -2,7 +2,7 @@
 
 package metadata
 
-// The linker omits methods in this file that a program does not use.
+// The linker omits the methods below if a program does not use them.
 //
 // Find methods use linear search. For many lookups in a long array, use a map.
 

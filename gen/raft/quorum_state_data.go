@@ -171,7 +171,7 @@ func (m *QuorumStateData) encode(e *codec.Encoder, b []byte, version int16) []by
 	if version >= 1 {
 		b = append(b, m.VotedDirectoryId[:]...)
 		e.Absent(m.AppliedOffset != 0, "AppliedOffset")
-		e.Absent(m.CurrentVoters == nil || len(m.CurrentVoters) != 0, "CurrentVoters")
+		e.Absent(len(m.CurrentVoters) != 0, "CurrentVoters")
 	} else {
 		e.Absent(m.VotedDirectoryId != (kwire.UUID{}), "VotedDirectoryId")
 		b = binary.BigEndian.AppendUint64(b, uint64(m.AppliedOffset))

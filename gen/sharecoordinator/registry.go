@@ -11,7 +11,7 @@ import (
 
 // If this line does not compile, the version of the kgen module in go.mod is too
 // old for this code.
-const _ = codec.Generation4
+const _ = codec.Generation5
 
 // NewCoordinatorKey returns a new key of a coordinator record with the given
 // key, with all fields set to their defaults. The error is

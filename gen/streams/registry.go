@@ -11,7 +11,7 @@ import (
 
 // If this line does not compile, the version of the kgen module in go.mod is too
 // old for this code.
-const _ = codec.Generation4
+const _ = codec.Generation5
 
 // NewMessage returns a new message, given its name in the schemas, with all
 // fields set to their defaults. If there is none, it returns nil.

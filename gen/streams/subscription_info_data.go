@@ -133,8 +133,8 @@ type SubscriptionInfoDataTaskId struct {
 // SubscriptionInfoDataTaskOffsetSum is an element of
 // SubscriptionInfoData.TaskOffsetSums.
 //
-// The zero value differs from the defaults in NamedTopology; see
-// [NewSubscriptionInfoDataTaskOffsetSum].
+// The zero value differs from the defaults in NamedTopology; append elements
+// with [kwire.Add], and see [NewSubscriptionInfoDataTaskOffsetSum].
 //
 //	field                 versions  wire type
 //	topicGroupId          7+        int32
@@ -334,7 +334,7 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 	if version >= 3 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.LatestSupportedVersion))
 	} else {
-		e.Absent(m.LatestSupportedVersion != -1, "latestSupportedVersion")
+		e.AbsentWithDefault(m.LatestSupportedVersion != -1, "latestSupportedVersion", "-1")
 	}
 	b = append(b, m.ProcessId[:]...)
 	if version <= 6 {
@@ -522,7 +522,7 @@ func (m *SubscriptionInfoDataTaskOffsetSum) encode(e *codec.Encoder, b []byte, v
 	} else {
 		e.Absent(m.Partition != 0, "partition")
 		e.Absent(m.OffsetSum != 0, "offsetSum")
-		e.Absent(m.NamedTopology != kwire.StringOf(""), "namedTopology")
+		e.AbsentWithDefault(m.NamedTopology != kwire.StringOf(""), "namedTopology", "kwire.StringOf(\"\")")
 		b = codec.AppendClassicLen(b, len(m.PartitionToOffsetSum))
 		if e.Failed() {
 			return b

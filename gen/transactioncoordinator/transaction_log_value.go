@@ -199,9 +199,9 @@ func (m *TransactionLogValue) encode(e *codec.Encoder, b []byte, version int16) 
 	binary.BigEndian.PutUint32(p[10:], uint32(m.TransactionTimeoutMs))
 	p[14] = byte(m.TransactionStatus)
 	if version == 0 {
-		e.Absent(m.PreviousProducerId != -1, "PreviousProducerId")
-		e.Absent(m.NextProducerId != -1, "NextProducerId")
-		e.Absent(m.NextProducerEpoch != -1, "NextProducerEpoch")
+		e.AbsentWithDefault(m.PreviousProducerId != -1, "PreviousProducerId", "-1")
+		e.AbsentWithDefault(m.NextProducerId != -1, "NextProducerId", "-1")
+		e.AbsentWithDefault(m.NextProducerEpoch != -1, "NextProducerEpoch", "-1")
 	}
 	b = codec.AppendLen(b, form, codec.NullableLen(m.TransactionPartitions))
 	if e.Failed() {

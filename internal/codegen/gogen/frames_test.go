@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"golang.org/x/tools/txtar"
+
+	"github.com/kgen-go/kgen/internal/model"
 )
 
 // frameSchemas is a format string for the valid versions of both headers.
@@ -101,4 +103,17 @@ func registryOf(t *testing.T, archive *txtar.Archive) string {
 	}
 	t.Fatal("no registry.go")
 	return ""
+}
+
+// Requests that -only omits are not checked for duplicate keys.
+func TestHeaderCasesWithDuplicateKeys(t *testing.T) {
+	request := func(name string, key, header int16) *model.Message {
+		return &model.Message{Name: name, Type: model.Request, APIKey: key, HeaderVersions: []int16{header}}
+	}
+	selected := request("Selected", 1, 2)
+	all := []*model.Message{request("A", 1, 1), selected, request("B", 2, 1), request("C", 2, 2), request("D", 3, 2), request("E", 3, 2)}
+	got := headerCases(&model.Set{Messages: []*model.Message{selected}}, &model.Set{Messages: all})
+	if len(got) != 1 || got[0].HeaderVersions != "\x02" || !slices.Equal(got[0].Keys, []int16{1, 3}) {
+		t.Errorf("got %+v, want header version 2 for keys 1 and 3", got)
+	}
 }

@@ -268,7 +268,7 @@ var constructs = []Case{
 			"00",
 		),
 		cannotEncode(0, `{"back": {}}`, "field-not-in-version", "Back"),
-		cannotEncode(0, `{"via": null}`, "field-not-in-version", "Via"),
+		encodes(0, `{"via": null}`, "ffff 0009"), // unlike in Kafka, a nil slice is unset
 		cannotEncode(0, `{"via": [{}]}`, "field-not-in-version", "Via"),
 		cannotEncode(2, `{"via": [{}, {"column": 2}]}`, "field-not-in-version", "Via[1].Column"),
 		cannotDecode(1, "ffff 0009 00000001 ffff", "bad-length", "Via"),

@@ -35,10 +35,10 @@ func Example_readme() {
 }
 
 func Example_defaults() {
-	partition := kafka.NewFetchRequestPartition()
-	partition.FetchOffset = 42
-	topic := kafka.FetchRequestTopic{Topic: "orders"} // all defaults are zero
-	topic.Partitions = append(topic.Partitions, *partition)
+	req := kafka.NewFetchRequest()
+	topic := kwire.Add(&req.Topics)
+	topic.Topic = "orders"
+	kwire.Add(&topic.Partitions).FetchOffset = 42
 	fmt.Println(topic.Partitions[0].CurrentLeaderEpoch)
 	// Output: -1
 }

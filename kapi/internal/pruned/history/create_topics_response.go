@@ -43,8 +43,8 @@ type CreateTopicsResponse struct {
 // CreateTopicsResponseCreatableTopicResult is an element of
 // CreateTopicsResponse.Topics.
 //
-// The zero value differs from the defaults in ErrorMessage; see
-// [NewCreateTopicsResponseCreatableTopicResult].
+// The zero value differs from the defaults in ErrorMessage; append elements
+// with [kwire.Add], and see [NewCreateTopicsResponseCreatableTopicResult].
 //
 //	field         versions  wire type
 //	Name          0+        string

@@ -39,8 +39,8 @@ type DescribeConfigsRequest struct {
 // DescribeConfigsRequestResource is an element of
 // DescribeConfigsRequest.Resources.
 //
-// The zero value differs from the defaults in ConfigurationKeys; see
-// [NewDescribeConfigsRequestResource].
+// The zero value differs from the defaults in ConfigurationKeys; append
+// elements with [kwire.Add], and see [NewDescribeConfigsRequestResource].
 //
 //	field              versions  wire type
 //	ResourceType       0+        int8

@@ -42,8 +42,8 @@ type DescribeConfigsResponse struct {
 // DescribeConfigsResponseResult is an element of
 // DescribeConfigsResponse.Results.
 //
-// The zero value differs from the defaults in ErrorMessage; see
-// [NewDescribeConfigsResponseResult].
+// The zero value differs from the defaults in ErrorMessage; append elements
+// with [kwire.Add], and see [NewDescribeConfigsResponseResult].
 //
 //	field         versions  wire type
 //	ErrorCode     0+        int16
@@ -77,7 +77,8 @@ type DescribeConfigsResponseResult struct {
 // DescribeConfigsResponseResourceResult is an element of
 // DescribeConfigsResponseResult.Configs.
 //
-// The zero value differs from the defaults in Value and ConfigSource; see
+// The zero value differs from the defaults in Value and ConfigSource; append
+// elements with [kwire.Add], and see
 // [NewDescribeConfigsResponseResourceResult].
 //
 //	field         versions  wire type
@@ -127,8 +128,8 @@ type DescribeConfigsResponseResourceResult struct {
 // DescribeConfigsResponseSynonym is an element of
 // DescribeConfigsResponseResourceResult.Synonyms.
 //
-// The zero value differs from the defaults in Value; see
-// [NewDescribeConfigsResponseSynonym].
+// The zero value differs from the defaults in Value; append elements with
+// [kwire.Add], and see [NewDescribeConfigsResponseSynonym].
 //
 //	field   versions  wire type
 //	Name    1+        string

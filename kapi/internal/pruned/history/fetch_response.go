@@ -87,7 +87,8 @@ type FetchResponseFetchableTopicResponse struct {
 // FetchResponseFetchableTopicResponse.Partitions.
 //
 // The zero value differs from the defaults in LastStableOffset and
-// AbortedTransactions; see [NewFetchResponsePartitionData].
+// AbortedTransactions; append elements with [kwire.Add], and see
+// [NewFetchResponsePartitionData].
 //
 //	field                versions  wire type
 //	PartitionIndex       0+        int32
@@ -120,7 +121,11 @@ type FetchResponsePartitionData struct {
 	AbortedTransactions []FetchResponseAbortedTransaction
 
 	// Record batches read, the last of which may be truncated; the first may
-	// begin before FetchOffset. Null or empty when there are none.
+	// begin before FetchOffset. Empty when there are none.
+	//
+	// A server must set it even if there are no records or the partition has an
+	// error: use []byte{}. Nil is sent as null, which Kafka's brokers never
+	// send and clients such as sarama cannot decode.
 	//
 	// Can be null, default null.
 	Records []byte

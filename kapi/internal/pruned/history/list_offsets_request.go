@@ -80,7 +80,8 @@ type ListOffsetsRequestTopic struct {
 // ListOffsetsRequestTopic.Partitions.
 //
 // The zero value differs from the defaults in CurrentLeaderEpoch and
-// MaxNumOffsets; see [NewListOffsetsRequestPartition].
+// MaxNumOffsets; append elements with [kwire.Add], and see
+// [NewListOffsetsRequestPartition].
 //
 //	field               versions  wire type
 //	PartitionIndex      0+        int32

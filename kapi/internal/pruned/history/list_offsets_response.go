@@ -67,7 +67,8 @@ type ListOffsetsResponseTopicResponse struct {
 // ListOffsetsResponseTopicResponse.Partitions.
 //
 // The zero value differs from the defaults in Timestamp, Offset and
-// LeaderEpoch; see [NewListOffsetsResponsePartitionResponse].
+// LeaderEpoch; append elements with [kwire.Add], and see
+// [NewListOffsetsResponsePartitionResponse].
 //
 //	field            versions  wire type
 //	PartitionIndex   0+        int32

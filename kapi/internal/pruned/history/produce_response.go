@@ -80,8 +80,8 @@ type ProduceResponseTopicProduceResponse struct {
 // ProduceResponsePartitionProduceResponse is an element of
 // ProduceResponseTopicProduceResponse.PartitionResponses.
 //
-// The zero value differs from the defaults in LogAppendTimeMs; see
-// [NewProduceResponsePartitionProduceResponse].
+// The zero value differs from the defaults in LogAppendTimeMs; append elements
+// with [kwire.Add], and see [NewProduceResponsePartitionProduceResponse].
 //
 //	field            versions  wire type
 //	Index            0+        int32

@@ -81,9 +81,9 @@ func (*LocateResponse) Info() kwire.Info { return locateResponseInfo }
 // SetDefaults sets all fields to their defaults.
 func (m *LocateResponse) SetDefaults() { *m = LocateResponse{} }
 
-// GetLeader returns Leader, or its defaults if it is nil.
+// GetLeader returns Leader, or its defaults if it or m is nil.
 func (m *LocateResponse) GetLeader() (s LocateResponseNode) {
-	if m.Leader != nil {
+	if m != nil && m.Leader != nil {
 		return *m.Leader
 	}
 	s.SetDefaults()

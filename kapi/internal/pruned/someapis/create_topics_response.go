@@ -51,7 +51,7 @@ type CreateTopicsResponse struct {
 // CreateTopicsResponse.Topics.
 //
 // The zero value differs from the defaults in ErrorMessage, NumPartitions,
-// ReplicationFactor and Configs; see
+// ReplicationFactor and Configs; append elements with [kwire.Add], and see
 // [NewCreateTopicsResponseCreatableTopicResult].
 //
 //	field                 versions  wire type
@@ -114,7 +114,8 @@ type CreateTopicsResponseCreatableTopicResult struct {
 // CreateTopicsResponseCreatableTopicConfigs is an element of
 // CreateTopicsResponseCreatableTopicResult.Configs.
 //
-// The zero value differs from the defaults in Value and ConfigSource; see
+// The zero value differs from the defaults in Value and ConfigSource; append
+// elements with [kwire.Add], and see
 // [NewCreateTopicsResponseCreatableTopicConfigs].
 //
 //	field         versions  wire type

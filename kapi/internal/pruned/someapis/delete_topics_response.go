@@ -51,8 +51,8 @@ type DeleteTopicsResponse struct {
 // DeleteTopicsResponseDeletableTopicResult is an element of
 // DeleteTopicsResponse.Responses.
 //
-// The zero value differs from the defaults in Name; see
-// [NewDeleteTopicsResponseDeletableTopicResult].
+// The zero value differs from the defaults in Name; append elements with
+// [kwire.Add], and see [NewDeleteTopicsResponseDeletableTopicResult].
 //
 //	field         versions  wire type
 //	Name          1+        string, nullable 6+

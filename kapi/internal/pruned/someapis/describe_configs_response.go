@@ -44,8 +44,8 @@ type DescribeConfigsResponse struct {
 // DescribeConfigsResponseResult is an element of
 // DescribeConfigsResponse.Results.
 //
-// The zero value differs from the defaults in ErrorMessage; see
-// [NewDescribeConfigsResponseResult].
+// The zero value differs from the defaults in ErrorMessage; append elements
+// with [kwire.Add], and see [NewDescribeConfigsResponseResult].
 //
 //	field         versions  wire type
 //	ErrorCode     1+        int16
@@ -82,7 +82,8 @@ type DescribeConfigsResponseResult struct {
 // DescribeConfigsResponseResult.Configs.
 //
 // The zero value differs from the defaults in Value, ConfigSource and
-// Documentation; see [NewDescribeConfigsResponseResourceResult].
+// Documentation; append elements with [kwire.Add], and see
+// [NewDescribeConfigsResponseResourceResult].
 //
 //	field          versions  wire type
 //	Name           1+        string
@@ -137,8 +138,8 @@ type DescribeConfigsResponseResourceResult struct {
 // DescribeConfigsResponseSynonym is an element of
 // DescribeConfigsResponseResourceResult.Synonyms.
 //
-// The zero value differs from the defaults in Value; see
-// [NewDescribeConfigsResponseSynonym].
+// The zero value differs from the defaults in Value; append elements with
+// [kwire.Add], and see [NewDescribeConfigsResponseSynonym].
 //
 //	field   versions  wire type
 //	Name    1+        string

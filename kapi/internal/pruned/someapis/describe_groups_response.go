@@ -49,7 +49,8 @@ type DescribeGroupsResponse struct {
 // DescribeGroupsResponseDescribedGroup is an element of
 // DescribeGroupsResponse.Groups.
 //
-// The zero value differs from the defaults in AuthorizedOperations; see
+// The zero value differs from the defaults in AuthorizedOperations; append
+// elements with [kwire.Add], and see
 // [NewDescribeGroupsResponseDescribedGroup].
 //
 //	field                 versions  wire type
@@ -318,7 +319,7 @@ func (m *DescribeGroupsResponseDescribedGroup) encodeClassic(e *codec.Encoder, b
 	if version >= 3 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.AuthorizedOperations))
 	} else {
-		e.Absent(m.AuthorizedOperations != -2147483648, "AuthorizedOperations")
+		e.AbsentWithDefault(m.AuthorizedOperations != -2147483648, "AuthorizedOperations", "-2147483648")
 	}
 	e.NoTags(m.UnknownTags)
 	return b

@@ -199,8 +199,8 @@ type FetchRequestTopic struct {
 // FetchRequestPartition is an element of FetchRequestTopic.Partitions.
 //
 // The zero value differs from the defaults in CurrentLeaderEpoch,
-// LastFetchedEpoch, LogStartOffset and HighWatermark; see
-// [NewFetchRequestPartition].
+// LastFetchedEpoch, LogStartOffset and HighWatermark; append elements with
+// [kwire.Add], and see [NewFetchRequestPartition].
 //
 //	field               versions  wire type
 //	Partition           4+        int32
@@ -314,9 +314,9 @@ func (m *FetchRequest) SetDefaults() {
 	}
 }
 
-// GetReplicaState returns ReplicaState, or its defaults if it is nil.
+// GetReplicaState returns ReplicaState, or its defaults if it or m is nil.
 func (m *FetchRequest) GetReplicaState() (s FetchRequestReplicaState) {
-	if m.ReplicaState != nil {
+	if m != nil && m.ReplicaState != nil {
 		return *m.ReplicaState
 	}
 	s.SetDefaults()
@@ -448,10 +448,8 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 					return e.InElement(b, "ForgottenTopicsData", j)
 				}
 			}
-		} else {
-			if len(m.ForgottenTopicsData) != 0 {
-				return e.NotInVersion("ForgottenTopicsData")
-			}
+		} else if len(m.ForgottenTopicsData) != 0 {
+			return e.NotInVersion("ForgottenTopicsData")
 		}
 		if version >= 11 {
 			b = append(e.ClassicStringLen(b, len(m.RackId), "RackId"), m.RackId...)
@@ -466,10 +464,8 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 		if m.ReplicaState != nil && !m.ReplicaState.isDefault() {
 			return e.NotInVersion("ReplicaState")
 		}
-	} else {
-		if m.ReplicaId != -1 {
-			return e.NotInVersion("ReplicaId")
-		}
+	} else if m.ReplicaId != -1 {
+		return e.NotInVersionWithDefault("ReplicaId", "-1")
 	}
 	b = codec.Extend(b, 21)
 	p := b[len(b)-21:]
@@ -742,7 +738,7 @@ func (m *FetchRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version in
 		}
 		b = binary.BigEndian.AppendUint64(b, uint64(elem.FetchOffset))
 		if elem.LastFetchedEpoch != -1 {
-			return e.InElement(e.NotInVersion("LastFetchedEpoch"), "Partitions", j)
+			return e.InElement(e.NotInVersionWithDefault("LastFetchedEpoch", "-1"), "Partitions", j)
 		}
 		if version >= 5 {
 			b = binary.BigEndian.AppendUint64(b, uint64(elem.LogStartOffset))

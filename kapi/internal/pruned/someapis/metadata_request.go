@@ -75,8 +75,8 @@ type MetadataRequest struct {
 
 // MetadataRequestTopic is an element of MetadataRequest.Topics.
 //
-// The zero value differs from the defaults in Name; see
-// [NewMetadataRequestTopic].
+// The zero value differs from the defaults in Name; append elements with
+// [kwire.Add], and see [NewMetadataRequestTopic].
 //
 //	field    versions  wire type
 //	TopicId  10+       uuid
@@ -218,7 +218,7 @@ func (m *MetadataRequest) encode(e *codec.Encoder, b []byte, version int16) []by
 	if version >= 4 {
 		b = append(b, codec.BoolByte(m.AllowAutoTopicCreation))
 	} else {
-		e.Absent(!m.AllowAutoTopicCreation, "AllowAutoTopicCreation")
+		e.AbsentWithDefault(!m.AllowAutoTopicCreation, "AllowAutoTopicCreation", "true")
 	}
 	if version >= 8 && version <= 10 {
 		b = append(b, codec.BoolByte(m.IncludeClusterAuthorizedOperations))

@@ -95,7 +95,8 @@ type OffsetFetchResponseTopic struct {
 // OffsetFetchResponseTopic.Partitions.
 //
 // The zero value differs from the defaults in CommittedLeaderEpoch and
-// Metadata; see [NewOffsetFetchResponsePartition].
+// Metadata; append elements with [kwire.Add], and see
+// [NewOffsetFetchResponsePartition].
 //
 //	field                 versions  wire type
 //	PartitionIndex        1-7       int32
@@ -191,7 +192,8 @@ type OffsetFetchResponseTopics struct {
 // OffsetFetchResponseTopics.Partitions.
 //
 // The zero value differs from the defaults in CommittedLeaderEpoch and
-// Metadata; see [NewOffsetFetchResponsePartitions].
+// Metadata; append elements with [kwire.Add], and see
+// [NewOffsetFetchResponsePartitions].
 //
 //	field                 versions  wire type
 //	PartitionIndex        8+        int32

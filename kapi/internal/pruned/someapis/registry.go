@@ -11,7 +11,7 @@ import (
 
 // If this line does not compile, the version of the kgen module in go.mod is too
 // old for this code.
-const _ = codec.Generation4
+const _ = codec.Generation5
 
 // A Key is an API key, the number that identifies a type of request and its
 // response.
@@ -306,7 +306,8 @@ func ResponseBuffers(v *kwire.Vector, correlationID int32, body kwire.Message, v
 // DecodeRequestHeader decodes the header of a request and returns it with its
 // length. The frame is that of [DecodeRequest]. An unknown API key is not an
 // error, so that a server can respond to the request. In that case the header
-// is decoded without tagged fields.
+// is decoded without tagged fields, so the length can be too short. To find
+// the body of such a request, use [SplitRequest].
 func DecodeRequestHeader(frame []byte) (*RequestHeader, int, error) {
 	key, version, err := kwire.PeekRequest(frame)
 	if err != nil {
@@ -315,6 +316,43 @@ func DecodeRequestHeader(frame []byte) (*RequestHeader, int, error) {
 	header := new(RequestHeader)
 	n, err := header.DecodePrefix(frame, requestHeaderVersion(key, version), 0)
 	return header, n, codec.FrameError(frame, err)
+}
+
+// SplitRequest decodes the header of a request and returns it with the body,
+// which aliases the frame. The frame is that of [DecodeRequest].
+//
+// It knows the headers of all APIs in the schemas, including the APIs and
+// versions that this package omits, so a server can pass those bodies to other
+// code. A version that is newer than the schemas has the header of the newest.
+// If the schemas have no version of the API, the error is [kwire.ErrUnknownKey].
+func SplitRequest(frame []byte) (header *RequestHeader, body []byte, err error) {
+	key, version, err := kwire.PeekRequest(frame)
+	if err != nil {
+		return nil, nil, err
+	}
+	var info kwire.Info
+	switch key {
+	case 0, 3:
+		info.HeaderVersions = "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 9
+	case 1:
+		info.HeaderVersions = "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 12
+	case 2, 9, 11:
+		info.HeaderVersions = "\x01\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 6
+	case 10, 16, 24:
+		info.HeaderVersions = "\x01\x01\x01\x02" // header v1, then v2 from version 3
+	case 13, 20, 32:
+		info.HeaderVersions = "\x01\x01\x01\x01\x02" // header v1, then v2 from version 4
+	case 15, 19:
+		info.HeaderVersions = "\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 5
+	default:
+		return nil, nil, codec.FrameError(frame, codec.UnknownKey("request", key))
+	}
+	header = new(RequestHeader)
+	n, err := header.DecodePrefix(frame, info.HeaderVersion(version), 0)
+	if err != nil {
+		return nil, nil, codec.FrameError(frame, err)
+	}
+	return header, frame[n:], nil
 }
 
 // DecodeRequest decodes a request. The frame must not include the size prefix,

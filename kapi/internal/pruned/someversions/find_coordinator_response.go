@@ -45,8 +45,8 @@ type FindCoordinatorResponse struct {
 // FindCoordinatorResponseCoordinator is an element of
 // FindCoordinatorResponse.Coordinators.
 //
-// The zero value differs from the defaults in ErrorMessage; see
-// [NewFindCoordinatorResponseCoordinator].
+// The zero value differs from the defaults in ErrorMessage; append elements
+// with [kwire.Add], and see [NewFindCoordinatorResponseCoordinator].
 //
 //	field         versions  wire type
 //	Key           4+        string

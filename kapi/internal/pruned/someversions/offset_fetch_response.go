@@ -83,7 +83,8 @@ type OffsetFetchResponseTopic struct {
 // OffsetFetchResponseTopic.Partitions.
 //
 // The zero value differs from the defaults in CommittedLeaderEpoch and
-// Metadata; see [NewOffsetFetchResponsePartition].
+// Metadata; append elements with [kwire.Add], and see
+// [NewOffsetFetchResponsePartition].
 //
 //	field                 versions  wire type
 //	PartitionIndex        1+        int32
