@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/randomschema"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
@@ -32,16 +31,7 @@ func TestProduced(t *testing.T) {
 	codes := make(map[kerror.Code]int)
 	for i := range 1200 {
 		data, changes := producedBatch(t, random, int64(i))
-		req := kafka.NewProduceRequest()
-		req.Acks, req.TimeoutMs = 1, 10_000
-		req.TopicData = []kafka.ProduceRequestTopicProduceData{{
-			Name: topic.Name, TopicId: topic.ID, PartitionData: []kafka.ProduceRequestPartitionProduceData{{Records: data}},
-		}}
-		resp, err := kapi.Do(c, req)
-		if err != nil {
-			t.Fatal(err)
-		}
-		result := resp.Responses[0].PartitionResponses[0]
+		result := produce(t, c, topic, data)
 		codes[result.ErrorCode]++
 		if code, err := records.CheckProduce(data); code != result.ErrorCode {
 			t.Errorf("%v:\nthe broker returns %v %v\nkgen returns %v, %v\n%x",

@@ -16,6 +16,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kgen-go/kgen/conformance/java"
 	"github.com/kgen-go/kgen/conformance/packed"
 	"github.com/kgen-go/kgen/internal/testing/recordtool"
 	"github.com/kgen-go/kgen/kwire/records"
@@ -29,7 +30,10 @@ var update = flag.Bool("update", false, "replace the stored vectors")
 // writes. Compressed bytes may differ, because they depend on the versions of
 // the libraries.
 func TestVectors(t *testing.T) {
-	lines := kafka(t, nil, "write")
+	lines, err := java.Output(t.Context(), "512m", "RecordTool", "write")
+	if err != nil {
+		t.Fatal(err)
+	}
 	if *update {
 		if err := packed.Write(vectorFile, lines); err != nil {
 			t.Fatal(err)
@@ -45,7 +49,7 @@ func TestVectors(t *testing.T) {
 	}
 }
 
-func readVectors(t *testing.T) []reading {
+func readVectors(t *testing.T) []java.Partition {
 	t.Helper()
 	file, err := os.ReadFile(vectorFile)
 	if err != nil {

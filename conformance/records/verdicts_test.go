@@ -6,8 +6,8 @@ import (
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
-// Invalid batches with a correct checksum must be rejected. kwire/records must
-// reject all that Kafka rejects, and some more that Kafka accepts.
+// kwire/records and Kafka's classes accept the same malformed batches, except for one
+// without records, which brokers do not store.
 func TestVerdicts(t *testing.T) {
 	type verdict struct {
 		attributes  records.Attributes
@@ -32,11 +32,11 @@ func TestVerdicts(t *testing.T) {
 		"no records, gzip":             {1, 0, "", true, true},
 		"no records, zstd":             {4, 0, "", true, true},
 		"no records, but bytes":        {0, 0, "\x0c\x00\x00\x00\x01\x01\x00", true, false},
-		"key length -2 for null":       {0, 1, "\x0c\x00\x00\x00\x03\x01\x00", true, false},
-		"value length -3 for null":     {0, 1, "\x0c\x00\x00\x00\x01\x05\x00", true, false},
-		"header value length -2":       {0, 1, "\x10\x00\x00\x00\x01\x01\x02\x00\x03", true, false},
-		"bytes after gzip":             {1, 1, gzipped + "\x00", true, false},
-		"offset delta of 33 bits":      {0, 1, "\x14\x00\x00\xfe\xff\xff\xff\x1f\x01\x01\x00", true, false},
+		"key length -2 for null":       {0, 1, "\x0c\x00\x00\x00\x03\x01\x00", true, true},
+		"value length -3 for null":     {0, 1, "\x0c\x00\x00\x00\x01\x05\x00", true, true},
+		"header value length -2":       {0, 1, "\x10\x00\x00\x00\x01\x01\x02\x00\x03", true, true},
+		"bytes after gzip":             {1, 1, gzipped + "\x00", true, true},
+		"offset delta of 33 bits":      {0, 1, "\x14\x00\x00\xfe\xff\xff\xff\x1f\x01\x01\x00", true, true},
 	}
 	partitions := make(map[string][]byte)
 	for name, v := range verdicts {

@@ -116,7 +116,7 @@ func TestVarlong(t *testing.T) {
 		if got := varlongSize(c.value); got != len(want) {
 			t.Errorf("%d: got size %d, want %d", c.value, got, len(want))
 		}
-		if got, next := varlong(want, 0); got != c.value || next != len(want) {
+		if got, next := varlong(want, 0, true); got != c.value || next != len(want) {
 			t.Errorf("%s: read %d, next position %d, want %d", c.hex, got, next, c.value)
 		}
 	}
@@ -124,9 +124,9 @@ func TestVarlong(t *testing.T) {
 
 func TestVarintForms(t *testing.T) {
 	type reader func([]byte, int) (int64, int)
-	long := reader(varlong)
+	long := reader(func(src []byte, pos int) (int64, int) { return varlong(src, pos, true) })
 	short := reader(func(src []byte, pos int) (int64, int) {
-		v, next := varint(src, pos)
+		v, next := varint(src, pos, true)
 		return int64(v), next
 	})
 	for _, c := range []struct {

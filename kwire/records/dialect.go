@@ -54,7 +54,6 @@ func checkLZ4(src []byte) error {
 // a token with two lengths, literals and, except in the last one, a match offset.
 func endsInLiterals(block []byte, maxBlock int) bool {
 	const (
-		minMatch     = 4
 		lastLiterals = 5  // required after the last match
 		matchMargin  = 12 // no match starts this close to the end of the buffer
 	)
@@ -68,20 +67,10 @@ func endsInLiterals(block []byte, maxBlock int) bool {
 			return false
 		}
 		match, rest := lz4Length(token&0x0f, rest[literals+2:])
-		size += literals + minMatch + match
+		size += literals + lz4MinMatch + match
 		block = rest
 	}
 	return false
-}
-
-// lz4Length decodes a length that starts in half of a token and may continue in src.
-func lz4Length(nibble byte, src []byte) (n int, rest []byte) {
-	n = int(nibble)
-	for more := nibble == 0x0f; more && len(src) > 0; src = src[1:] {
-		n += int(src[0])
-		more = src[0] == 0xff
-	}
-	return n, src
 }
 
 func checkSnappy(src []byte) error {

@@ -77,20 +77,16 @@ func TestFaults(t *testing.T) {
 		{"timestamp truncated", record("\x04\x00\x80\x00\x01\x01\x00"), kwire.ErrShortBuffer, 63, "timestamp delta is truncated"},
 		{"offset truncated", record("\x06\x00\x00\x80\x01\x01\x00"), kwire.ErrShortBuffer, 64, "offset delta is truncated"},
 		{"key length truncated", record("\x08\x00\x00\x00\x80\x01\x00"), kwire.ErrShortBuffer, 65, "key length is truncated"},
-		{"key length -2", record("\x0c\x00\x00\x00\x03\x01\x00"), kwire.ErrBadLength, 65, "key length is -2"},
 		{"key longer than the record", record("\x0c\x00\x00\x00\x06\x01\x00"), kwire.ErrBadLength, 65, "key length is 3, want 0 to 2"},
 		{"no value", record("\x08\x00\x00\x00\x01\x01\x00"), kwire.ErrShortBuffer, 66, "value length is truncated"},
-		{"value length -3", record("\x0c\x00\x00\x00\x01\x05\x00"), kwire.ErrBadLength, 66, "value length is -3"},
 		{"header count -1", record("\x0c\x00\x00\x00\x01\x01\x01"), kwire.ErrBadLength, 67, "header count is -1"},
 		{"one header in one byte", record("\x0e\x00\x00\x00\x01\x01\x02\x00"), kwire.ErrBadLength, 67, "header count is 1, but the headers have length 1"},
 		{"header key longer than the record", record("\x10\x00\x00\x00\x01\x01\x02\x04\x00"), kwire.ErrBadLength, 68, "header key length is 2, want 0 to 1"},
 		{"null header key", record("\x10\x00\x00\x00\x01\x01\x02\x01\x01"), kwire.ErrBadLength, 68, "header key is null"},
-		{"header value length -2", record("\x10\x00\x00\x00\x01\x01\x02\x00\x03"), kwire.ErrBadLength, 69, "header value length is -2"},
 		{"extra byte after the headers", record("\x0e\x00\x00\x00\x01\x01\x00\x00"), kwire.ErrTrailingBytes, 68, "the record has length 7, but its fields end at 6"},
 		// messages
 		{"message too short for magic 0", sealMessage(0, 0, "\xff\xff\xff\xff\xff\xff\xff"), kwire.ErrBadLength, 8, "batch length is 13, want at least 14"},
 		{"message too short for magic 1", sealMessage(1, 0, ts+"\xff\xff\xff\xff\xff\xff\xff"), kwire.ErrBadLength, 8, "batch length is 21, want at least 22"},
-		{"key length -2 in magic 0", sealMessage(0, 0, "\xff\xff\xff\xfe\xff\xff\xff\xff"), kwire.ErrBadLength, 18, "key length is -2"},
 		{"key longer than the message", sealMessage(1, 0, ts+"\x00\x00\x00\x05\xff\xff\xff\xff"), kwire.ErrBadLength, 26, "key length is 5, want 0 to 4"},
 		{"value length truncated in a message", sealMessage(0, 0, "\x00\x00\x00\x02ab\x00\x00"), kwire.ErrShortBuffer, 24, "value length is truncated"},
 		{"value longer than the message", sealMessage(0, 0, "\xff\xff\xff\xff\x7f\xff\xff\xff"), kwire.ErrBadLength, 22, "value length is 2147483647, want 0 to 0"},
@@ -164,7 +160,7 @@ func TestFaultsInside(t *testing.T) {
 		{"truncated message", wrap(0, plain0+plain0[:20]), kwire.ErrShortBuffer, 26, "20 bytes of a batch of 26"},
 		{"compressed twice", wrap(0, string(wrap(0, plain0))), ErrCodec, 17, "a compressed message contains another one"},
 		{"checksum", wrap(0, plain0+string(corrupt)), ErrChecksum, 38, "base offset 5"},
-		{"key length -2", wrap(0, string(sealMessage(0, 0, "\xff\xff\xff\xfe\xff\xff\xff\xff"))), kwire.ErrBadLength, 18, "key length is -2"},
+		{"key too long", wrap(0, string(sealMessage(0, 0, "\x00\x00\x00\x05\xff\xff\xff\xff"))), kwire.ErrBadLength, 18, "key length is 5"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := collect(c.src, nil)

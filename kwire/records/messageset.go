@@ -92,9 +92,9 @@ func messageBytes(src []byte, start int, at location, what string) ([]byte, int,
 	}
 	length, pos := int32(binary.BigEndian.Uint32(src[start:])), start+4
 	switch {
-	case length == -1:
+	case length < 0: // Kafka takes any negative length for null
 		return nil, pos, nil
-	case length < 0 || int(length) > len(src)-pos:
+	case int(length) > len(src)-pos:
 		return nil, 0, at.lengthError(start, what, int64(length), len(src)-pos)
 	}
 	end := pos + int(length)

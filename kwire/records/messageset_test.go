@@ -33,7 +33,7 @@ func TestMessageFields(t *testing.T) {
 				Count: count, Payload: []byte("\x00\x00\x00\x01k\x00\x00\x00\x02vw"),
 			}
 			if d := cmp.Diff(want, b, cmp.FilterPath(func(p cmp.Path) bool {
-				return p.String() == "location" || p.String() == "maxSize" || p.String() == "skipChecksum"
+				return p.String() == "location" || p.String() == "maxSize" || p.String() == "skipChecksum" || p.String() == "strict"
 			}, cmp.Ignore())); d != "" {
 				t.Errorf("magic %d, attributes %d (-want +got):\n%s", magic, attributes, d)
 			}

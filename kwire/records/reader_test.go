@@ -391,7 +391,7 @@ func TestErrorEndsSequence(t *testing.T) {
 		"magic":               {append(append([]byte(nil), good[:16]...), 3), ErrMagic, 0},
 		"compression":         {seal(Attributes(Gzip), 1, []byte("no gzip")), ErrDecompress, 0},
 		"too many records":    {seal(0, 3, []byte("\x0c\x00\x00\x00\x01\x01\x00")), kwire.ErrBadLength, 0},
-		"a record":            {seal(0, 1, []byte("\x0c\x00\x00\x00\x01\x09\x00")), kwire.ErrBadLength, 0},
+		"a record":            {seal(0, 1, []byte("\x0c\x00\x00\x00\x01\x08\x00")), kwire.ErrBadLength, 0},
 		"left over":           {seal(0, 1, []byte("\x0c\x00\x00\x00\x01\x01\x00\x00")), kwire.ErrTrailingBytes, 1},
 		"a message":           {sealMessage(0, 0, "\x00\x00\x00\x09\x00\x00\x00\x00"), kwire.ErrBadLength, 0},
 		"compressed messages": {sealMessage(0, byte(Gzip), "\xff\xff\xff\xff\x00\x00\x00\x07no gzip"), ErrDecompress, 0},

@@ -5,69 +5,99 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/klauspost/compress/snappy"
 )
 
 // Kafka's Java clients write snappy data as a stream. It starts with snappyMark and
-// two version numbers. Then it has blocks, each with a length prefix of 4 bytes.
+// two version numbers. Then it has blocks, each with a length prefix. Another
+// stream may follow.
 var snappyMark = []byte{0x82, 'S', 'N', 'A', 'P', 'P', 'Y', 0}
 
 const (
 	snappyHeaderSize = 16
+	snappyLengthSize = 4
 	// maxSnappyRatio is above the best possible ratio, which is 64 bytes from 3.
 	maxSnappyRatio = 22
 )
 
-// unsnappy decompresses a single snappy block, or a stream as Java writes it.
-func unsnappy(src []byte, limit int) ([]byte, error) {
+// unsnappy decompresses a single snappy block, or streams as Java writes them.
+func (d *decompressor) unsnappy(src []byte) ([]byte, error) {
 	if !bytes.HasPrefix(src, snappyMark) {
-		size, err := snappySize(src, limit)
+		size, err := snappySize(src, d.limit)
 		if err != nil {
 			return nil, err
 		}
 		return snappy.Decode(make([]byte, size), src)
 	}
-	if len(src) < snappyHeaderSize {
-		return nil, errors.New("stream header is truncated")
+	out := []byte{}
+	for pos := 0; !d.isSnappyEnd(src[pos:]); {
+		if len(src)-pos < snappyHeaderSize {
+			return nil, errors.New("stream header is truncated")
+		}
+		// Java takes a header whose mark only starts correctly for the end, but skips
+		// it if asked for more data.
+		if !bytes.HasPrefix(src[pos:], snappyMark) && d.canStop(out) {
+			break
+		}
+		var err error
+		if out, pos, err = d.appendSnappyStream(out, src, pos+snappyHeaderSize); err != nil {
+			return nil, err
+		}
 	}
+	return slices.Clip(out), nil
+}
+
+// isSnappyEnd reports whether no block follows. Java ignores an incomplete length.
+func (d *decompressor) isSnappyEnd(rest []byte) bool {
+	return len(rest) == 0 || !d.strict && len(rest) < snappyLengthSize
+}
+
+// appendSnappyStream appends the content of the blocks from src[start] up to the next
+// header or the end, and returns that position.
+func (d *decompressor) appendSnappyStream(out, src []byte, start int) (_ []byte, end int, err error) {
 	// Each block starts with its decompressed size. Add them up first, so that all
 	// blocks can be decompressed into one buffer. A record can span two blocks.
-	total := 0
-	for pos := snappyHeaderSize; pos < len(src); {
-		block, next, err := snappyBlock(src, pos)
-		if err != nil {
-			return nil, err
+	total := len(out)
+	for end = start; !d.isSnappyEnd(src[end:]); {
+		if !d.strict && bytes.HasPrefix(src[end:], snappyMark[:snappyLengthSize]) {
+			break
 		}
-		size, err := snappySize(block, limit-total)
+		block, next, err := snappyBlock(src, end)
 		if err != nil {
-			return nil, err
+			return nil, 0, err
+		}
+		size, err := snappySize(block, d.limit-total)
+		if err != nil {
+			return nil, 0, err
 		}
 		total += size
-		pos = next
+		end = next
 	}
-	out := make([]byte, total)
-	done := 0
-	for pos := snappyHeaderSize; pos < len(src); {
+	if total > cap(out) {
+		out = append(make([]byte, 0, max(total, 2*min(len(out), d.limit/2))), out...)
+	}
+	for pos := start; pos < end; {
 		block, next, _ := snappyBlock(src, pos) // the first loop has checked it
-		decoded, err := snappy.Decode(out[done:], block)
+		decoded, err := snappy.Decode(out[len(out):total], block)
 		if err != nil {
-			return nil, fmt.Errorf("block at byte %d: %w", pos, err)
+			return nil, 0, fmt.Errorf("block at byte %d: %w", pos, err)
 		}
-		done += len(decoded)
+		out = out[:len(out)+len(decoded)]
 		pos = next
 	}
-	return out, nil
+	return out, end, nil
 }
 
 // snappyBlock returns the block at pos of a stream, and the position of the
 // next one.
 func snappyBlock(src []byte, pos int) (block []byte, next int, err error) {
-	if len(src)-pos < 4 {
+	if len(src)-pos < snappyLengthSize {
 		return nil, 0, fmt.Errorf("block length at byte %d is truncated", pos)
 	}
 	length := int32(binary.BigEndian.Uint32(src[pos:]))
-	start := pos + 4
+	start := pos + snappyLengthSize
 	if length < 0 || int(length) > len(src)-start {
 		return nil, 0, fmt.Errorf("block at byte %d has length %d, but %d bytes are left", pos, length, len(src)-start)
 	}

@@ -11,43 +11,46 @@ const (
 
 // varint reads a zigzag varint of up to 32 bits. It returns the position after
 // it, or varintShort or varintOverlong. Like Kafka, it accepts varints that are
-// longer than necessary, up to 5 bytes.
-func varint(src []byte, pos int) (v int32, next int) {
+// longer than necessary, up to 5 bytes, and ignores excess bits unless strict is set.
+func varint(src []byte, pos int, strict bool) (v int32, next int) {
 	if uint(pos) < uint(len(src)) && src[pos] < 0x80 {
 		b := src[pos]
 		return int32(b>>1) ^ -int32(b&1), pos + 1
 	}
-	wide, next := longVarint(src, pos, 5, 0x0f)
+	wide, next := longVarint(src, pos, 5, 0x0f, strict)
 	return int32(wide), next
 }
 
 // varlong is like varint for 64 bits and up to 10 bytes.
-func varlong(src []byte, pos int) (v int64, next int) {
+func varlong(src []byte, pos int, strict bool) (v int64, next int) {
 	if uint(pos) < uint(len(src)) && src[pos] < 0x80 {
 		b := src[pos]
 		return int64(b>>1) ^ -int64(b&1), pos + 1
 	}
-	return longVarint(src, pos, 10, 0x01)
+	return longVarint(src, pos, 10, 0x01, strict)
 }
 
 // longVarint reads a zigzag varint of up to maxBytes bytes. If it has that
-// many, the last one must not be larger than lastMax.
-func longVarint(src []byte, pos, maxBytes int, lastMax byte) (int64, int) {
+// many, only the bits in lastBits count in the last one.
+func longVarint(src []byte, pos, maxBytes int, lastBits byte, strict bool) (int64, int) {
 	var u uint64
 	for i := range maxBytes {
 		if pos+i >= len(src) {
 			return 0, varintShort
 		}
 		b := src[pos+i]
-		if i == maxBytes-1 && b > lastMax {
-			return 0, varintOverlong
+		if i == maxBytes-1 && b > lastBits {
+			if strict || b >= 0x80 {
+				break
+			}
+			b &= lastBits
 		}
 		u |= uint64(b&0x7f) << (7 * i)
 		if b < 0x80 {
 			return int64(u>>1) ^ -int64(u&1), pos + i + 1
 		}
 	}
-	return 0, varintOverlong // not reached, because lastMax is below 0x80
+	return 0, varintOverlong
 }
 
 // putVarlong writes v to dst at pos as a zigzag varint and returns the position
