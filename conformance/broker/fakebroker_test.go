@@ -1,0 +1,127 @@
+package broker_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kgen-go/kgen/conformance/cluster"
+	"github.com/kgen-go/kgen/examples/fakebroker"
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kwire"
+	"github.com/kgen-go/kgen/kwire/records"
+)
+
+// The fake broker sends the same responses about a partition as the real one.
+func TestFakeBroker(t *testing.T) {
+	const topic = "faked"
+	fake, err := fakebroker.New()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer fake.Close()
+	fake.AddTopic(topic, 1)
+	b := theBroker(t)
+	b.topic(t, b.dial(t), topic)
+	var conns [2]*kapi.Conn
+	for i, addr := range []string{b.Addr, fake.Addr().String()} {
+		if conns[i], err = kapi.Dial(t.Context(), addr, "kgen"); err != nil {
+			t.Fatal(err)
+		}
+		defer conns[i].Close()
+	}
+	if err := cluster.Within(func() error {
+		_, err := kapi.Call(conns[0], listOffsetsRequest(topic, 0, -1))
+		return err
+	}); err != nil {
+		t.Fatal(err)
+	}
+
+	// The first batch is invalid, so the partition is also compared while it is empty.
+	for _, timestamps := range [][]int64{{1 << 60}, {records.NoTimestamp}, {1000, 3000, 3000, 2000}, {3000, 500}} {
+		for partition := range int32(2) { // the second one does not exist
+			req := kafka.NewProduceRequest()
+			req.Acks, req.TimeoutMs = 1, 10_000
+			req.TopicData = []kafka.ProduceRequestTopicProduceData{{Name: topic, PartitionData: []kafka.ProduceRequestPartitionProduceData{
+				{Index: partition, Records: withoutMaxTimestamp(t, timestamps)},
+			}}}
+			compareResponses(t, conns, 7, req) // later versions have error messages
+			for offset := int64(-1); offset <= 8; offset++ {
+				compareResponses(t, conns, 12, fetchRequest(topic, partition, offset))
+			}
+			for version := int16(1); version <= 11; version++ {
+				for _, timestamp := range []int64{-7, -6, -5, -4, -3, -2, -1, 0, 1001, 3001} {
+					compareResponses(t, conns, version, listOffsetsRequest(topic, partition, timestamp))
+				}
+			}
+		}
+	}
+}
+
+// compareResponses sends req in the given version to the real and the fake broker. It
+// writes the frame itself, because kapi refuses versions that lack a special timestamp.
+func compareResponses[Resp kwire.Message](t *testing.T, conns [2]*kapi.Conn, version int16, req kapi.Request[Resp]) {
+	t.Helper()
+	request, err := kafka.AppendRequest(nil, 1, "kgen", req, version)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var responses [2]Resp
+	for i, c := range conns {
+		c.SetDeadline(time.Now().Add(cluster.Patience))
+		if _, err := c.Write(request); err != nil {
+			t.Fatal(err)
+		}
+		frame, err := kwire.ReadFrame(c, nil, 1<<20)
+		if err != nil {
+			t.Fatal(err)
+		}
+		responses[i] = req.NewResponse()
+		if _, err := kafka.DecodeResponse(frame, responses[i], version); err != nil {
+			t.Fatal(err)
+		}
+	}
+	nullIsEmpty := cmp.Transformer("count", func(list []kafka.FetchResponseAbortedTransaction) int { return len(list) })
+	if d := cmp.Diff(responses[0], responses[1], nullIsEmpty); d != "" {
+		t.Errorf("v%d of %+v (-Kafka +fake):\n%s", version, req, d)
+	}
+}
+
+func withoutMaxTimestamp(t *testing.T, timestamps []int64) []byte {
+	t.Helper()
+	var recs []records.Record
+	for _, at := range timestamps {
+		recs = append(recs, records.Record{Timestamp: at})
+	}
+	data, err := records.Build(nil, recs...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	batch, _, err := records.ReadBatch(data, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	batch.MaxTimestamp = records.NoTimestamp
+	return encode(t, batch)
+}
+
+func fetchRequest(topic string, partition int32, offset int64) *kafka.FetchRequest {
+	req := kafka.NewFetchRequest()
+	t := kwire.Add(&req.Topics)
+	t.Topic = topic
+	p := kwire.Add(&t.Partitions)
+	p.Partition, p.FetchOffset, p.PartitionMaxBytes = partition, offset, 1<<20
+	return req
+}
+
+func listOffsetsRequest(topic string, partition int32, timestamp int64) *kafka.ListOffsetsRequest {
+	req := kafka.NewListOffsetsRequest()
+	req.ReplicaId = -1
+	t := kwire.Add(&req.Topics)
+	t.Name = topic
+	p := kwire.Add(&t.Partitions)
+	p.PartitionIndex, p.Timestamp = partition, timestamp
+	return req
+}
