@@ -2,6 +2,8 @@ package tap
 
 import (
 	"bytes"
+	"encoding/binary"
+	"errors"
 	"fmt"
 	"net"
 	"slices"
@@ -13,45 +15,110 @@ import (
 	"github.com/kgen-go/kgen/internal/model/value"
 )
 
-// addressAPIs lists the APIs whose responses contain broker addresses
-// for clients. Responses of other APIs may have addresses of controllers or
+// addressAPIs has the keys and names of the APIs whose responses contain broker
+// addresses for clients. Responses of other APIs may have addresses of controllers or
 // applications.
-var addressAPIs = []string{"Metadata", "FindCoordinator", "DescribeCluster", "Produce", "Fetch", "ShareFetch", "ShareAcknowledge"}
-
-func hasAddresses(catalog *layout.Catalog, key int16) bool {
-	m := catalog.ByKey(model.Request, key)
-	return m != nil && slices.Contains(addressAPIs, m.APIName())
+var addressAPIs = map[int16]string{
+	0: "Produce", 1: "Fetch", 3: "Metadata", 10: "FindCoordinator", 60: "DescribeCluster", 78: "ShareFetch", 79: "ShareAcknowledge",
 }
 
-// rewriteAddresses returns the response to r with broker addresses
-// replaced by those of the tap. If there are none, it returns frame.
-func (f *forwarder) rewriteAddresses(frame []byte, r request) []byte {
-	m, version := f.tap.catalog.ResponseTo(r.key, r.version, frame)
+// mayHaveAddresses reports whether the response to r may contain broker addresses.
+func mayHaveAddresses(catalog *layout.Catalog, r request) bool {
+	m := catalog.ByKey(model.Response, r.key)
 	if m == nil {
-		return frame
+		return addressAPIs[r.key] != ""
 	}
-	d, err := f.tap.catalog.Decode(frame, m, version, layout.WholeFrame, layout.Options{NoTree: true, Values: true})
-	if err != nil || !d.OK() || !hasAddress(d.Body) {
-		return frame
+	for _, name := range addressAPIs {
+		if m.APIName() == name { // a fork may use another key
+			return r.version > m.Valid.High || hasHostField(m.Body, max(r.version, m.Valid.Low))
+		}
 	}
-	// Encoding must not change any other byte.
-	if again, err := f.encode(d); err != nil || !bytes.Equal(again, frame) {
-		f.tap.log(fmt.Sprintf("%v: did not rewrite the addresses in a %s, because replacing them would change other bytes",
-			f.client.RemoteAddr(), m.Name))
-		return frame
-	}
-	f.replaceAddresses(d.Body)
-	changed, err := f.encode(d)
+	return false
+}
+
+func hasHostField(s *model.Struct, version int16) bool {
+	return slices.ContainsFunc(s.Fields, func(f *model.Field) bool {
+		t := f.Type
+		if t.Kind == model.Array {
+			t = *t.Elem
+		}
+		return f.Versions.Contains(version) &&
+			(strings.EqualFold(f.Name, "Host") || t.Kind == model.StructKind && hasHostField(t.Struct, version))
+	})
+}
+
+// rewriteAddresses returns the response to r with broker addresses replaced by those
+// of the tap. If that is impossible, it logs a warning and returns frame.
+func (f *forwarder) rewriteAddresses(frame []byte, r request) []byte {
+	changed, err := f.rewritten(frame, r)
 	if err != nil {
-		f.tap.log(err.Error())
+		f.tap.warnNotRewritten(r, err)
 		return frame
 	}
 	return changed
 }
 
-func (f *forwarder) encode(d *layout.Decoded) ([]byte, error) {
-	return f.tap.catalog.Encode(d.Message, d.Version, d.Parts, d.Header, d.Body)
+// rewritten returns frame with the addresses of the tap. All other bytes stay the same,
+// including those after the end of the message.
+func (f *forwarder) rewritten(frame []byte, r request) ([]byte, error) {
+	d, err := f.decode(frame, r)
+	if err != nil {
+		return nil, err
+	}
+	if !hasAddress(d.Body) {
+		return frame, nil
+	}
+	if again, err := f.encode(d); err != nil || !bytes.Equal(again, frame) {
+		return nil, errors.New("replacing them would change other bytes")
+	}
+	f.replaceAddresses(d.Body)
+	return f.encode(d)
 }
+
+var errNoSchema = errors.New("the schemas lack this version; pass others with -schemas")
+
+// decode decodes the response to r. Many versions have the layout of their predecessor,
+// so it accepts one that is newer than the schemas if the latest layout fits exactly.
+func (f *forwarder) decode(frame []byte, r request) (*layout.Decoded, error) {
+	m := f.tap.catalog.ByKey(model.Response, r.key)
+	if m == nil {
+		return nil, errNoSchema
+	}
+	d, err := f.tap.catalog.Decode(frame, m, min(r.version, m.Valid.High), layout.WholeFrame, layout.Options{NoTree: true, Values: true})
+	switch {
+	case err != nil, d.Version != r.version && !d.OK():
+		return nil, errNoSchema
+	case d.Fault != nil:
+		return nil, fmt.Errorf("the response is malformed %s", d.Problem())
+	}
+	return d, nil
+}
+
+// encode returns a frame with the values of d and the bytes that followed them.
+func (f *forwarder) encode(d *layout.Decoded) ([]byte, error) {
+	frame, err := f.tap.catalog.Encode(d.Message, d.Version, d.Parts, d.Header, d.Body)
+	if err != nil {
+		return nil, err
+	}
+	frame = append(frame, d.Bytes[len(d.Bytes)-d.Leftover:]...)
+	binary.BigEndian.PutUint32(frame, uint32(len(frame)-4))
+	return frame, nil
+}
+
+// warnNotRewritten warns about the first response of each API and version whose
+// addresses were forwarded unchanged.
+func (t *Tap) warnNotRewritten(r request, reason error) {
+	if _, isRepeated := t.warned.LoadOrStore(r, true); isRepeated {
+		return
+	}
+	name := addressAPIs[r.key]
+	if m := t.catalog.ByKey(model.Response, r.key); m != nil {
+		name = m.APIName()
+	}
+	t.warnBypass(fmt.Sprintf("did not rewrite the addresses in %s v%d: %v", name, r.version, reason))
+}
+
+func (t *Tap) warnBypass(reason string) { t.log("warning: clients may bypass the tap: " + reason) }
 
 // hasAddress reports whether v contains the address of a broker.
 func hasAddress(v any) bool {
@@ -96,7 +163,7 @@ func (f *forwarder) replaceAddresses(body *value.Struct) {
 		broker := net.JoinHostPort(s.Fields[host].(string), strconv.FormatInt(s.Fields[port].(int64), 10))
 		n, err := f.tap.portFor(broker)
 		if err != nil {
-			f.tap.log(fmt.Sprintf("broker %s cannot be reached through the tap: %v", broker, err))
+			f.tap.warnBypass(fmt.Sprintf("broker %s cannot be reached through it: %v", broker, err))
 			return
 		}
 		s.Fields[host], s.Fields[port] = own.IP.String(), int64(n)

@@ -38,7 +38,12 @@ func (c *memoryConn) RemoteAddr() net.Addr        { return &net.TCPAddr{IP: net.
 // broker b:1, for which it has port 7, and cannot open other ports. Forward
 // returns the data that the server and the client receive.
 func Forward(catalog *layout.Catalog, requests, responses []byte) (toServer, toClient []byte) {
-	t := &Tap{catalog: catalog, watch: newQueue(All{}), log: func(string) {}, ports: map[string]int{"b:1": 7}, closed: true}
+	return ForwardAndLog(catalog, requests, responses, func(string) {})
+}
+
+// ForwardAndLog is [Forward] with a log.
+func ForwardAndLog(catalog *layout.Catalog, requests, responses []byte, log func(string)) (toServer, toClient []byte) {
+	t := &Tap{catalog: catalog, watch: newQueue(All{}), log: log, ports: map[string]int{"b:1": 7}, closed: true}
 	client, server := &memoryConn{Reader: bytes.NewReader(requests)}, &memoryConn{Reader: bytes.NewReader(responses)}
 	f := newForwarder(t, 1, client, server)
 	f.requests()

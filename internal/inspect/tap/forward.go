@@ -54,6 +54,9 @@ func newForwarder(t *Tap, number int, client, server net.Conn) *forwarder {
 func (f *forwarder) requests() {
 	s := f.stream(true, f.client, f.server)
 	defer s.close()
+	if head, err := s.r.Peek(4); err == nil && capture.IsTLS(head) {
+		f.tap.warnedTLS.Do(func() { f.tap.warnBypass("cannot rewrite the addresses in TLS connections") })
+	}
 	for {
 		head, size := s.head(requestPrefix)
 		if len(head) == requestPrefix {
@@ -68,7 +71,7 @@ func (f *forwarder) requests() {
 // remember stores a request if its response may have addresses.
 func (f *forwarder) remember(head []byte) {
 	r := request{int16(binary.BigEndian.Uint16(head[4:])), int16(binary.BigEndian.Uint16(head[6:]))}
-	if !hasAddresses(f.tap.catalog, r.key) {
+	if !mayHaveAddresses(f.tap.catalog, r) {
 		return
 	}
 	f.mu.Lock()
@@ -89,8 +92,7 @@ func (f *forwarder) responses() {
 		head, size := s.head(responsePrefix)
 		r, found := f.awaitedRequest(head)
 		if found && size > maxRewritten {
-			f.tap.log(fmt.Sprintf("%v: did not rewrite the addresses in a response of %d bytes, because it is too large",
-				f.client.RemoteAddr(), size))
+			f.tap.warnNotRewritten(r, fmt.Errorf("the response has %d bytes (limit %d)", size, maxRewritten))
 			found = false
 		}
 		switch {

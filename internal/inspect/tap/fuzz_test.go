@@ -18,6 +18,7 @@ func FuzzForward(f *testing.F) {
 	ask := framed(metadataRequest + number(1) + "\xff\xff" + number(0))
 	f.Add(ask, metadata(1, "b:1"))
 	f.Add(ask, metadata(1, "c:1"))
+	f.Add(ask, framed(string(metadata(1, "b:1")[4:])+"\x00"))
 	for _, request := range []string{
 		"\x00\x03\x00\x0d", "\x00\x0a\x00\x06", "\x00\x3c\x00\x02", "\x00\x00\x00\x0d", "\x00\x01\x00\x12", "\x00\x4e\x00\x02", "\x00\x4f\x00\x02",
 	} {

@@ -42,6 +42,9 @@ type Tap struct {
 	log     func(text string)
 	host    string // address to listen on, or empty for all
 
+	warned    sync.Map // of request; see warnNotRewritten
+	warnedTLS sync.Once
+
 	mu        sync.Mutex
 	ports     map[string]int // port of the listener for each broker
 	listeners []net.Listener
@@ -57,8 +60,8 @@ type Tap struct {
 // decodes responses of up to 64 MiB that may contain addresses, which typically
 // takes 10 times their size in memory, and 75 times at worst.
 //
-// log receives errors and newly opened ports. It must be safe for concurrent
-// use.
+// log receives errors, warnings and newly opened ports. It must be safe for
+// concurrent use.
 func Start(catalog *layout.Catalog, listen, broker string, w Watcher, log func(text string)) (*Tap, error) {
 	host, _, err := net.SplitHostPort(listen)
 	if err != nil {

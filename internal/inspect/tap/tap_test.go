@@ -403,7 +403,7 @@ func TestManyBrokers(t *testing.T) {
 	if n := strings.Count(all, " leads to broker "); n != 500 {
 		t.Errorf("opened ports for %d brokers, want 500", n)
 	}
-	if want := "broker a:600 cannot be reached through the tap: too many brokers (limit 500)"; !strings.HasSuffix(all, want) {
+	if want := "broker a:600 cannot be reached through it: too many brokers (limit 500)"; !strings.HasSuffix(all, want) {
 		t.Errorf("the log must end with %q", want)
 	}
 }
