@@ -3,10 +3,7 @@
 package proxies_test
 
 import (
-	"context"
-	"crypto/sha256"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -14,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/conformance/cluster"
+	"github.com/kgen-go/kgen/conformance/python"
 	"github.com/kgen-go/kgen/examples/proxy"
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/proxytest"
@@ -42,7 +40,7 @@ func TestProxies(t *testing.T) {
 	defer admin.Close()
 
 	t.Run("clients", func(t *testing.T) {
-		packages := installClients(t)
+		packages := python.Install(t, "testdata/requirements.txt")
 		for _, p := range []struct{ name, prefix, addr string }{
 			{"example", "", startExample(t, broker.Addr, "")},
 			{"example-prefix", "shop.", startExample(t, broker.Addr, "shop.")},
@@ -54,7 +52,7 @@ func TestProxies(t *testing.T) {
 					t.Parallel()
 					topic := p.name + "-" + client
 					createTopic(t, admin, p.prefix+topic)
-					python(t, packages, "testdata/clients.py", client, p.addr, topic)
+					packages.Run(t, "testdata/clients.py", client, p.addr, topic)
 					checkCompressed(t, admin, p.prefix+topic)
 				})
 			}
@@ -148,36 +146,6 @@ func startGuide(t *testing.T, program, broker, tenant string) (addr string) {
 	_, err = fmt.Fscanln(out, &addr)
 	check(t, err)
 	return addr
-}
-
-// installClients returns a directory with the Python clients. It is cached, so only the
-// first run needs the network.
-func installClients(t *testing.T) string {
-	pip, err := exec.Command("python3", "-m", "pip", "--version").Output()
-	if err != nil {
-		t.Skip("NO python3 with pip: kafka-python and librdkafka were not tested")
-	}
-	requirements, err := os.ReadFile("testdata/requirements.txt")
-	check(t, err)
-	cache, err := os.UserCacheDir()
-	check(t, err)
-	dir := filepath.Join(cache, "kgen", fmt.Sprintf("python-%.8x", sha256.Sum256(append(pip, requirements...))))
-	marker := filepath.Join(dir, "installed")
-	if _, err := os.Stat(marker); err != nil {
-		python(t, "", "-m", "pip", "install", "--upgrade", "--target", dir, "-r", "testdata/requirements.txt")
-		check(t, os.WriteFile(marker, nil, 0o644))
-	}
-	return dir
-}
-
-func python(t *testing.T, packages string, args ...string) {
-	ctx, cancel := context.WithTimeout(t.Context(), cluster.Patience)
-	defer cancel()
-	cmd := exec.CommandContext(ctx, "python3", args...)
-	cmd.Env = append(os.Environ(), "PYTHONPATH="+packages)
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("%v: %v\n%s", cmd, err, out)
-	}
 }
 
 func check(t *testing.T, err error) {

@@ -1,0 +1,62 @@
+// Package python installs Python packages and runs scripts that use them.
+package python
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"github.com/kgen-go/kgen/conformance/cluster"
+)
+
+// Packages is a directory with installed packages.
+type Packages string
+
+// Install installs the packages in a requirements file, or skips the test if pip is
+// missing. They are cached, so only the first run needs the network.
+func Install(t *testing.T, requirements string) Packages {
+	t.Helper()
+	pip, err := exec.Command("python3", "-m", "pip", "--version").Output()
+	if err != nil {
+		t.Skipf("NO python3 with pip: the clients in %s were not tested", requirements)
+	}
+	list, err := os.ReadFile(requirements)
+	if err != nil {
+		t.Fatal(err)
+	}
+	cache, err := os.UserCacheDir()
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := filepath.Join(cache, "kgen", fmt.Sprintf("python-%.8x", sha256.Sum256(append(pip, list...))))
+	marker := filepath.Join(dir, "installed")
+	if _, err := os.Stat(marker); err != nil {
+		Packages("").Run(t, "-m", "pip", "install", "--upgrade", "--target", dir, "-r", requirements)
+		if err := os.WriteFile(marker, nil, 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return Packages(dir)
+}
+
+// Command returns a command that runs Python with the packages.
+func (p Packages) Command(ctx context.Context, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, "python3", args...)
+	cmd.Env = append(os.Environ(), "PYTHONPATH="+string(p))
+	return cmd
+}
+
+// Run runs Python with the packages, and fails the test unless it succeeds.
+func (p Packages) Run(t *testing.T, args ...string) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), cluster.Patience)
+	defer cancel()
+	cmd := p.Command(ctx, args...)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %v\n%s", cmd, err, out)
+	}
+}
