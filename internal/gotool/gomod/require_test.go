@@ -7,6 +7,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"github.com/kgen-go/kgen/internal/testing/gitrepo"
 )
 
 const (
@@ -50,47 +52,24 @@ func TestRequire(t *testing.T) {
 	}
 	dir := t.TempDir()
 	repository := filepath.Join(dir, "repository")
-	publish(t, repository)
+	gitrepo.Publish(t, filepath.Join("..", "..", ".."), repository)
+	gitrepo.Git(t, repository, "tag", tag)
 	cache := strings.TrimSpace(run(t, ".", nil, "go", "env", "GOMODCACHE"))
 	proxy := strings.TrimSpace(run(t, ".", nil, "go", "env", "GOPROXY"))
 	shared := []string{
-		"GOPROXY=" + fileURL(filepath.Join(cache, "cache", "download")) + "," + proxy, // most modules are there already
+		"GOPROXY=" + gitrepo.FileURL(filepath.Join(cache, "cache", "download")) + "," + proxy, // most modules are there already
 		"GOSUMDB=off", "GOWORK=off", "GOFLAGS=-trimpath -modcacherw", "GOTOOLCHAIN=local",
 	}
 	fromGit := filepath.Join(dir, "git")
 	t.Run("git", func(t *testing.T) {
 		require(t, fromGit, append(shared, "GONOPROXY="+kgenModule,
-			"GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=url."+fileURL(repository)+".insteadOf", "GIT_CONFIG_VALUE_0=https://"+kgenModule))
+			"GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=url."+gitrepo.FileURL(repository)+".insteadOf", "GIT_CONFIG_VALUE_0=https://"+kgenModule))
 	})
 	t.Run("proxy", func(t *testing.T) {
 		// The go command keeps what it downloads in the layout of a proxy.
-		published := fileURL(filepath.Join(fromGit, "modules", "cache", "download"))
+		published := gitrepo.FileURL(filepath.Join(fromGit, "modules", "cache", "download"))
 		require(t, filepath.Join(dir, "proxy"), append(shared, "GONOPROXY=none", "GOPROXY="+published))
 	})
-}
-
-// publish copies this checkout to a new git repository and tags it.
-func publish(t *testing.T, repository string) {
-	t.Helper()
-	root := filepath.Join("..", "..", "..")
-	list, err := exec.Command("git", "-C", root, "ls-files", "-z", "--cached", "--others", "--exclude-standard").Output()
-	if err != nil {
-		t.Skipf("this is not a git checkout, so requiring kgen was not tested: %v", err)
-	}
-	for _, name := range strings.Split(strings.TrimSuffix(string(list), "\x00"), "\x00") {
-		text, err := os.ReadFile(filepath.Join(root, name))
-		if os.IsNotExist(err) {
-			continue // deleted, but not yet committed
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-		write(t, filepath.Join(repository, name), string(text))
-	}
-	run(t, repository, nil, "git", "init", "-q")
-	run(t, repository, nil, "git", "add", "-A")
-	run(t, repository, nil, "git", "-c", "user.name=test", "-c", "user.email=test@example.com", "commit", "-q", "-m", "Release")
-	run(t, repository, nil, "git", "tag", tag)
 }
 
 // require gets kgen in a new module as a library and as a tool, and installs the
@@ -157,6 +136,3 @@ func write(t *testing.T, path, text string) {
 		t.Fatal(err)
 	}
 }
-
-// fileURL returns the URL of an absolute path.
-func fileURL(path string) string { return "file://" + filepath.ToSlash(path) }

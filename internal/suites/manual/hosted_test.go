@@ -1,0 +1,220 @@
+package manual
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/kgen-go/kgen/internal/testing/gitrepo"
+)
+
+const launcher = "go run ./internal/kgen/_run"
+
+// TestHostedClone follows "Share a module" in setup.md, and upgrade.md, with a plain and a standalone module.
+// Git maps the host of the guides to a directory.
+func TestHostedClone(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs the go command")
+	}
+	if _, err := exec.LookPath("bash"); err != nil {
+		t.Skip("NO bash: hosted clones were not tested")
+	}
+	t.Parallel()
+	var (
+		trustHost     = blockWith(t, "setup.md", "GOPRIVATE=")
+		pinPlain      = blockWith(t, "setup.md", "go mod edit -replace")
+		pinStandalone = blockWith(t, "setup.md", "tool mod edit -replace")
+		regenerate    = blockWith(t, "upgrade.md", "-update -report text")
+	)
+	host := t.TempDir()
+	clone := filepath.Join(host, "team", "kgen.git")
+	oldCommit := gitrepo.Publish(t, root, clone)
+
+	// The author needs no local clone, and the pinned kgen passes its pin on.
+	author := newMachine(t, host)
+	author.run(".", trustHost+"mkdir plain standalone\ngo -C plain mod init example.com/plain\ngo -C standalone mod init example.com/standalone")
+	author.run("plain", pinPlain+`go tool kgen init wire -only Heartbeat
+		go tool kgen init ../standalone/wire -standalone -only Heartbeat`)
+	for _, name := range []string{"plain", "standalone"} {
+		dir := filepath.Join(author.home, name)
+		gitrepo.Git(t, dir, "init", "-q", "-b", "main")
+		gitrepo.Commit(t, dir)
+		gitrepo.Git(t, dir, "clone", "-q", "--bare", ".", filepath.Join(host, "team", name+".git"))
+	}
+	if err := os.RemoveAll(author.home); err != nil {
+		t.Fatal(err)
+	}
+	newCommit := addHeartbeatField(t, clone)
+
+	teammate := newMachine(t, host)
+	teammate.run(".", trustHost)
+	for _, module := range []struct{ name, kgen, pin string }{
+		{"plain", "go tool kgen", pinPlain},
+		{"standalone", launcher, pinStandalone},
+	} {
+		teammate.checkOut(module.name, module.name)
+		teammate.expect(module.name, module.kgen+" version", oldCommit)
+		teammate.run(module.name, "rm wire/heartbeat_request.go\ngo generate ./...\ngit diff --exit-code\n"+module.kgen+" -check ./...")
+
+		teammate.run(module.name, module.pin)
+		teammate.expect(module.name, module.kgen+" version", newCommit)
+		teammate.expect(module.name, "! "+module.kgen+" -check ./...", "changed wire/heartbeat_request.go")
+		teammate.expect(module.name, strings.ReplaceAll(regenerate, "go tool kgen", module.kgen), addedField)
+		teammate.run(module.name, module.kgen+" -check ./...")
+	}
+
+	// On schedule, the workflow opens one pull request for each new commit of kgen.
+	bot := teammate // to share the downloads; the workflow sets GOPRIVATE itself
+	bot.run(".", "go env -u GOPRIVATE")
+	bot.checkOut("plain", "first")
+	gh := bot.runWorkflow("first")
+	contains(t, "the arguments of gh", gh, "pr create --head kgen-v0.0.0-", newCommit, addedField, "No problems.")
+	bot.expect("first", "git grep "+addedField+" $(git branch -r --list 'origin/kgen-*')", "wire/heartbeat_request.go")
+	bot.checkOut("plain", "second")
+	if gh := bot.runWorkflow("second"); gh != "" {
+		t.Errorf("the second run called gh %s", gh)
+	}
+
+	// It completes the pull request of another bot, and reports what no longer compiles.
+	bot.run("standalone", `printf 'package wire\n\nvar _ = HeartbeatRequest{"", 0, "", HeartbeatRequest{}.GroupInstanceId, nil}\n' >wire/use.go
+		git add internal/kgen/tool wire/use.go
+		git -c user.name=test -c user.email=test@example.com commit -m 'Move the pin'
+		git push origin HEAD:renovate/kgen`)
+	bot.checkOut("standalone", "third")
+	bot.run("third", "git checkout renovate/kgen")
+	gh = bot.runWorkflow("third", "GITHUB_HEAD_REF=renovate/kgen", "PIN_DIR=internal/kgen/tool", "KGEN="+launcher)
+	contains(t, "the arguments of gh", gh, "pr comment renovate/kgen", addedField, "wire/use.go:3")
+	bot.expect("third", "git grep "+addedField+" origin/renovate/kgen", "wire/heartbeat_request.go")
+}
+
+func TestWorkflowIsValid(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs actionlint")
+	}
+	if _, err := exec.LookPath("actionlint"); err != nil {
+		t.Skip("NO actionlint: the workflow in upgrade.md was not checked")
+	}
+	cmd := exec.Command("actionlint", "-")
+	cmd.Stdin = strings.NewReader(workflow(t))
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Errorf("actionlint: %v\n%s", err, out)
+	}
+}
+
+// blockWith returns the first block on a page that contains text.
+func blockWith(t *testing.T, page, text string) string {
+	t.Helper()
+	for _, b := range parseBlocks(readPage(t, docs+page)) {
+		if strings.Contains(b.text, text) {
+			return b.text
+		}
+	}
+	t.Fatalf("no block in %s contains %q", page, text)
+	return ""
+}
+
+func workflow(t *testing.T) string { return blockWith(t, "upgrade.md", "runs-on:") }
+
+const addedField = "AddedByUpgrade"
+
+// addHeartbeatField commits a change to the generated code to a clone of kgen, and returns the commit.
+func addHeartbeatField(t *testing.T, clone string) string {
+	t.Helper()
+	path := filepath.Join(clone, "schemas", "kafka", "HeartbeatRequest.json")
+	schema, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	const field = `{ "name": "` + addedField + `", "type": "int32", "versions": "4+", "taggedVersions": "4+", "tag": 0 },`
+	edited := strings.Replace(string(schema), `"fields": [`, `"fields": [`+field, 1)
+	if err := os.WriteFile(path, []byte(edited), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	return gitrepo.Commit(t, clone)
+}
+
+// A machine has its own files, module cache and Go settings. It shares the build cache, to save time.
+type machine struct {
+	t    *testing.T
+	home string
+	env  []string
+}
+
+// newMachine returns a machine on which git.example.com serves the repositories in host.
+func newMachine(t *testing.T, host string) *machine {
+	t.Helper()
+	out, err := exec.Command("go", "env", "GOMODCACHE", "GOPROXY", "GOCACHE").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	settings := strings.Split(string(out), "\n")
+	downloads, proxy, buildCache := filepath.Join(settings[0], "cache", "download"), settings[1], settings[2]
+	home := t.TempDir()
+	return &machine{t, home, append(os.Environ(),
+		"GOENV="+filepath.Join(home, "goenv"), "GOMODCACHE="+filepath.Join(home, "modules"), "GOCACHE="+buildCache,
+		"GOPROXY="+gitrepo.FileURL(downloads)+","+proxy, // most of kgen's dependencies are there already
+		"GOPRIVATE=", "GONOPROXY=", "GOSUMDB=off", "GOWORK=", "GOFLAGS=-trimpath -modcacherw", "GOTOOLCHAIN=local",
+		"GIT_ALLOW_PROTOCOL=file:https", "GIT_CONFIG_COUNT=1",
+		"GIT_CONFIG_KEY_0=url."+gitrepo.FileURL(host)+"/.insteadOf", "GIT_CONFIG_VALUE_0=https://git.example.com/",
+	)}
+}
+
+// run runs a script in a directory below home, as GitHub does, and returns its standard output.
+func (m *machine) run(dir, script string, env ...string) string {
+	m.t.Helper()
+	cmd := exec.Command("bash", "-ec", script)
+	var stderr strings.Builder
+	cmd.Dir, cmd.Env, cmd.Stderr = filepath.Join(m.home, dir), slices.Concat(m.env, env), &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		m.t.Fatalf("in %s: %v\n%s%s\nscript:\n%s", dir, err, out, &stderr, script)
+	}
+	return string(out)
+}
+
+// expect runs a script whose output must contain want.
+func (m *machine) expect(dir, script, want string) {
+	m.t.Helper()
+	contains(m.t, "the output of "+script, m.run(dir, script), want)
+}
+
+// checkOut clones one of the team's repositories into dir.
+func (m *machine) checkOut(repository, dir string) {
+	m.t.Helper()
+	m.run(".", "git clone https://git.example.com/team/"+repository+".git "+dir)
+}
+
+var (
+	workflowVariable = regexp.MustCompile(`(?m)^  ([A-Z_]+): (.+?)( +#.*)?$`)
+	workflowScript   = regexp.MustCompile(`run: \|\n((?: {10}.*\n)+)`)
+)
+
+// runWorkflow runs the scripts of the workflow in a checkout, and returns the arguments that they pass to gh.
+// The variables in env override those of the workflow.
+func (m *machine) runWorkflow(dir string, env ...string) string {
+	m.t.Helper()
+	text, temp := workflow(m.t), m.t.TempDir()
+	variables := []string{"RUNNER_TEMP=" + temp, "GITHUB_HEAD_REF="}
+	for _, match := range workflowVariable.FindAllStringSubmatch(text, -1) {
+		variables = append(variables, match[1]+"="+match[2])
+	}
+	const fakeGH = `gh() { echo "$*" >>"$RUNNER_TEMP/gh"; }` + "\n"
+	for _, match := range workflowScript.FindAllStringSubmatch(text, -1) {
+		m.run(dir, fakeGH+match[1], slices.Concat(variables, env)...)
+	}
+	arguments, _ := os.ReadFile(filepath.Join(temp, "gh")) // missing if gh was not called
+	return string(arguments)
+}
+
+func contains(t *testing.T, what, text string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(text, part) {
+			t.Errorf("%q is not in %s:\n%s", part, what, text)
+		}
+	}
+}
