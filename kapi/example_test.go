@@ -11,16 +11,17 @@ import (
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kenum"
 	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
 )
 
 // This program has a server for one API and a client that calls it.
 func Example() {
 	var server kapi.Server
-	kapi.Handle(&server, func(h *kafka.RequestHeader, req *kafka.ListGroupsRequest, resp *kafka.ListGroupsResponse) error {
-		if len(req.StatesFilter) > 0 {
-			return kerror.InvalidRequest.Err()
+	kapi.Handle(&server, func(_ *kapi.RequestHeader, _ *kafka.CreateTopicsRequest, resp *kafka.CreateTopicsResponse) error {
+		for i := range resp.Topics {
+			resp.Topics[i].ErrorCode = kerror.PolicyViolation
+			resp.Topics[i].ErrorMessage = kwire.StringOf("this cluster is read-only")
 		}
-		resp.Groups = []kafka.ListGroupsResponseListedGroup{{GroupId: "billing"}}
 		return nil
 	})
 	ours, theirs := net.Pipe()
@@ -29,20 +30,17 @@ func Example() {
 
 	conn, err := kapi.NewConn(ours, "example")
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
-	resp, err := kapi.Call(conn, kafka.NewListGroupsRequest()) // a *kafka.ListGroupsResponse
+	req := kafka.NewCreateTopicsRequest()
+	kwire.Add(&req.Topics).Name = "orders"
+	resp, err := kapi.DoContext(context.Background(), conn, req) // a *kafka.CreateTopicsResponse
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
-	fmt.Println(resp.Groups[0].GroupId)
-	_, err = kapi.Call(conn, &kafka.ListGroupsRequest{StatesFilter: []string{"Stable"}})
-	fmt.Println(err)
+	fmt.Println(kapi.Err(resp))
 	// Output:
-	// billing
-	// ListGroupsResponse: ErrorCode: Kafka error 42, INVALID_REQUEST
+	// CreateTopicsResponse: Topics[0].ErrorCode: Kafka error 44, POLICY_VIOLATION: this cluster is read-only
 }
 
 func ExampleRoute() {
@@ -72,14 +70,14 @@ func ExampleAsk() {
 	}
 	defer cluster.Close()
 
-	topic := kafka.ListOffsetsRequestTopic{Name: "orders"}
-	for index := range int32(3) {
-		p := kafka.NewListOffsetsRequestPartition()
-		p.PartitionIndex, p.Timestamp = index, int64(kenum.OffsetSpecLatest)
-		topic.Partitions = append(topic.Partitions, *p)
-	}
 	req := kafka.NewListOffsetsRequest()
-	req.ReplicaId, req.Topics = -1, []kafka.ListOffsetsRequestTopic{topic}
+	req.ReplicaId = -1 // a client; the schema's default is broker 0
+	topic := kwire.Add(&req.Topics)
+	topic.Name = "orders"
+	for index := range int32(3) {
+		p := kwire.Add(&topic.Partitions)
+		p.PartitionIndex, p.Timestamp = index, int64(kenum.OffsetSpecLatest)
+	}
 	resp, err := kapi.Ask(ctx, cluster, req)
 	if resp == nil {
 		log.Fatal(err)
@@ -104,7 +102,7 @@ func ExampleHandleContext() {
 		return context.WithValue(ctx, sessionKey{}, &session{peer: conn.RemoteAddr()})
 	}}
 	kapi.HandleContext(server,
-		func(ctx context.Context, _ *kafka.RequestHeader, _ *kafka.HeartbeatRequest, _ *kafka.HeartbeatResponse) error {
+		func(ctx context.Context, _ *kapi.RequestHeader, _ *kafka.HeartbeatRequest, _ *kafka.HeartbeatResponse) error {
 			s := ctx.Value(sessionKey{}).(*session)
 			s.heartbeats++
 			fmt.Println("heartbeat", s.heartbeats, "from", s.peer)
