@@ -28,10 +28,12 @@ import (
 // the interleaving is up to the scheduler. To run more seeds:
 //
 //	KGEN_FAULT_SEEDS=1000 go test -race -run TestFaults ./kapi
-func TestFaults(t *testing.T) {
+func TestFaults(t *testing.T) { forEachSeed(t, runFaults) }
+
+func forEachSeed(t *testing.T, run func(t *testing.T, seed uint64)) {
 	seeds := must(strconv.Atoi(cmp.Or(os.Getenv("KGEN_FAULT_SEEDS"), "5")))
 	for seed := range seeds {
-		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) { runFaults(t, uint64(seed)) })
+		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) { run(t, uint64(seed)) })
 	}
 }
 
@@ -111,8 +113,9 @@ func runFaults(t *testing.T, seed uint64) {
 
 	eventually(t, "all connections are closed", run.allClosed)
 	eventually(t, "all goroutines exit", func() bool { return runtime.NumGoroutine() <= goroutines })
-	if _, peak := run.conns(); peak > limit {
-		t.Errorf("%d connections to one broker, want at most %d", peak, limit)
+	const kinds = 3 // of traffic: Produce, CreateTopics and the rest
+	if _, peak := run.conns(); peak > kinds*limit {
+		t.Errorf("%d connections to one broker, want at most %d", peak, kinds*limit)
 	}
 	for _, call := range run.calls {
 		call.checkExecutions(t)

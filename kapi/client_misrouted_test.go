@@ -166,6 +166,8 @@ func TestAskReturnsToBootstrapServer(t *testing.T) {
 		}
 		c := must(kapi.Config{Addrs: []string{"memory:0"}, Dial: n.dial}.Connect(t.Context()))
 		defer c.Close()
+		must(c.Metadata(t.Context()))
+		c.Close()
 		n.down[0].Store(true)
 		wantErrorText(t, errOf(c.Broker(t.Context(), 0)), "connection refused")
 		n.down[0].Store(false)

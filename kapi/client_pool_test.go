@@ -92,7 +92,7 @@ func TestBurstStaysWithinDefaultLimit(t *testing.T) {
 	}
 }
 
-func TestThrottleAppliesToWholeBroker(t *testing.T) {
+func TestThrottleAppliesToAllConnectionsOfBroker(t *testing.T) {
 	n := newNetwork()
 	var requests atomic.Int32
 	on(n, func(_ int32, _ *kafka.HeartbeatRequest, resp *kafka.HeartbeatResponse) error {
@@ -133,8 +133,34 @@ func TestLongPollsStarveNothing(t *testing.T) {
 	must(c.Metadata(ctx))
 	g.open()
 	wait()
-	if open, _ := n.conns(); open > 2 {
-		t.Errorf("%d connections stay open, want at most 2", open)
+	if open, _ := n.conns(); open > 3 {
+		t.Errorf("%d connections stay open, want at most 3", open)
+	}
+}
+
+func TestSlowWritesStarveNothing(t *testing.T) {
+	n, g := newNetwork(), newGate(t)
+	on(n, func(int32, *kafka.ProduceRequest, *kafka.ProduceResponse) error { return g.hold() })
+	on(n, func(int32, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error { return nil })
+	c := n.bootstrap(t, "memory:0")
+	wait := background(t, 24, func(int) { wantError(t, errOf(c.Produce(t.Context(), "t", 0, nil)), nil) })
+	g.await(t, 16)
+	wantError(t, errOf(kapi.Ask(patientContext(t), c, heartbeat)), nil)
+	if got := g.arrived.Load(); got != 16 {
+		t.Errorf("%d writes are pending, want 16", got)
+	}
+	g.open()
+	wait()
+}
+
+// A test broker may serve only one connection at a time.
+func TestSequentialCallsNeedOneConnection(t *testing.T) {
+	n := newNetwork()
+	on(n, func(int32, *kafka.ProduceRequest, *kafka.ProduceResponse) error { return nil })
+	c := n.connect(t, 0)
+	must(c.Produce(t.Context(), "t", 0, nil))
+	if must(c.Broker(t.Context(), 0)) != must(c.Any(t.Context())) || n.dials.Load() != 1 {
+		t.Errorf("%d dials, want 1", n.dials.Load())
 	}
 }
 

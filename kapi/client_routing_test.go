@@ -235,3 +235,22 @@ func TestBrokerResourceNameIsAnInt32(t *testing.T) {
 	wantErrorText(t, errOf(kapi.Ask(t.Context(), c, changeConfigs("2147483647"))), "no broker with node ID 2147483647")
 	wantErrorText(t, errOf(kapi.Ask(t.Context(), c, changeConfigs("2147483648"))), "invalid broker")
 }
+
+// A renamedRequest has the field names that OffsetForLeaderEpoch had until Kafka 2.7.
+type renamedRequest struct {
+	kwire.Message
+	Topics []renamedTopic
+}
+
+type renamedTopic struct {
+	Name       string
+	Partitions []struct{ PartitionIndex int32 }
+}
+
+func TestRenamedItemFieldsAreAnError(t *testing.T) {
+	req := &renamedRequest{kafka.NewOffsetForLeaderEpochRequest(), []renamedTopic{{"t", []struct{ PartitionIndex int32 }{{1}}}}}
+	c := newNetwork().connect(t, 0)
+	for range 2 {
+		wantErrorText(t, errOf(c.AskAny(t.Context(), req, kafka.NewOffsetForLeaderEpochResponse())), "renamedTopic has no field Topic")
+	}
+}

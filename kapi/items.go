@@ -1,9 +1,12 @@
 package kapi
 
 import (
+	"cmp"
+	"fmt"
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -43,6 +46,40 @@ func byPartition(topicName, requested, index string) *itemList {
 		listShape{list: "Topics", name: topicName, partitions: requested, index: index},
 		listShape{list: "Topics", name: topicName, partitions: "Partitions", index: index},
 	}
+}
+
+var checkedLists sync.Map // reflect.Type of the request -> error
+
+// check returns an error if the package of req has the list but calls the fields that
+// identify its items by other names, as some old Kafka releases do.
+func (l *itemList) check(req, resp kwire.Message) error {
+	cached, found := checkedLists.Load(reflect.TypeOf(req))
+	if !found && isSet(field(req, l.request.list)) {
+		cached = cmp.Or(l.request.check(req), l.response.check(resp))
+		checkedLists.Store(reflect.TypeOf(req), cached)
+	}
+	err, _ := cached.(error)
+	return err
+}
+
+func (s *listShape) check(m kwire.Message) error {
+	for _, path := range [][]string{{s.list, s.name}, {s.list, s.resourceType}, {s.list, s.partitions, s.index}} {
+		t := reflect.TypeOf(m).Elem()
+		for _, name := range path {
+			if name == "" || t.Kind() != reflect.Struct {
+				break
+			}
+			f, found := t.FieldByName(name)
+			if !found {
+				return fmt.Errorf("%s cannot be routed because %s has no field %s: use Cluster.Broker and DoContext",
+					m.Info().Name, t.Name(), name)
+			}
+			if t = f.Type; t.Kind() == reflect.Slice {
+				t = t.Elem()
+			}
+		}
+	}
+	return nil
 }
 
 // An entry is an item in a request or a result in a response.

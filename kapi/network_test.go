@@ -18,7 +18,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-type header = kafka.RequestHeader
+type header = kapi.RequestHeader
 
 // A network is an in-memory cluster of brokers 0 to 2. Every topic but "missing" has six
 // partitions. Partition p is led by broker (p+shift)%3, the controller is that of
