@@ -188,10 +188,28 @@ func SplitRequest(frame []byte) (header *RequestHeader, body []byte, err error) 
 	}
 	var info kwire.Info
 	switch key {
-	case 9:
+	case 0, 3:
+		info.HeaderVersions = "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 9
+	case 1:
+		info.HeaderVersions = "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 12
+	case 2, 9, 11:
 		info.HeaderVersions = "\x01\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 6
-	case 10:
+	case 8:
+		info.HeaderVersions = "\x01\x01\x01\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 8
+	case 10, 16, 18, 24, 25, 26, 28:
 		info.HeaderVersions = "\x01\x01\x01\x02" // header v1, then v2 from version 3
+	case 12, 13, 14, 20, 23, 32:
+		info.HeaderVersions = "\x01\x01\x01\x01\x02" // header v1, then v2 from version 4
+	case 15, 19:
+		info.HeaderVersions = "\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 5
+	case 17, 47:
+		info.HeaderVersions = "\x01" // header v1
+	case 21, 22, 29, 30, 31, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43:
+		info.HeaderVersions = "\x01\x01\x02" // header v1, then v2 from version 2
+	case 27, 44, 48, 49, 53, 54:
+		info.HeaderVersions = "\x01\x02" // header v1, then v2 from version 1
+	case 45, 46, 50, 51, 52, 55, 56, 57, 58, 59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90, 91, 92, 93, 94:
+		info.HeaderVersions = "\x02" // header v2
 	default:
 		return nil, nil, codec.FrameError(frame, codec.UnknownKey("request", key))
 	}
