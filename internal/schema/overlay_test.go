@@ -8,7 +8,7 @@ import (
 
 func loadAll(t *testing.T, sources ...string) Loaded {
 	t.Helper()
-	loaded, err := LoadAll(sources, nil)
+	loaded, err := LoadAll(ParseSources(sources), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

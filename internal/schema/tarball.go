@@ -2,37 +2,29 @@ package schema
 
 import (
 	"archive/tar"
-	"archive/zip"
 	"bufio"
 	"bytes"
 	"compress/gzip"
 	"errors"
 	"io"
 	"io/fs"
-	"os"
 	"path"
 	"strings"
 )
 
-// maxTarballSize limits the uncompressed size of a tarball, all of which must be read.
+// maxTarballSize limits the uncompressed size of a tarball, all of which must be read,
+// and the size of a jar or zip file in a revision, which is read into memory.
 const maxTarballSize = 1 << 30
 
-var errTarballTooLarge = errors.New("too large to read in place; extract it first")
+var (
+	errArchiveTooLarge = errors.New("too large to read in place; extract it first")
+	errHardLink        = errors.New("a hard link to a file that is not a schema; extract the archive first")
+)
 
 func isTarball(name string) bool { return hasExtension(name, ".tar", ".tgz", ".tar.gz") }
 
-// openTarball returns the files of a tarball that may hold schemas, including the one that inner names.
-func openTarball(name, inner string) (fs.FS, error) {
-	f, err := os.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	named, _ := splitArchive(inner)
-	return readTarball(f, named, maxTarballSize)
-}
-
-// readTarball is like openTarball for a stream that expands to at most limit bytes.
+// readTarball returns the files of a tarball that may hold schemas, including those that
+// the pattern named matches. The tarball may expand to at most limit bytes.
 func readTarball(r io.Reader, named string, limit int64) (fs.FS, error) {
 	buffered := bufio.NewReader(r)
 	stream := &io.LimitedReader{R: buffered, N: limit + 1}
@@ -50,30 +42,31 @@ func readTarball(r io.Reader, named string, limit int64) (fs.FS, error) {
 	}
 	switch {
 	case stream.N == 0:
-		return nil, errTarballTooLarge
+		return nil, errArchiveTooLarge
 	case errors.Is(err, gzip.ErrHeader) && files != nil:
 		return files, nil // some tars pad the compressed stream with zeros
 	}
 	return files, err
 }
 
-// extract copies JSON files, client jars and the named file to an uncompressed zip in memory,
-// which provides the random access that tar lacks.
+// extract copies JSON files, client jars, symbolic links and the named files to memory, which
+// provides the random access that tar lacks. As in tar, the last entry of a name wins.
 func extract(tarball *tar.Reader, named string) (fs.FS, error) {
 	const entryOverhead = 512 // so that empty files count too
-	var buf bytes.Buffer
-	extracted := zip.NewWriter(&buf)
+	root := &node{mode: fs.ModeDir}
+	extracted := map[string][]byte{} // for hard links
 	remaining := int64(maxSearchSize)
 	for {
 		header, err := tarball.Next()
 		if err == io.EOF {
-			break
+			return root, nil
 		}
 		if err != nil {
 			return nil, err
 		}
-		name := path.Clean(header.Name)
-		wanted := isSchema(name) || isClientJar(name) || name == named
+		name := entryPath(header.Name)
+		matches, _ := path.Match(named, name)
+		wanted := isSchema(name) || isClientJar(name) || name == named || matches || header.Typeflag == tar.TypeSymlink
 		if !wanted || header.Typeflag == tar.TypeDir || strings.Count(name, "/") > maxSearchDepth {
 			continue
 		}
@@ -81,25 +74,37 @@ func extract(tarball *tar.Reader, named string) (fs.FS, error) {
 		if isSchema(name) {
 			size = min(size, maxFileSize+1) // enough for readFile to reject it
 		}
-		entry := &zip.FileHeader{Name: name}
 		if header.Typeflag != tar.TypeReg {
-			entry.SetMode(fs.ModeSymlink) // readFile rejects this too
 			size = 0
 		}
-		remaining -= size + int64(len(name)) + entryOverhead
+		remaining -= size + int64(len(name)+len(header.Linkname)) + entryOverhead
 		if remaining < 0 {
-			return nil, errTarballTooLarge
+			return nil, errArchiveTooLarge
 		}
-		w, err := extracted.CreateHeader(entry)
-		if err != nil {
-			return nil, err
-		}
-		if _, err := io.CopyN(w, tarball, size); err != nil {
-			return nil, err
+		switch header.Typeflag {
+		case tar.TypeReg:
+			extracted[name] = make([]byte, size)
+			if _, err := io.ReadFull(tarball, extracted[name]); err != nil {
+				return nil, err
+			}
+			root.add(name, 0, inMemory(extracted[name]))
+		case tar.TypeLink:
+			content, found := extracted[entryPath(header.Linkname)]
+			if !found {
+				root.add(name, fs.ModeSymlink, failing(errHardLink)) // like a broken link
+				continue
+			}
+			extracted[name] = content
+			root.add(name, 0, inMemory(content))
+		case tar.TypeSymlink:
+			root.add(name, fs.ModeSymlink, inMemory([]byte(header.Linkname)))
+		default:
+			root.add(name, fs.ModeIrregular, nil)
 		}
 	}
-	if err := extracted.Close(); err != nil {
-		return nil, err
-	}
-	return zip.NewReader(bytes.NewReader(buf.Bytes()), int64(buf.Len()))
+}
+
+// inMemory returns an open function for a file with the given content.
+func inMemory(content []byte) func() (io.ReadCloser, error) {
+	return func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(content)), nil }
 }

@@ -1,0 +1,79 @@
+package gencmd
+
+import (
+	"os"
+	"path"
+	"path/filepath"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/gotool/ospath"
+	"github.com/kgen-go/kgen/internal/gotool/sandbox"
+	"github.com/kgen-go/kgen/internal/schema"
+)
+
+// A sourceList is the value of -schemas or -overlay.
+type sourceList struct {
+	flag    base.List       // as written
+	sources []schema.Source // set by parseSources
+}
+
+// parseSources parses -schemas and -overlay as they are meant in dir, to which their paths stay relative.
+func (opts *generateOptions) parseSources(dir string) {
+	for _, list := range []*sourceList{&opts.schemas, &opts.overlay} {
+		list.sources = nil
+		for _, text := range list.flag {
+			source := schema.ParseSource(dir, text)
+			if source.Kind == schema.InRevision { // a check's copy lacks the repositories beside it
+				source = schema.ParseSource(originalPath(dir), text)
+			}
+			list.sources = append(list.sources, source)
+		}
+	}
+}
+
+// sourcesFrom returns the texts that denote sources in dir.
+func sourcesFrom(dir string, sources []schema.Source) base.List {
+	var texts base.List
+	for _, s := range sources {
+		switch s.Kind {
+		case schema.OnDisk, schema.InArchive:
+			s.Path = pathFrom(dir, s.Path)
+			if s.Name != "" {
+				s.Name = path.Clean(s.Name)
+			}
+		case schema.InRevision:
+			s = revisionFrom(dir, s)
+		}
+		texts = append(texts, s.String())
+	}
+	return texts
+}
+
+// revisionFrom returns the source that denotes the revision s in dir. It names the
+// repository only if dir is not in it.
+func revisionFrom(dir string, s schema.Source) schema.Source {
+	from, to := originalPath(s.Path), originalPath(dir)
+	repository := "."
+	if root := gitRoot(from); root != "" && root != gitRoot(to) {
+		up, _ := filepath.Rel(from, root) // root contains from
+		repository, to = pathFrom(dir, filepath.Join(s.Path, up)), root
+	}
+	if between, err := filepath.Rel(to, from); err == nil && s.IsRelative() {
+		s.Name = schema.Explicit(path.Join(filepath.ToSlash(between), s.Name))
+	} else {
+		s.Name = path.Clean(s.Name)
+	}
+	s.Path = repository
+	return s
+}
+
+// gitRoot returns the top of the git work tree that contains the absolute path dir, or "".
+func gitRoot(dir string) string {
+	return ospath.FindUp(dir, func(dir string) bool {
+		_, err := os.Stat(filepath.Join(dir, ".git"))
+		return err == nil
+	})
+}
+
+// originalPath returns the absolute path without symbolic links, outside a check's copy of the repository.
+func originalPath(path string) string { return sandbox.Current().Original(ospath.Real(path)) }

@@ -1,0 +1,64 @@
+package directive
+
+import (
+	"context"
+	"os/exec"
+	"path/filepath"
+	"strings"
+
+	"github.com/kgen-go/kgen/internal/gotool/git"
+)
+
+// runGit runs git in dir and returns its output. Few scripts need git, so it ignores errors.
+func runGit(ctx context.Context, dir, stdin string, args ...string) string {
+	cmd := exec.CommandContext(ctx, "git", args...)
+	cmd.Dir = dir
+	cmd.Env = git.Environ()
+	cmd.Stdin = strings.NewReader(stdin)
+	out, _ := cmd.Output()
+	return string(out)
+}
+
+// records splits the output of a git command with -z.
+func records(out string) []string {
+	return strings.FieldsFunc(out, func(c rune) bool { return c == 0 })
+}
+
+// ignoredPaths returns the paths that git ignores in the repository at root.
+func ignoredPaths(ctx context.Context, root string) map[string]bool {
+	ignored := map[string]bool{}
+	if !exists(filepath.Join(root, ".git")) {
+		return ignored
+	}
+	for _, name := range records(runGit(ctx, root, "", "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory")) {
+		ignored[filepath.Join(root, name)] = true
+	}
+	return ignored
+}
+
+// copyGit gives the copy of dir the commits, refs, remotes and index of the original, if that is
+// the top of a repository or submodule. A revision then means the same in both.
+func (r *Replica) copyGit(ctx context.Context, dir string) {
+	if !exists(filepath.Join(dir, ".git")) {
+		return
+	}
+	clone := r.box.Mirror(dir)
+	inClone := func(stdin string, args ...string) {
+		runGit(ctx, clone, stdin, append([]string{"--git-dir=.git"}, args...)...)
+	}
+	// Unlike a plain clone, a mirror does not rename the branches.
+	runGit(ctx, dir, "", "-c", "clone.defaultRemoteName=origin", "clone", "--quiet", "--shared", "--mirror", dir, filepath.Join(clone, ".git"))
+	inClone("", "config", "core.bare", "false")
+	inClone("", "config", "--remove-section", "remote.origin")
+	for _, setting := range records(runGit(ctx, dir, "", "config", "--local", "-z", "--get-regexp", `^(remote|branch|url|http|credential)\.`)) {
+		key, value, _ := strings.Cut(setting, "\n")
+		if strings.HasSuffix(key, ".pushurl") {
+			continue
+		}
+		inClone("", "config", "--add", key, value)
+		if remote, isURL := strings.CutSuffix(key, ".url"); isURL {
+			inClone("", "config", remote+".pushurl", clone) // a script may fetch, but a check must not publish
+		}
+	}
+	inClone(runGit(ctx, dir, "", "ls-files", "-z", "--stage"), "update-index", "-z", "--index-info")
+}
