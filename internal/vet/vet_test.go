@@ -47,6 +47,9 @@ func TestRules(t *testing.T) {
 		}
 	}
 	for name := range harmfulDefaults {
+		if name == "ShareFetchResponsePartitionData.Records" {
+			continue // only the schemas of Kafka 4.0 and before allow null there
+		}
 		if !slices.ContainsFunc(diagnostics, func(d Diagnostic) bool { return strings.HasPrefix(d.Message, name) }) {
 			t.Errorf("no test case for the default of %s", name)
 		}

@@ -24,10 +24,10 @@ at run time. The rules are:
 
 ` + describeRules() + `
 The default rule checks the numbers, bools and non-nullable strings in a literal,
-var, new or make. The absent rule skips ignorable fields and packages generated
-with -omit-absent, but reports a topic name without the ID that replaces it. See
-docs/generated-code.md for the defaults that unset reports, and docs/vet.md for
-what vet can miss.
+var, new or make, and nulls that the version does not allow. The absent rule skips
+ignorable fields and packages generated with -omit-absent, but reports a topic name
+or an offset without the field that replaces it. A version is known if it is a
+constant or Info().HighestStable(). See docs/vet.md for details and examples.
 
 Packages are named as for go vet, and default to the current directory. A directory
 pattern may point into another module. Vet skips generated files and selects the
@@ -43,7 +43,7 @@ line or on the line above. Separate several rules with commas.
 	// kgen:allow version the peer must reject this
 
 The exit code is 1 if any diagnostics remain, and 2 if the packages cannot be loaded
-or do not type-check.
+or do not type-check, as when go generate has not run yet.
 `,
 	Options: func() base.Options { return &options{} },
 }

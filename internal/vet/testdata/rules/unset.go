@@ -1,7 +1,10 @@
 package rules
 
 import (
+	"context"
+
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -43,4 +46,21 @@ func harmlessDefaults() {
 	forwarded := kafka.NewDescribeAclsRequest()
 	forwarded.Decode(nil, negotiated)
 	send(forwarded)
+}
+
+func softwareNames(ctx context.Context, c *kapi.Cluster) {
+	unnamed := kafka.NewApiVersionsRequest() // want ApiVersionsRequest.ClientSoftwareName is never set
+	unnamed.ClientSoftwareVersion = "1"
+	kapi.Ask(ctx, c, unnamed)
+
+	named := kafka.NewApiVersionsRequest() // want ApiVersionsRequest.ClientSoftwareVersion is never set
+	named.ClientSoftwareName = "app"
+	named.Encode(nil, 3)
+
+	complete := kafka.NewApiVersionsRequest()
+	complete.ClientSoftwareName, complete.ClientSoftwareVersion = "app", "1"
+	kapi.Ask(ctx, c, complete)
+
+	kafka.NewApiVersionsRequest().Encode(nil, 2)
+	kafka.NewApiVersionsRequest().Encode(nil, negotiated)
 }

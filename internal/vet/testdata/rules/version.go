@@ -37,3 +37,35 @@ func guarded(req *kafka.ProduceRequest) {
 		req.Encode(nil, dropped)
 	}
 }
+
+type produced = kafka.ProduceRequestTopicProduceData // the highest version has IDs instead of names
+
+func highestStable() {
+	direct := kafka.ProduceRequest{TopicData: []produced{{Name: "orders"}}} // want so the topic is lost
+	direct.Encode(nil, direct.Info().HighestStable())
+
+	req := kafka.ProduceRequest{TopicData: []produced{{Name: "orders"}}} // want so the topic is lost
+	version := req.Info().HighestStable()
+	kafka.AppendRequest(nil, 1, "", &req, version)
+	kafka.DecodeResponse(nil, req.NewResponse(), version)
+	kafka.NewHeartbeatRequest().Encode(nil, version) // want HeartbeatRequest has no version
+}
+
+func belowHighestStable(limit int16, m kwire.Message) {
+	req := kafka.ProduceRequest{TopicData: []produced{{Name: "orders"}}}
+	req.Encode(nil, min(req.Info().HighestStable(), limit))
+
+	lowered := kafka.ProduceRequest{TopicData: []produced{{Name: "orders"}}}
+	version := lowered.Info().HighestStable()
+	version = limit
+	lowered.Encode(nil, version)
+
+	kafka.NewHeartbeatRequest().Encode(nil, m.Info().HighestStable())
+}
+
+func testsHighestStable() {
+	req := kafka.ProduceRequest{TopicData: []produced{{Name: "orders"}}}
+	if req.Info().HighestStable() < 13 {
+		req.Encode(nil, req.Info().HighestStable())
+	}
+}
