@@ -127,7 +127,7 @@ func ExampleErrors() {
 
 func ExampleFail() {
 	req := kafka.NewCreateTopicsRequest()
-	req.Topics = []kafka.CreateTopicsRequestCreatableTopic{{Name: "orders"}}
+	kwire.Add(&req.Topics).Name = "orders"
 	resp := req.NewResponse()
 	kreflect.Fail(resp, req, 7, kerror.NotController)
 	fmt.Println(resp.FindTopic("orders").ErrorCode)
