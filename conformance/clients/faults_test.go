@@ -59,7 +59,7 @@ func testSilentBroker(t *testing.T, relays []*relay, java func(string) string) {
 		command := fmt.Sprintf("bootstrap.servers=%s,%s request.timeout.ms=1000 topics", relays[0].addr, relays[1].addr)
 		same(t, java, command, got, err)
 
-		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second) // half of it for the silent broker
+		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
 		defer cancel()
 		got, err = topics(t.Context(), connect(ctx, t, relays[0].addr, relays[1].addr))
 		same(t, java, command, got, err)

@@ -70,6 +70,7 @@ type Broker struct {
 	Data     string // the directory with its logs (log.dirs)
 
 	exit, kill, stop func()
+	properties, log  string // paths
 
 	addrs []string       // of all its listeners
 	held  []net.Listener // on addrs, after the process has ended
@@ -85,6 +86,23 @@ func (b *Broker) Exit() {
 func (b *Broker) Kill() {
 	b.kill()
 	b.holdPorts()
+}
+
+// Restart stops a running broker, starts it again with its files and addresses, and waits
+// until it knows all nodes of c.
+func (c *Cluster) Restart(b *Broker) error {
+	b.exit()
+	for _, addr := range b.addrs {
+		_, release, err := ports.ReserveAt(addr)
+		if err != nil {
+			return err
+		}
+		defer release()
+	}
+	if err := b.run(); err != nil {
+		return err
+	}
+	return b.ready(len(c.Brokers))
 }
 
 // holdPorts takes over the ports of an ended broker and hangs up on every client. The
@@ -179,17 +197,16 @@ func start(config func(data string) string, addrs []string, n int) (*Broker, err
 	}
 	b := &Broker{Addr: addrs[0], Internal: addrs[1], Data: filepath.Join(dir, "data"), addrs: addrs}
 	b.stop = func() { os.RemoveAll(dir) }
-	properties := filepath.Join(dir, "server.properties")
-	log := filepath.Join(dir, "log")
-	err = os.WriteFile(properties, []byte(config(b.Data)), 0o644)
+	b.properties, b.log = filepath.Join(dir, "server.properties"), filepath.Join(dir, "log")
+	err = os.WriteFile(b.properties, []byte(config(b.Data)), 0o644)
 	if err == nil {
-		err = b.run(properties, log)
+		err = b.run()
 	}
 	if err == nil {
 		err = b.ready(n)
 	}
 	if err != nil {
-		text, _ := os.ReadFile(log)
+		text, _ := os.ReadFile(b.log)
 		b.stop()
 		return nil, fmt.Errorf("starting broker %s: %w\n%s", b.Addr, err, text)
 	}
@@ -197,12 +214,12 @@ func start(config func(data string) string, addrs []string, n int) (*Broker, err
 }
 
 // run starts the process of a node.
-func (b *Broker) run(properties, log string) error {
-	f, err := os.Create(log)
+func (b *Broker) run() error {
+	f, err := os.Create(b.log)
 	if err != nil {
 		return err
 	}
-	cmd, err := java.Command(context.Background(), "512m", "BrokerTool", properties, clusterID)
+	cmd, err := java.Command(context.Background(), "512m", "BrokerTool", b.properties, clusterID)
 	if err != nil {
 		f.Close()
 		return err

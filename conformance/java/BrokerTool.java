@@ -16,7 +16,8 @@ public final class BrokerTool {
     public static void main(String[] args) {
         String config = args[0];
         String clusterId = args[1];
-        int status = StorageTool.execute(new String[] {"format", "-t", clusterId, "-c", config}, System.out);
+        String[] format = {"format", "--ignore-formatted", "-t", clusterId, "-c", config};
+        int status = StorageTool.execute(format, System.out);
         if (status != 0) {
             System.exit(status);
         }

@@ -7,8 +7,11 @@ import "net"
 // seconds to start, and a port that is merely free may go to another test in that time.
 // Until release is called, an accepted connection occupies the port: the system does not
 // assign it to anyone, but a listener can still ask for it by number.
-func Reserve() (addr string, release func(), err error) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
+func Reserve() (addr string, release func(), err error) { return ReserveAt("127.0.0.1:0") }
+
+// ReserveAt is like [Reserve] for a given address, such as that of a process that restarts.
+func ReserveAt(want string) (addr string, release func(), err error) {
+	l, err := net.Listen("tcp", want)
 	if err != nil {
 		return "", nil, err
 	}
