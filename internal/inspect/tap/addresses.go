@@ -65,6 +65,10 @@ func (f *forwarder) rewritten(frame []byte, r request) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	if d.Version != r.version && hasUnknownTags(d.Body) {
+		// They may hold addresses, as those that version 10 added to Produce do.
+		f.tap.warnNotRewritten(r, errUnknownTags)
+	}
 	if !hasAddress(d.Body) {
 		return frame, nil
 	}
@@ -75,7 +79,10 @@ func (f *forwarder) rewritten(frame []byte, r request) ([]byte, error) {
 	return f.encode(d)
 }
 
-var errNoSchema = errors.New("the schemas lack this version; pass others with -schemas")
+var (
+	errNoSchema    = errors.New("the schemas lack this version; pass others with -schemas")
+	errUnknownTags = errors.New("the schemas lack some of its tagged fields; pass others with -schemas")
+)
 
 // decode decodes the response to r. Many versions have the layout of their predecessor,
 // so it accepts one that is newer than the schemas if the latest layout fits exactly.
@@ -127,30 +134,44 @@ func hasAddress(v any) bool {
 	return found
 }
 
+func hasUnknownTags(v any) bool {
+	found := false
+	eachStruct(v, func(s *value.Struct) { found = found || len(s.Unknown) > 0 })
+	return found
+}
+
 // eachAddress calls visit for every struct in v that has a host and a port.
 // host and port are the indexes of these fields.
 func eachAddress(v any, visit func(s *value.Struct, host, port int)) {
+	eachStruct(v, func(s *value.Struct) {
+		field := func(name string) int {
+			return slices.IndexFunc(s.Type.Fields, func(f *model.Field) bool { return strings.EqualFold(f.Name, name) })
+		}
+		host, port := field("Host"), field("Port")
+		if host < 0 || port < 0 {
+			return
+		}
+		// A coordinator that is not available has no address.
+		if name, ok := s.Fields[host].(string); ok && name != "" {
+			visit(s, host, port)
+		}
+	})
+}
+
+// eachStruct calls visit for every struct in v.
+func eachStruct(v any, visit func(*value.Struct)) {
 	switch v := v.(type) {
 	case []any:
 		for _, element := range v {
-			eachAddress(element, visit)
+			eachStruct(element, visit)
 		}
 	case *value.Struct:
 		if v == nil {
 			return
 		}
-		field := func(name string) int {
-			return slices.IndexFunc(v.Type.Fields, func(f *model.Field) bool { return strings.EqualFold(f.Name, name) })
-		}
-		host, port := field("Host"), field("Port")
-		if host >= 0 && port >= 0 {
-			// A coordinator that is not available has no address.
-			if name, ok := v.Fields[host].(string); ok && name != "" {
-				visit(v, host, port)
-			}
-		}
+		visit(v)
 		for _, inner := range v.Fields {
-			eachAddress(inner, visit)
+			eachStruct(inner, visit)
 		}
 	}
 }

@@ -17,6 +17,7 @@ func TestRewriteOrWarn(t *testing.T) {
 		brokers  = "\x02" + number(1) + broker + "\x00\x00"
 		metadata = "\x00" + number(0) + brokers + "\x00" + number(1) + "\x01\x00\x00\x00"
 		produce  = "\x00\x01" + number(0) + "\x00"
+		tagged   = "\x00\x01" + number(0) + "\x01\x09\x06" + broker
 	)
 	known := catalog(t)
 	for _, test := range []struct {
@@ -33,6 +34,8 @@ func TestRewriteOrWarn(t *testing.T) {
 		{"newer version, same layout", "\x00\x03\x00\x63", metadata, known, true, ""},
 		{"newer version, more fields", "\x00\x03\x00\x63", metadata + number(0), known, false, "Metadata v99: the schemas lack this version"},
 		{"newer version, no addresses", "\x00\x00\x00\x63", produce, known, false, ""},
+		{"newer version, unknown tagged field", "\x00\x00\x00\x63", tagged, known, false, "Produce v99: the schemas lack some of its tagged fields"},
+		{"known version, unknown tagged field", "\x00\x00\x00\x0a", tagged, known, false, ""},
 		{"newer Produce, more fields", "\x00\x00\x00\x63", produce + number(0), known, false, "Produce v99: the schemas lack this version"},
 		{"malformed in a version without addresses", "\x00\x00\x00\x09", "\x00\x7f", known, false, ""},
 		{"API without a schema", "\x00\x03\x00\x0d", metadata, &layout.Catalog{}, false, "Metadata v13: the schemas lack this version"},
@@ -51,6 +54,17 @@ func TestRewriteOrWarn(t *testing.T) {
 			t.Errorf("%s: the client received %x, want %x", test.name, got, want)
 		}
 		checkWarning(t, test.name, log.lines, test.warning)
+	}
+}
+
+func TestWarnAboutSharedCorrelationID(t *testing.T) {
+	for api, want := range map[string]string{
+		"\x00\x03\x00\x0d": "Metadata v13: several pending requests have the same correlation ID",
+		"\x00\x00\x00\x0a": "", // Produce, which has no response if acks is 0
+	} {
+		var log log
+		tap.ForwardAndLog(catalog(t), bytes.Repeat(framed(api+number(0)+"\xff\xff\x00"), 2), nil, log.add)
+		checkWarning(t, "two requests", log.lines, want)
 	}
 }
 

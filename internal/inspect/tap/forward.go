@@ -27,6 +27,7 @@ const (
 	maxRewritten = 64 << 20
 	// maxAwaited is the size of one generation of forwarder.awaited.
 	maxAwaited = 1 << 16
+	produceKey = 0
 )
 
 // forwarder forwards a connection in both directions.
@@ -80,7 +81,12 @@ func (f *forwarder) remember(head []byte) {
 		f.older = f.awaited
 		f.awaited = map[int32]request{}
 	}
-	f.awaited[int32(binary.BigEndian.Uint32(head[8:]))] = r
+	id := int32(binary.BigEndian.Uint32(head[8:]))
+	// Only the first response with an ID is rewritten. Produce may never get one.
+	if earlier, isPending := f.awaited[id]; isPending && earlier.key != produceKey {
+		f.tap.warnNotRewritten(r, errors.New("several pending requests have the same correlation ID"))
+	}
+	f.awaited[id] = r
 }
 
 // responses forwards the data of the server. It replaces the addresses of
