@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/kgen-go/kgen/conformance/cluster"
 	"github.com/kgen-go/kgen/examples/fakebroker"
@@ -14,23 +15,22 @@ import (
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
-// The fake broker sends the same responses about a partition as the real one.
-func TestFakeBroker(t *testing.T) {
-	const topic = "faked"
+// dialBoth returns connections to the real broker and to a fake one. Both have the topic.
+func dialBoth(t *testing.T, topic string) (conns [2]*kapi.Conn) {
+	t.Helper()
 	fake, err := fakebroker.New()
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer fake.Close()
+	t.Cleanup(func() { fake.Close() })
 	fake.AddTopic(topic, 1)
 	b := theBroker(t)
 	b.topic(t, b.dial(t), topic)
-	var conns [2]*kapi.Conn
 	for i, addr := range []string{b.Addr, fake.Addr().String()} {
 		if conns[i], err = kapi.Dial(t.Context(), addr, "kgen"); err != nil {
 			t.Fatal(err)
 		}
-		defer conns[i].Close()
+		t.Cleanup(func() { conns[i].Close() })
 	}
 	if err := cluster.Within(func() error {
 		_, err := kapi.Call(conns[0], listOffsetsRequest(topic, 0, -1))
@@ -38,7 +38,13 @@ func TestFakeBroker(t *testing.T) {
 	}); err != nil {
 		t.Fatal(err)
 	}
+	return conns
+}
 
+// The fake broker sends the same responses about a partition as the real one.
+func TestFakeBroker(t *testing.T) {
+	const topic = "faked"
+	conns := dialBoth(t, topic)
 	// The first batch is invalid, so the partition is also compared while it is empty.
 	for _, timestamps := range [][]int64{{1 << 60}, {records.NoTimestamp}, {1000, 3000, 3000, 2000}, {3000, 500}} {
 		for partition := range int32(2) { // the second one does not exist
@@ -60,9 +66,44 @@ func TestFakeBroker(t *testing.T) {
 	}
 }
 
+// The fake broker reports unknown topics and group members as the real one does.
+func TestFakeBrokerErrors(t *testing.T) {
+	const group, member = "never-joined", "member"
+	conns := dialBoth(t, "faked-errors")
+	if err := cluster.Within(func() error {
+		if _, err := kapi.Call(conns[0], &kafka.FindCoordinatorRequest{CoordinatorKeys: []string{group}}); err != nil {
+			return err
+		}
+		_, err := kapi.Call(conns[0], offsetFetchRequest(group, "faked-errors", kwire.UUID{}))
+		return err
+	}); err != nil {
+		t.Fatal(err)
+	}
+	unknownID := kwire.UUID{1}
+	for _, topic := range []kafka.MetadataRequestTopic{
+		{TopicId: unknownID}, {TopicId: unknownID, Name: kwire.StringOf("")}, {Name: kwire.StringOf("")}, {Name: kwire.StringOf("missing")},
+	} {
+		req := &kafka.MetadataRequest{Topics: []kafka.MetadataRequestTopic{topic}}
+		compareResponses(t, conns, 12, req, cmpopts.IgnoreFields(kafka.MetadataResponse{}, "Brokers", "ClusterId", "ControllerId"))
+	}
+	compareResponses(t, conns, 9, offsetFetchRequest(group, "missing", kwire.UUID{}))
+	compareResponses(t, conns, 10, offsetFetchRequest(group, "", unknownID))
+	compareResponses(t, conns, 4, &kafka.HeartbeatRequest{GroupId: group, MemberId: member})
+	compareResponses(t, conns, 4, &kafka.SyncGroupRequest{GroupId: group, MemberId: member})
+	compareResponses(t, conns, 2, &kafka.LeaveGroupRequest{GroupId: group, MemberId: member})
+	compareResponses(t, conns, 5, &kafka.LeaveGroupRequest{GroupId: group, Members: []kafka.LeaveGroupRequestMemberIdentity{{MemberId: member}}})
+}
+
+func offsetFetchRequest(group, topic string, id kwire.UUID) *kafka.OffsetFetchRequest {
+	req := kafka.NewOffsetFetchRequest()
+	g := kwire.Add(&req.Groups)
+	g.GroupId, g.Topics = group, []kafka.OffsetFetchRequestTopics{{Name: topic, TopicId: id, PartitionIndexes: []int32{0}}}
+	return req
+}
+
 // compareResponses sends req in the given version to the real and the fake broker. It
 // writes the frame itself, because kapi refuses versions that lack a special timestamp.
-func compareResponses[Resp kwire.Message](t *testing.T, conns [2]*kapi.Conn, version int16, req kapi.Request[Resp]) {
+func compareResponses[Resp kwire.Message](t *testing.T, conns [2]*kapi.Conn, version int16, req kapi.Request[Resp], opts ...cmp.Option) {
 	t.Helper()
 	request, err := kafka.AppendRequest(nil, 1, "kgen", req, version)
 	if err != nil {
@@ -84,7 +125,7 @@ func compareResponses[Resp kwire.Message](t *testing.T, conns [2]*kapi.Conn, ver
 		}
 	}
 	nullIsEmpty := cmp.Transformer("count", func(list []kafka.FetchResponseAbortedTransaction) int { return len(list) })
-	if d := cmp.Diff(responses[0], responses[1], nullIsEmpty); d != "" {
+	if d := cmp.Diff(responses[0], responses[1], nullIsEmpty, cmp.Options(opts)); d != "" {
 		t.Errorf("v%d of %+v (-Kafka +fake):\n%s", version, req, d)
 	}
 }
