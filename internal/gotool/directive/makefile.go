@@ -168,7 +168,7 @@ func (m *makefile) expand(text string) string {
 
 // reach returns the text of the recipes and variables that make may use for the goals.
 func (m *makefile) reach(goals []string, file string) (text string, understood bool) {
-	const anyTarget = "" // stands for the targets of pattern rules, special rules and computed names
+	const anyTarget = "" // stands for the targets that every goal may need, such as patterns and computed names
 	byTarget := map[string][]*rule{}
 	for _, r := range m.rules {
 		for _, target := range strings.Fields(m.expand(r.targets)) {
@@ -177,6 +177,8 @@ func (m *makefile) reach(goals []string, file string) (text string, understood b
 			switch {
 			case target == ".PHONY":
 				continue
+			case strings.EqualFold(target, filepath.Clean(file)): // make first remakes the makefile
+				target = anyTarget
 			case isSpecial || strings.ContainsAny(target, "%$*?["):
 				target = anyTarget
 			case len(goals) == 0:
@@ -189,7 +191,7 @@ func (m *makefile) reach(goals []string, file string) (text string, understood b
 	var reached strings.Builder
 	reached.WriteString(strings.Join(m.global, "\n") + "\n")
 	seen := map[*rule]bool{}
-	queue := append(slices.Clone(byTarget[anyTarget]), byTarget[filepath.Clean(file)]...) // make first remakes the makefile
+	queue := slices.Clone(byTarget[anyTarget])
 	visit := func(targets string) bool {
 		for _, target := range strings.Fields(targets) {
 			queue = append(queue, byTarget[filepath.Clean(target)]...)
