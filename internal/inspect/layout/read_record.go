@@ -64,14 +64,14 @@ type bytesPart struct {
 	length  *Node // describes the length, or nil if it is a varint
 }
 
-// varBytes reads bytes after their length, which is a varint. A length of -1
-// means null.
+// varBytes reads bytes after their length, which is a varint. As in Kafka, any
+// negative length means null.
 func (r *reader) varBytes(name, typ string, nullable bool) bytesPart {
 	n := r.begin(name, typ, "")
 	defer r.end(n)
 	start := r.at
 	length := r.zigzag(5)
-	if length < -1 || (length < 0 && !nullable) {
+	if length < 0 && !nullable {
 		r.failInvalid(start, name+" length", length)
 	}
 	contentAt := r.at
@@ -144,16 +144,12 @@ func (r *reader) legacyMessage(i, size int, magic int8, depth int) {
 	r.expectEnd("message")
 }
 
-// intBytes reads bytes after their length, which has four bytes. A length of -1
-// means null.
+// intBytes reads bytes after their length, which has four bytes. As in Kafka, any
+// negative length means null.
 func (r *reader) intBytes(name string) {
 	n := r.begin(name, "bytes", "")
 	defer r.end(n)
-	start := r.at
 	length := r.integer(4)
-	if length < -1 {
-		r.failInvalid(start, name+" length", length)
-	}
 	content, _ := r.content(int(length))
 	r.set(n, r.contentText(content), fmt.Sprintf("int32 len=%d", length))
 }

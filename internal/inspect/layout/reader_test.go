@@ -72,15 +72,15 @@ func withLength(t *testing.T, record string) string {
 	return hex.EncodeToString(binary.AppendVarint(nil, int64(len(hextest.Bytes(t, record))))) + record
 }
 
-// TestRecordNumbers: varints in records must have up to 64 or up to 32 bits.
+// TestRecordNumbers: varints in records have 64 or 32 bits. Brokers store excess bits.
 func TestRecordNumbers(t *testing.T) {
 	for _, test := range []struct{ timestamp, offset, want string }{
 		{"feffffffffffffffff01", "00", "timestamp_delta varlong = 9223372036854775807"},
 		{"ffffffffffffffffff01", "00", "timestamp_delta varlong = -9223372036854775808"},
-		{"ffffffffffffffffff02", "00", "varint overflows 64 bits"},
+		{"ffffffffffffffffff02", "00", "timestamp_delta varlong = -4611686018427387904"}, // without the excess bit
 		{"00", "feffffff0f", "offset_delta varint = 2147483647"},
 		{"00", "ffffffff0f", "offset_delta varint = -2147483648"},
-		{"00", "8080808010", "varint overflows 32 bits"},
+		{"00", "8280808010", "offset_delta varint = 1"},
 		{"00", "808080808000", "varint is longer than 5 bytes"},
 	} {
 		record := "00" + test.timestamp + test.offset + "01 01 00" // null key, null value, no headers
@@ -107,7 +107,7 @@ func TestRecordFaults(t *testing.T) {
 		"04 00":                                 "record length 2 exceeds the 1 byte remaining",
 		"feffffff0f 00":                         "record length 2147483647 exceeds the 1 byte remaining",
 		"00":                                    "want 1 byte, have 0",
-		withLength(t, "000000 13 01 00"):        "invalid key length -10",
+		withLength(t, "000000 13 01 00"):        "", // Kafka takes any negative length for null
 		withLength(t, "000000 04 6b"):           "want 2 bytes, have 1",
 		withLength(t, "000000 01 01 01"):        "invalid header count -1",
 		withLength(t, "000000 01 01 06 0000"):   "header count 3 exceeds the 2 bytes remaining",
@@ -167,7 +167,7 @@ func TestBatchFaults(t *testing.T) {
 		{hextest.Bytes(t, "0000000000000000 ffffffec 00000000 00"), 34, "invalid batch length -20"},
 		{hextest.Bytes(t, "0000000000000000 00000005 00000000 02"), 43, "want 4 bytes, have 0"},
 		{hextest.Bytes(t, "0000000000000000 00000007 00000000 02 aabb"), 43, "want 4 bytes, have 2"},
-		{legacy(t, 0, 0, "fffffff6 ffffffff"), 44, "invalid key length -10"},
+		{legacy(t, 0, 0, "fffffff6 fffffff6 00"), 52, "1 byte of trailing data in message"}, // after two nulls
 		{legacy(t, 0, 0, "ffffffff ffffffff 00"), 52, "1 byte of trailing data in message"},
 		{legacy(t, 0, 1, "ffffffff 0000000a 00"), 48, "invalid value length 10"},
 		{legacy(t, 0, 1, "ffffffff"), 48, "want 4 bytes, have 0"},
