@@ -63,7 +63,8 @@ func (c *checker) checkUnset(v *allocSite) {
 // sendsNull reports whether v is encoded, and nil in f may become null instead of empty.
 func (c *checker) sendsNull(v *allocSite, f *field) bool {
 	onMessage := c.operandContains(v.typ)
-	isSent := v.possible.has(encoded, onMessage) || v.possible.has(served, onMessage)
+	isEncoded := v.possible.has(encoded, func(e event) bool { return onMessage(e) && !c.onlyMeasures(e) })
+	isSent := isEncoded || v.possible.has(served, onMessage)
 	return isSent && f.hasMetadata && f.nullable.ContainsAll(f.versions) && !c.mayBeChanged(v)
 }
 
@@ -73,7 +74,7 @@ func (c *checker) sendsField(v *allocSite, f *field) bool {
 		return false
 	}
 	return v.direct.has(encoded, func(e event) bool {
-		if !c.mayBe(e.typ, v.typ) {
+		if !c.mayBe(e.typ, v.typ) || c.onlyMeasures(e) {
 			return false
 		}
 		if c.negotiatesVersion(e) {

@@ -68,3 +68,7 @@ func findThenSet(req *kafka.CreatePartitionsRequest) {
 	kwire.Add(&req.Topics).Name = "orders"
 	req.FindTopic("orders").Assignments = nil
 }
+
+func addThenOverwrite(req *kafka.CreatePartitionsRequest, complete kafka.CreatePartitionsRequestTopic) {
+	*kwire.Add(&req.Topics) = complete
+}

@@ -67,3 +67,24 @@ func recordsAreSetOrNotSent(batch []byte, results chan *kafka.FetchResponseParti
 	local.ErrorCode = 7
 	results <- local
 }
+
+func nullStringIsSetInParts() {
+	assigned := join{GenerationId: 1}
+	assigned.ProtocolName.Value, assigned.ProtocolName.Valid = "range", true
+	assigned.Encode(nil, 5)
+
+	parsed := join{GenerationId: 1}
+	parsed.ProtocolName.UnmarshalText([]byte("range"))
+	parsed.Encode(nil, 5)
+
+	read := join{GenerationId: 1} // want ProtocolName is left null
+	println(read.ProtocolName.Valid, read.ProtocolName.Or("none"))
+	read.Encode(nil, 5)
+}
+
+// A server subtracts the size of the response without records from the client's limit.
+func recordsAreOnlyMeasured() (int, error) {
+	resp := kafka.NewFetchResponse()
+	kwire.Add(&kwire.Add(&resp.Responses).Partitions).PartitionIndex = 1
+	return resp.EncodedSize(12)
+}

@@ -2,6 +2,7 @@ package rules
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
@@ -43,6 +44,11 @@ func harmlessDefaults() {
 	set.ReplicaId = -1
 	send(set)
 
+	filter := kafka.NewDescribeAclsRequest()
+	filter.ResourceNameFilter.Value, filter.PrincipalFilter.Valid = "orders", false
+	fmt.Sscan("localhost", &filter.HostFilter.Value)
+	send(filter)
+
 	forwarded := kafka.NewDescribeAclsRequest()
 	forwarded.Decode(nil, negotiated)
 	send(forwarded)
@@ -62,5 +68,6 @@ func softwareNames(ctx context.Context, c *kapi.Cluster) {
 	kapi.Ask(ctx, c, complete)
 
 	kafka.NewApiVersionsRequest().Encode(nil, 2)
+	kafka.NewApiVersionsRequest().EncodedSize(3)
 	kafka.NewApiVersionsRequest().Encode(nil, negotiated)
 }
