@@ -37,6 +37,28 @@ func TestNilSliceIsUnsetWhereTheVersionLacksIt(t *testing.T) {
 	}
 }
 
+// A releasedOffsetFetch rejects nil Topics from version 8 on, as code from earlier releases does.
+type releasedOffsetFetch struct{ kafka.OffsetFetchRequest }
+
+func (m *releasedOffsetFetch) EncodedSize(version int16) (int, error) {
+	if m.Topics == nil && version >= 8 {
+		return 0, kwire.ErrFieldNotInVersion
+	}
+	return m.OffsetFetchRequest.EncodedSize(version)
+}
+
+// Programs call Trim only if Loss reports something, and encode in the version that LowestVersion returns.
+func TestLossReportsNilSliceThatReleasedCodeRejects(t *testing.T) {
+	req := new(releasedOffsetFetch)
+	kwire.Add(&req.Groups).GroupId = "g"
+	if lost := kreflect.Loss(req, 8); len(lost) != 1 || lost[0].Path != "Topics" {
+		t.Errorf("Loss = %v, want Topics", lost)
+	}
+	if version, found := kreflect.LowestVersion(req); found {
+		t.Errorf("LowestVersion = %d, want none", version)
+	}
+}
+
 func TestErrorNamesTheDefaultThatLiteralLacks(t *testing.T) {
 	fetch := kafka.NewFetchRequest()
 	kwire.Add(&fetch.Topics).Partitions = []kafka.FetchRequestPartition{{}}
