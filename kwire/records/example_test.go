@@ -231,3 +231,27 @@ func ExampleScan() {
 	// 4: pear
 	// 5: plum
 }
+
+// A consumer that keeps no records can read a whole partition with one Buffer.
+func ExampleBuffer() {
+	var partition records.Log
+	if _, err := partition.Append(fetched()); err != nil {
+		log.Fatal(err)
+	}
+	options := &records.Options{Buffer: new(records.Buffer)}
+	for options.StartOffset < partition.End() {
+		data := partition.From(options.StartOffset, 1<<20) // or kapi.Cluster.Fetch
+		r := records.NewReader(data, options)
+		for rec, err := range r.Records() {
+			if err != nil {
+				log.Fatal(err)
+			}
+			fmt.Printf("%d: %s\n", rec.Offset, rec.Value) // to keep rec.Value, copy it
+		}
+		options.StartOffset = r.NextOffset()
+	}
+	// Output:
+	// 0: apple
+	// 1: pear
+	// 2: plum
+}

@@ -49,7 +49,7 @@ func (d *decompressor) gunzip(src []byte) ([]byte, error) {
 	r := gzipReaders.Get().(*gzipReader)
 	defer gzipReaders.Put(r)
 	defer r.src.Reset(nil) // do not keep src in memory
-	s := newScratch()
+	s := d.output()
 	defer s.release()
 	for isFirst := true; len(src) > 0; isFirst = false {
 		data, err := skipGzipHeader(src, d.strict)

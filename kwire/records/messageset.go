@@ -43,6 +43,7 @@ func readMessage(src []byte, at location, o *Options) (Batch, error) {
 		BaseSequence:  NoSequence,
 		Count:         1,
 		location:      at,
+		buffer:        o.buffer(),
 		maxSize:       o.maxDecompressedSize(),
 		skipChecksum:  o.skipChecksum(),
 	}
@@ -103,14 +104,14 @@ func messageBytes(src []byte, start int, at location, what string) ([]byte, int,
 
 // eachInMessage is like each for a message of magic 0 or 1. Without
 // compression, the message itself is the only record.
-func (b *Batch) eachInMessage(from int64, yield func(Record, error) bool) bool {
+func (b *Batch) eachInMessage(buffer *Buffer, from int64, yield func(Record, error) bool) bool {
 	key, value, err := b.keyAndValue()
 	if err != nil {
 		yield(Record{}, err)
 		return false
 	}
 	if b.Attributes.Codec() != None {
-		return b.eachInSet(value, from, yield)
+		return b.eachInSet(buffer, value, from, yield)
 	}
 	return yield(Record{
 		Offset: b.BaseOffset, Timestamp: b.BaseTimestamp,
@@ -120,10 +121,10 @@ func (b *Batch) eachInMessage(from int64, yield func(Record, error) bool) bool {
 
 // eachInSet is like each for a compressed message. Its value contains the
 // records as a compressed message set.
-func (b *Batch) eachInSet(value []byte, from int64, yield func(Record, error) bool) bool {
+func (b *Batch) eachInSet(buffer *Buffer, value []byte, from int64, yield func(Record, error) bool) bool {
 	at := b.location
 	at.origin += b.Size() - len(value)
-	set, err := b.decompress(value, at)
+	set, err := b.decompress(buffer, value, at)
 	if err != nil {
 		yield(Record{}, err)
 		return false

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -32,9 +33,7 @@ func TestMessageFields(t *testing.T) {
 				ProducerID: NoProducerID, ProducerEpoch: NoProducerEpoch, BaseSequence: NoSequence,
 				Count: count, Payload: []byte("\x00\x00\x00\x01k\x00\x00\x00\x02vw"),
 			}
-			if d := cmp.Diff(want, b, cmp.FilterPath(func(p cmp.Path) bool {
-				return p.String() == "location" || p.String() == "maxSize" || p.String() == "skipChecksum" || p.String() == "strict"
-			}, cmp.Ignore())); d != "" {
+			if d := cmp.Diff(want, b, cmpopts.IgnoreUnexported(Batch{})); d != "" {
 				t.Errorf("magic %d, attributes %d (-want +got):\n%s", magic, attributes, d)
 			}
 			if cap(b.Payload) != len(b.Payload) {

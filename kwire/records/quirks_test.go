@@ -100,3 +100,18 @@ func TestManySnappyStreams(t *testing.T) {
 		t.Errorf("allocated %d bytes for %d", n, len(got))
 	}
 }
+
+// Malformed zstd data is decoded twice, but into the same memory.
+func TestRepairingZstdAllocatesOnce(t *testing.T) {
+	const blocks = 127 // each repeats one byte
+	src := "\x28\xb5\x2f\xfd\x00\x58" + strings.Repeat("\x02\x00\x10a", blocks) + "\x01\x00\x00" + "x"
+	var got []byte
+	var err error
+	n := alloc.Bytes(func() { got, err = decompressed(Zstd, []byte(src), 16<<20) })
+	if err != nil || len(got) != blocks*maxZstdBlock {
+		t.Fatalf("got %d bytes, %v; want %d", len(got), err, blocks*maxZstdBlock)
+	}
+	if limit := len(got) * 3 / 2; int(n) > limit {
+		t.Errorf("allocated %d bytes, want at most %d", n, limit)
+	}
+}

@@ -17,7 +17,8 @@ import (
 // returns nothing but a truncated batch, the error wraps [kwire.ErrShortBuffer]; raise
 // the fetch size.
 //
-// The records alias the data that fetch returns.
+// The records alias the data that fetch returns. To set [Options], such as a [Buffer],
+// call fetch yourself and use a [Reader], as in the example for Buffer.
 func Scan(offset int64, fetch func(offset int64) ([]byte, error)) iter.Seq2[Record, error] {
 	return func(yield func(Record, error) bool) {
 		for from := offset; ; {

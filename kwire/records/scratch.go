@@ -6,20 +6,20 @@ import (
 	"sync"
 )
 
-// A scratch is a pooled buffer for output of unknown size. Its spare capacity holds
-// data of earlier batches, so buf may leave only through the method result.
-type scratch struct{ buf []byte }
+// A scratch receives decompressed data. Its spare capacity holds data of earlier
+// batches, so buf may leave only through the method result.
+type scratch struct {
+	buf      []byte
+	isPooled bool // shared by all goroutines, in turn
+}
 
 // maxScratch is the capacity of the largest buffer that is pooled.
 const maxScratch = 4 << 20
 
-var scratches = sync.Pool{New: func() any { return &scratch{buf: []byte{}} }}
-
-// newScratch returns an empty scratch, which the caller must release.
-func newScratch() *scratch { return scratches.Get().(*scratch) }
+var scratches = sync.Pool{New: func() any { return &scratch{buf: []byte{}, isPooled: true} }}
 
 func (s *scratch) release() {
-	if cap(s.buf) <= maxScratch {
+	if s.isPooled && cap(s.buf) <= maxScratch {
 		s.buf = s.buf[:0]
 		scratches.Put(s)
 	}
@@ -35,10 +35,12 @@ func (s *scratch) reserve(n int) []byte {
 	return s.buf[used : used+n : used+n]
 }
 
-// result returns the content of buf in memory that is never reused.
+// result returns the content of buf in memory that no other goroutine will get.
 func (s *scratch) result() []byte {
-	if len(s.buf) > maxScratch && len(s.buf) >= cap(s.buf)/2 {
-		return slices.Clip(s.buf) // too large for the pool, and a copy would save little
+	// The pool drops a large buffer, and a copy saves little if it is mostly full.
+	isDropped := len(s.buf) > maxScratch && len(s.buf) >= cap(s.buf)/2
+	if !s.isPooled || isDropped {
+		return slices.Clip(s.buf)
 	}
 	return bytes.Clone(s.buf)
 }

@@ -5,7 +5,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/klauspost/compress/snappy"
 )
@@ -24,29 +23,29 @@ const (
 
 // unsnappy decompresses a single snappy block, or streams as Java writes them.
 func (d *decompressor) unsnappy(src []byte) ([]byte, error) {
+	s := d.sizedOutput()
 	if !bytes.HasPrefix(src, snappyMark) {
 		size, err := snappySize(src, d.limit)
 		if err != nil {
 			return nil, err
 		}
-		return snappy.Decode(make([]byte, size), src)
+		return snappy.Decode(s.reserve(size), src)
 	}
-	out := []byte{}
 	for pos := 0; !d.isSnappyEnd(src[pos:]); {
 		if len(src)-pos < snappyHeaderSize {
 			return nil, errors.New("stream header is truncated")
 		}
 		// Java takes a header whose mark only starts correctly for the end, but skips
 		// it if asked for more data.
-		if !bytes.HasPrefix(src[pos:], snappyMark) && d.canStop(out) {
+		if !bytes.HasPrefix(src[pos:], snappyMark) && d.canStop(s.buf) {
 			break
 		}
 		var err error
-		if out, pos, err = d.appendSnappyStream(out, src, pos+snappyHeaderSize); err != nil {
+		if pos, err = d.appendSnappyStream(s, src, pos+snappyHeaderSize); err != nil {
 			return nil, err
 		}
 	}
-	return slices.Clip(out), nil
+	return s.result(), nil
 }
 
 // isSnappyEnd reports whether no block follows. Java ignores an incomplete length.
@@ -56,38 +55,35 @@ func (d *decompressor) isSnappyEnd(rest []byte) bool {
 
 // appendSnappyStream appends the content of the blocks from src[start] up to the next
 // header or the end, and returns that position.
-func (d *decompressor) appendSnappyStream(out, src []byte, start int) (_ []byte, end int, err error) {
+func (d *decompressor) appendSnappyStream(s *scratch, src []byte, start int) (end int, err error) {
 	// Each block starts with its decompressed size. Add them up first, so that all
 	// blocks can be decompressed into one buffer. A record can span two blocks.
-	total := len(out)
+	total := len(s.buf)
 	for end = start; !d.isSnappyEnd(src[end:]); {
 		if !d.strict && bytes.HasPrefix(src[end:], snappyMark[:snappyLengthSize]) {
 			break
 		}
 		block, next, err := snappyBlock(src, end)
 		if err != nil {
-			return nil, 0, err
+			return 0, err
 		}
 		size, err := snappySize(block, d.limit-total)
 		if err != nil {
-			return nil, 0, err
+			return 0, err
 		}
 		total += size
 		end = next
 	}
-	if total > cap(out) {
-		out = append(make([]byte, 0, max(total, 2*min(len(out), d.limit/2))), out...)
-	}
 	for pos := start; pos < end; {
 		block, next, _ := snappyBlock(src, pos) // the first loop has checked it
-		decoded, err := snappy.Decode(out[len(out):total], block)
+		decoded, err := snappy.Decode(s.reserve(total-len(s.buf)), block)
 		if err != nil {
-			return nil, 0, fmt.Errorf("block at byte %d: %w", pos, err)
+			return 0, fmt.Errorf("block at byte %d: %w", pos, err)
 		}
-		out = out[:len(out)+len(decoded)]
+		s.commit(len(decoded))
 		pos = next
 	}
-	return out, end, nil
+	return end, nil
 }
 
 // snappyBlock returns the block at pos of a stream, and the position of the

@@ -4,7 +4,8 @@ package records
 // is the concatenated records. For magic 0 and 1, it is the inner message set of a
 // compressed message, or the Payload of an uncompressed one.
 //
-// The result aliases Payload if the batch is not compressed.
+// The result aliases Payload if the batch is not compressed, and otherwise
+// [Options.Buffer], if that was set.
 // Uncompressed does not check the records. Errors have type [*Error].
 func (b *Batch) Uncompressed() ([]byte, error) {
 	compressed := b.Payload
@@ -21,5 +22,5 @@ func (b *Batch) Uncompressed() ([]byte, error) {
 		at.origin += len(b.Payload) - len(value)
 		compressed = value
 	}
-	return b.decompress(compressed, at)
+	return b.decompress(b.buffer.available(), compressed, at)
 }

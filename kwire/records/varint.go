@@ -13,9 +13,8 @@ const (
 // it, or varintShort or varintOverlong. Like Kafka, it accepts varints that are
 // longer than necessary, up to 5 bytes, and ignores excess bits unless strict is set.
 func varint(src []byte, pos int, strict bool) (v int32, next int) {
-	if uint(pos) < uint(len(src)) && src[pos] < 0x80 {
-		b := src[pos]
-		return int32(b>>1) ^ -int32(b&1), pos + 1
+	if u, next := shortUvarint(src, uint(pos)); next != notShort {
+		return int32(unzigzag(u)), int(next)
 	}
 	wide, next := longVarint(src, pos, 5, 0x0f, strict)
 	return int32(wide), next
@@ -23,9 +22,8 @@ func varint(src []byte, pos int, strict bool) (v int32, next int) {
 
 // varlong is like varint for 64 bits and up to 10 bytes.
 func varlong(src []byte, pos int, strict bool) (v int64, next int) {
-	if uint(pos) < uint(len(src)) && src[pos] < 0x80 {
-		b := src[pos]
-		return int64(b>>1) ^ -int64(b&1), pos + 1
+	if u, next := shortUvarint(src, uint(pos)); next != notShort {
+		return unzigzag(u), int(next)
 	}
 	return longVarint(src, pos, 10, 0x01, strict)
 }
@@ -82,7 +80,7 @@ func varlongSize(v int64) int {
 // lengthSize returns the size of a length prefix. It is one byte for 0 and for
 // -1, which means null.
 func lengthSize(n int) int {
-	if n < 1<<6 {
+	if n <= maxOneByte {
 		return 1
 	}
 	return varlongSize(int64(n))
