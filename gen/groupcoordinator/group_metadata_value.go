@@ -313,7 +313,7 @@ func (m *GroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version i
 			i += 4
 			i = d.ClassicBytes(b, i, codec.Classic, &elem.Subscription, "subscription")
 			i = d.ClassicBytes(b, i, codec.Classic, &elem.Assignment, "assignment")
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "members", j)
 			}

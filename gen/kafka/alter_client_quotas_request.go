@@ -271,7 +271,7 @@ func (m *AlterClientQuotasRequestEntryData) decodeClassic(d *codec.Decoder, b []
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.EntityType, "EntityType")
 		i = d.ClassicNullString(b, i, &elem.EntityName, "EntityName")
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Entity", j)
 		}
@@ -291,7 +291,7 @@ func (m *AlterClientQuotasRequestEntryData) decodeClassic(d *codec.Decoder, b []
 		elem.Value = math.Float64frombits(binary.BigEndian.Uint64(p))
 		elem.Remove = p[8] != 0
 		i += 9
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	m.UnknownTags = kwire.Tags{}
 	return i

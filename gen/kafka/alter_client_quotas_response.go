@@ -250,7 +250,7 @@ func (m *AlterClientQuotasResponseEntryData) decodeClassic(d *codec.Decoder, b [
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.EntityType, "EntityType")
 		i = d.ClassicNullString(b, i, &elem.EntityName, "EntityName")
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Entity", j)
 		}

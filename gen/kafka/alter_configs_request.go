@@ -246,7 +246,7 @@ func (m *AlterConfigsRequestResource) decodeClassic(d *codec.Decoder, b []byte, 
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Name, "Name")
 		i = d.ClassicNullString(b, i, &elem.Value, "Value")
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Configs", j)
 		}

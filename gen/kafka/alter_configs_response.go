@@ -190,7 +190,7 @@ func (m *AlterConfigsResponse) decode(d *codec.Decoder, b []byte, i int, version
 			elem.ResourceType = int8(b[i])
 			i++
 			i = d.ClassicString(b, i, &elem.ResourceName, "ResourceName")
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Responses", j)
 			}

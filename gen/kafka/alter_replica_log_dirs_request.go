@@ -228,7 +228,7 @@ func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) decodeClassic(d *codec.De
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Name, "Name")
 		i = d.ClassicInt32s(b, i, &elem.Partitions, &slabs.int32s, topicsLeft-j, "Partitions")
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Topics", j)
 		}

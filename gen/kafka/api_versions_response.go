@@ -375,7 +375,7 @@ func (m *ApiVersionsResponse) decode(d *codec.Decoder, b []byte, i int, version 
 			elem.MinVersion = int16(binary.BigEndian.Uint16(p[2:]))
 			elem.MaxVersion = int16(binary.BigEndian.Uint16(p[4:]))
 			i += 6
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 		}
 	} else {
 		for j, list := 0, m.ApiKeys; j < len(list); j++ {

@@ -351,7 +351,7 @@ func (m *BeginQuorumEpochRequestTopicData) decodeClassic(d *codec.Decoder, b []b
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[8:]))
 		i += 12
 		elem.VoterDirectoryId = kwire.UUID{}
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	m.UnknownTags = kwire.Tags{}
 	return i

@@ -174,7 +174,7 @@ func (m *CreateAclsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 			i += 2
 			i = d.ClassicNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Results", j)
 			}

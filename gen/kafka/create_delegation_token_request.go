@@ -202,7 +202,7 @@ func (m *CreateDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int,
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.PrincipalType, "PrincipalType")
 			i = d.ClassicString(b, i, &elem.PrincipalName, "PrincipalName")
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Renewers", j)
 			}

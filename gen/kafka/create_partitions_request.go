@@ -255,7 +255,7 @@ func (m *CreatePartitionsRequestTopic) decodeClassic(d *codec.Decoder, b []byte,
 	for j, list := 0, m.Assignments; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicInt32s(b, i, &elem.BrokerIds, &slabs.int32s, assignmentsLeft-j, "BrokerIds")
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Assignments", j)
 		}

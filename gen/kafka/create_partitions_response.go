@@ -172,7 +172,7 @@ func (m *CreatePartitionsResponse) decode(d *codec.Decoder, b []byte, i int, ver
 			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 			i += 2
 			i = d.ClassicNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Results", j)
 			}

@@ -242,7 +242,7 @@ func (m *DeleteAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			elem.Operation = int8(p[0])
 			elem.PermissionType = int8(p[1])
 			i += 2
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 		}
 	} else {
 		for j, list := 0, m.Filters; j < len(list); j++ {

@@ -336,7 +336,7 @@ func (m *DeleteAclsResponseFilterResult) decodeClassic(d *codec.Decoder, b []byt
 		elem.Operation = int8(p[0])
 		elem.PermissionType = int8(p[1])
 		i += 2
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	m.UnknownTags = kwire.Tags{}
 	return i

@@ -222,7 +222,7 @@ func (m *DeleteRecordsRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i 
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.Offset = int64(binary.BigEndian.Uint64(p[4:]))
 		i += 12
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	m.UnknownTags = kwire.Tags{}
 	return i

@@ -237,7 +237,7 @@ func (m *DeleteRecordsResponseTopicResult) decodeClassic(d *codec.Decoder, b []b
 		elem.LowWatermark = int64(binary.BigEndian.Uint64(p[4:]))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[12:]))
 		i += 14
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	m.UnknownTags = kwire.Tags{}
 	return i

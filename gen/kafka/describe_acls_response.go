@@ -320,7 +320,7 @@ func (m *DescribeAclsResponseResource) decodeClassic(d *codec.Decoder, b []byte,
 		elem.Operation = int8(p[0])
 		elem.PermissionType = int8(p[1])
 		i += 2
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	m.UnknownTags = kwire.Tags{}
 	return i

@@ -176,7 +176,7 @@ func (m *DescribeClientQuotasRequest) decode(d *codec.Decoder, b []byte, i int, 
 			elem.MatchType = int8(b[i])
 			i++
 			i = d.ClassicNullString(b, i, &elem.Match, "Match")
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Components", j)
 			}

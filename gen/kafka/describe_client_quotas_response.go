@@ -311,7 +311,7 @@ func (m *DescribeClientQuotasResponseEntryData) decodeClassic(d *codec.Decoder, 
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.EntityType, "EntityType")
 		i = d.ClassicNullString(b, i, &elem.EntityName, "EntityName")
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Entity", j)
 		}
@@ -329,7 +329,7 @@ func (m *DescribeClientQuotasResponseEntryData) decodeClassic(d *codec.Decoder, 
 		}
 		elem.Value = math.Float64frombits(binary.BigEndian.Uint64(b[i:]))
 		i += 8
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	m.UnknownTags = kwire.Tags{}
 	return i

@@ -171,7 +171,7 @@ func (m *DescribeDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i in
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.PrincipalType, "PrincipalType")
 			i = d.ClassicString(b, i, &elem.PrincipalName, "PrincipalName")
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Owners", j)
 			}

@@ -314,7 +314,7 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) decodeClassic(
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.PrincipalType, "PrincipalType")
 		i = d.ClassicString(b, i, &elem.PrincipalName, "PrincipalName")
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Renewers", j)
 		}

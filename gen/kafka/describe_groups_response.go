@@ -353,7 +353,7 @@ func (m *DescribeGroupsResponseDescribedGroup) decodeClassic(d *codec.Decoder, b
 		i = d.ClassicString(b, i, &elem.ClientHost, "ClientHost")
 		i = d.ClassicBytes(b, i, codec.Classic, &elem.MemberMetadata, "MemberMetadata")
 		i = d.ClassicBytes(b, i, codec.Classic, &elem.MemberAssignment, "MemberAssignment")
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Members", j)
 		}

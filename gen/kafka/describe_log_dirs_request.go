@@ -182,7 +182,7 @@ func (m *DescribeLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, versi
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.Topic, "Topic")
 			i = d.ClassicInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.Topics)-j, "Partitions")
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Topics", j)
 			}

@@ -440,7 +440,7 @@ func (m *DescribeLogDirsResponseTopic) decodeClassic(d *codec.Decoder, b []byte,
 		elem.OffsetLag = int64(binary.BigEndian.Uint64(p[12:]))
 		elem.IsFutureKey = p[20] != 0
 		i += 21
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	m.UnknownTags = kwire.Tags{}
 	return i

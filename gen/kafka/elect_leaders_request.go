@@ -207,7 +207,7 @@ func (m *ElectLeadersRequest) decode(d *codec.Decoder, b []byte, i int, version 
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.Topic, "Topic")
 			i = d.ClassicInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.TopicPartitions)-j, "Partitions")
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "TopicPartitions", j)
 			}

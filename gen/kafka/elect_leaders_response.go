@@ -269,7 +269,7 @@ func (m *ElectLeadersResponseReplicaElectionResult) decodeClassic(d *codec.Decod
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
 		i = d.ClassicNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "PartitionResult", j)
 		}

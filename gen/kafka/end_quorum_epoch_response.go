@@ -355,7 +355,7 @@ func (m *EndQuorumEpochResponseTopicData) decodeClassic(d *codec.Decoder, b []by
 		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
 		i += 14
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	m.UnknownTags = kwire.Tags{}
 	return i

@@ -263,7 +263,7 @@ func (m *IncrementalAlterConfigsRequestAlterConfigsResource) decodeClassic(d *co
 		elem.ConfigOperation = int8(b[i])
 		i++
 		i = d.ClassicNullString(b, i, &elem.Value, "Value")
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Configs", j)
 		}

@@ -258,7 +258,7 @@ func (m *JoinGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.Name, "Name")
 			i = d.ClassicBytes(b, i, codec.Classic, &elem.Metadata, "Metadata")
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Protocols", j)
 			}

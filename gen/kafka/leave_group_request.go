@@ -195,7 +195,7 @@ func (m *LeaveGroupRequest) decode(d *codec.Decoder, b []byte, i int, version in
 				i = d.ClassicString(b, i, &elem.MemberId, "MemberId")
 				i = d.ClassicNullString(b, i, &elem.GroupInstanceId, "GroupInstanceId")
 				elem.Reason = kwire.NullString{}
-				elem.UnknownTags = kwire.Tags{}
+				codec.DropTags(&elem.UnknownTags)
 				if i < 0 {
 					return d.InElement(i, "Members", j)
 				}

@@ -210,7 +210,7 @@ func (m *LeaveGroupResponse) decode(d *codec.Decoder, b []byte, i int, version i
 				}
 				elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 				i += 2
-				elem.UnknownTags = kwire.Tags{}
+				codec.DropTags(&elem.UnknownTags)
 			}
 		} else {
 			for j, list := 0, m.Members; j < len(list); j++ {

@@ -296,7 +296,7 @@ func (m *ListOffsetsResponseTopicResponse) decodeClassic(d *codec.Decoder, b []b
 		} else {
 			elem.LeaderEpoch = -1
 		}
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	m.UnknownTags = kwire.Tags{}
 	return i

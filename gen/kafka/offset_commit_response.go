@@ -283,7 +283,7 @@ func (m *OffsetCommitResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i 
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	m.UnknownTags = kwire.Tags{}
 	return i

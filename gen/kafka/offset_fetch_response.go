@@ -503,7 +503,7 @@ func (m *OffsetFetchResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i i
 		}
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 		i += 2
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	m.UnknownTags = kwire.Tags{}
 	return i

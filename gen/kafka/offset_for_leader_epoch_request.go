@@ -274,7 +274,7 @@ func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) decodeClassic(d *codec
 		elem.CurrentLeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[8:]))
 		i += 12
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	m.UnknownTags = kwire.Tags{}
 	return i

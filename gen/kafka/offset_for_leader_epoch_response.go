@@ -266,7 +266,7 @@ func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) decodeClassic(d
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[6:]))
 		elem.EndOffset = int64(binary.BigEndian.Uint64(p[10:]))
 		i += 18
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	m.UnknownTags = kwire.Tags{}
 	return i

@@ -660,7 +660,7 @@ func (m *ProduceResponsePartitionProduceResponse) decodeClassic(d *codec.Decoder
 			elem.BatchIndex = int32(binary.BigEndian.Uint32(b[i:]))
 			i += 4
 			i = d.ClassicNullString(b, i, &elem.BatchIndexErrorMessage, "BatchIndexErrorMessage")
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "RecordErrors", j)
 			}

@@ -229,7 +229,7 @@ func (m *SyncGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.MemberId, "MemberId")
 			i = d.ClassicBytes(b, i, codec.Classic, &elem.Assignment, "Assignment")
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Assignments", j)
 			}

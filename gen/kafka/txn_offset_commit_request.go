@@ -362,7 +362,7 @@ func (m *TxnOffsetCommitRequestTopic) decodeClassic(d *codec.Decoder, b []byte, 
 			elem.CommittedLeaderEpoch = -1
 		}
 		i = d.ClassicNullString(b, i, &elem.CommittedMetadata, "CommittedMetadata")
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}

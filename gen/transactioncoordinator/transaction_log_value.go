@@ -313,7 +313,7 @@ func (m *TransactionLogValue) decode(d *codec.Decoder, b []byte, i int, version 
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.Topic, "Topic")
 			i = d.ClassicInt32s(b, i, &elem.PartitionIds, &slabs.int32s, len(m.TransactionPartitions)-j, "PartitionIds")
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "TransactionPartitions", j)
 			}

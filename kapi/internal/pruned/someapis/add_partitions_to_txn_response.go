@@ -358,7 +358,7 @@ func (m *AddPartitionsToTxnResponseTopicResult) decodeClassic(d *codec.Decoder, 
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.PartitionErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	m.UnknownTags = kwire.Tags{}
 	return i

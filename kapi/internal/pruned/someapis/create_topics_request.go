@@ -345,7 +345,7 @@ func (m *CreateTopicsRequestCreatableTopic) decodeClassic(d *codec.Decoder, b []
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
 		i = d.ClassicInt32s(b, i, &elem.BrokerIds, &slabs.int32s, assignmentsLeft-j, "BrokerIds")
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Assignments", j)
 		}
@@ -359,7 +359,7 @@ func (m *CreateTopicsRequestCreatableTopic) decodeClassic(d *codec.Decoder, b []
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Name, "Name")
 		i = d.ClassicNullString(b, i, &elem.Value, "Value")
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Configs", j)
 		}

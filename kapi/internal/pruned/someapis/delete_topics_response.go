@@ -215,7 +215,7 @@ func (m *DeleteTopicsResponse) decode(d *codec.Decoder, b []byte, i int, version
 			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 			i += 2
 			elem.ErrorMessage = kwire.NullString{}
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 		}
 	} else {
 		for j, list := 0, m.Responses; j < len(list); j++ {

@@ -204,7 +204,7 @@ func (m *DescribeConfigsRequest) decode(d *codec.Decoder, b []byte, i int, versi
 			i++
 			i = d.ClassicString(b, i, &elem.ResourceName, "ResourceName")
 			i = d.Strings(b, i, codec.Classic|codec.Nullable, &elem.ConfigurationKeys, &slabs.strings, len(m.Resources)-j, "ConfigurationKeys")
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Resources", j)
 			}

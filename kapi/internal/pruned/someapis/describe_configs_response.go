@@ -465,7 +465,7 @@ func (m *DescribeConfigsResponseResourceResult) decodeClassic(d *codec.Decoder, 
 		}
 		elem.Source = int8(b[i])
 		i++
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	if version >= 3 {
 		if i < 0 || len(b)-i < 1 {

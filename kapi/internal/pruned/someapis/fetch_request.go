@@ -583,7 +583,7 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 				i = d.ClassicString(b, i, &elem.Topic, "Topic")
 				elem.TopicId = kwire.UUID{}
 				i = d.ClassicInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.ForgottenTopicsData)-j, "Partitions")
-				elem.UnknownTags = kwire.Tags{}
+				codec.DropTags(&elem.UnknownTags)
 				if i < 0 {
 					return d.InElement(i, "ForgottenTopicsData", j)
 				}
@@ -800,7 +800,7 @@ func (m *FetchRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, ver
 		i += 4
 		elem.ReplicaDirectoryId = kwire.UUID{}
 		elem.HighWatermark = 9223372036854775807
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	m.UnknownTags = kwire.Tags{}
 	return i

@@ -862,7 +862,7 @@ func (m *FetchResponsePartitionData) decodeClassic(d *codec.Decoder, b []byte, i
 		elem.ProducerId = int64(binary.BigEndian.Uint64(p))
 		elem.FirstOffset = int64(binary.BigEndian.Uint64(p[8:]))
 		i += 16
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	if version >= 11 {
 		if i < 0 || len(b)-i < 4 {

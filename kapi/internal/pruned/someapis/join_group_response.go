@@ -295,7 +295,7 @@ func (m *JoinGroupResponse) decode(d *codec.Decoder, b []byte, i int, version in
 				elem.GroupInstanceId = kwire.NullString{}
 			}
 			i = d.ClassicBytes(b, i, codec.Classic, &elem.Metadata, "Metadata")
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Members", j)
 			}

@@ -196,7 +196,7 @@ func (m *ListGroupsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 			i = d.ClassicString(b, i, &elem.ProtocolType, "ProtocolType")
 			elem.GroupState = ""
 			elem.GroupType = ""
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Groups", j)
 			}

@@ -315,7 +315,7 @@ func (m *ListOffsetsRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i in
 		}
 		elem.Timestamp = int64(binary.BigEndian.Uint64(b[i:]))
 		i += 8
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 	}
 	m.UnknownTags = kwire.Tags{}
 	return i

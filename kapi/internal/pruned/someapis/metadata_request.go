@@ -253,7 +253,7 @@ func (m *MetadataRequest) decode(d *codec.Decoder, b []byte, i int, version int1
 			elem.TopicId = kwire.UUID{}
 			elem.Name.Valid = true
 			i = d.ClassicString(b, i, &elem.Name.Value, "Name")
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Topics", j)
 			}

@@ -431,7 +431,7 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 			} else {
 				elem.Rack = kwire.NullString{}
 			}
-			elem.UnknownTags = kwire.Tags{}
+			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Brokers", j)
 			}
@@ -594,7 +594,7 @@ func (m *MetadataResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int,
 		} else {
 			elem.OfflineReplicas = nil
 		}
-		elem.UnknownTags = kwire.Tags{}
+		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}

@@ -331,7 +331,7 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 				elem := &list[j]
 				i = d.ClassicString(b, i, &elem.Name, "Name")
 				i = d.ClassicInt32s(b, i, &elem.PartitionIndexes, &slabs.int32s, len(m.Topics)-j, "PartitionIndexes")
-				elem.UnknownTags = kwire.Tags{}
+				codec.DropTags(&elem.UnknownTags)
 				if i < 0 {
 					return d.InElement(i, "Topics", j)
 				}
