@@ -2,7 +2,6 @@ package manual
 
 import (
 	"bytes"
-	"fmt"
 	"math"
 	"os"
 	"os/exec"
@@ -52,16 +51,19 @@ func TestLines(t *testing.T) {
 // TestHeadlines compares the figures in the README with the tables that they come from.
 func TestHeadlines(t *testing.T) {
 	text := collapseSpace(readPage(t, readme))
-	means := table(t, readPage(t, docs+"performance.md"), "workloads")
-	all, small := findRow(t, means, "all"), findRow(t, means, "small")
-	const cases, decode, encode = 1, 2, 5 // columns
-	for _, want := range []string{
-		fmt.Sprintf("kmsg, decoding takes %s and encoding %s", all[decode], all[encode]),
-		fmt.Sprintf("small messages alone, decoding takes %s and encoding %s", small[decode], small[encode]),
-		all[cases] + " benchmarks",
+	page := readPage(t, docs+"performance.md")
+	messages := findRow(t, table(t, page, "messages"), "all")
+	for phrase, mean := range map[string]string{
+		"than franz-go to consume": findRow(t, table(t, page, "consume"), "all")[1],
+		"to produce":               findRow(t, table(t, page, "produce"), "all")[1],
+		"than kmsg to decode":      messages[3],
+		"to encode":                messages[6],
 	} {
-		if !strings.Contains(text, want) {
-			t.Errorf("the README does not say %q, as performance.md does", want)
+		ratio, _, _ := strings.Cut(mean, " ±")
+		saved := 100 * (1 - number(t, ratio))
+		match := regexp.MustCompile(`about (\d+)% less (?:time )?` + phrase).FindStringSubmatch(text)
+		if match == nil || math.Abs(number(t, match[1])-saved) > 5 {
+			t.Errorf("the README does not say about %.0f%% less time %s, as performance.md does", saved, phrase)
 		}
 	}
 

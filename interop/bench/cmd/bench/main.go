@@ -5,14 +5,14 @@
 //	go run ./bench/cmd/bench [flags]
 //
 // By default it measures every operation of every codec, which takes about 30
-// minutes. Two modes measure only the main operations, against kmsg, and run as
-// many passes as fit in their time, including the build:
+// minutes. Two modes measure only the data path, and the main operations against
+// kmsg. They run as many passes as fit in their time, including the build:
 //
 //	-quick    finishes within two minutes
 //	-publish  finishes within nine minutes and rewrites the tables in
 //	          docs/performance.md
 //
-// The first run downloads two codecs that interop/go.mod cannot require; see
+// The first run downloads codecs that interop/go.mod cannot provide; see
 // prepare.go.
 //
 // To compare only the generated code of this tree with that of a commit:
@@ -63,7 +63,8 @@ var (
 	publishFlags = []string{"-bench", mainBenchmarks, "-passes=100", "-benchtime=25ms", "-limit=8m30s"}
 )
 
-const mainBenchmarks = `^Benchmark(Decode(Reused|Resized)?|Encode(New)?|Find|Change)$/././=(kgen|kmsg|before|decode-again)`
+const mainBenchmarks = `^Benchmark(Consume|Produce|Check)$|` +
+	`^Benchmark(Decode(Reused|Resized)?|Encode(New)?|Find|Change)$/././=(kgen|kmsg|before|decode-again)`
 
 func parseFlags(args []string) (options, error) {
 	var o options

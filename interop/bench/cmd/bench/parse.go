@@ -27,6 +27,8 @@ type figure struct {
 	spread float64 // of ns; see the function spread
 	bytes  float64 // allocated memory
 	allocs float64 // number of allocations
+
+	frameBytes float64 // size of the result, for Produce
 }
 
 // results has the figures of all benchmarks.
@@ -79,7 +81,7 @@ func parse(r io.Reader) (results, error) {
 		return res, errors.New("the output has no benchmarks; check the flag -bench")
 	}
 	for k, s := range samples {
-		f := figure{bytes: median(s["B/op"]), allocs: median(s["allocs/op"])}
+		f := figure{bytes: median(s["B/op"]), allocs: median(s["allocs/op"]), frameBytes: median(s["frame-bytes"])}
 		f.ns, f.spread = median(s["ns/op"]), spread(s["ns/op"])
 		res.figures[k], res.times[k] = f, s["ns/op"]
 		res.passes = max(res.passes, len(s["ns/op"]))

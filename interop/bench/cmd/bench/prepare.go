@@ -5,11 +5,13 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"strings"
 )
 
 const (
+	franzModule  = "github.com/twmb/franz-go"
 	kmsgModule   = "github.com/twmb/franz-go/pkg/kmsg"
 	saramaModule = "github.com/IBM/sarama"
 	benchPackage = "github.com/kgen-go/kgen/interop/bench"
@@ -26,14 +28,14 @@ type overlay struct {
 	Replace map[string]string
 }
 
-// prepare adds two codecs to the benchmarks that interop/go.mod cannot require.
+// prepare adds codecs to the benchmarks that interop/go.mod cannot provide.
 // It copies them to temp and returns the path of an overlay, which adds the
 // copies to the bench package in the module at dir. The codecs are:
 //
 //   - A second version of kmsg. A module cannot require two versions, so the
 //     second one becomes a package of this module with another path.
-//   - sarama. It does not export its functions to encode and decode messages,
-//     so the copy gets an additional file that exports them.
+//   - sarama and franz-go's producer. They do not export their functions to encode
+//     and decode messages, so each copy gets an additional file that exports them.
 //
 // If before is a commit, its generated code becomes another codec.
 func prepare(dir, temp, before string) (file string, err error) {
@@ -62,23 +64,15 @@ func prepare(dir, temp, before string) (file string, err error) {
 		return "", err
 	}
 
-	version, err := moduleVersion(dir, saramaModule)
-	if err != nil {
+	if err := addExporting(o, dir, temp, saramaModule, ""); err != nil {
 		return "", err
 	}
-	sarama, err := download(dir, saramaModule+"@"+version)
-	if err != nil {
+	if err := addExporting(o, dir, temp, franzModule, "pkg/kgo"); err != nil {
 		return "", err
 	}
-	saramaCopy := copied{
-		from: sarama, to: filepath.Join(bench, "thirdparty", "sarama"), temp: temp,
-		imports: strings.NewReplacer(saramaModule, benchPackage+"/thirdparty/sarama"),
-	}
-	if err := saramaCopy.addTo(o); err != nil {
-		return "", err
-	}
-	o.Replace[filepath.Join(saramaCopy.to, "bench_export.go")] = filepath.Join(extra, "sarama_export.go")
 	o.Replace[filepath.Join(bench, "saramapeer", "sarama.go")] = filepath.Join(extra, "sarama.go")
+	o.Replace[filepath.Join(bench, "saramapeer", "datapath.go")] = filepath.Join(extra, "sarama_datapath.go")
+	o.Replace[filepath.Join(bench, "kgopeer", "kgo.go")] = filepath.Join(extra, "kgo.go")
 	o.Replace[filepath.Join(bench, "peers_extra.go")] = filepath.Join(extra, "peers.go")
 	if before != "" {
 		if err := addBefore(o, dir, temp, before); err != nil {
@@ -92,6 +86,27 @@ func prepare(dir, temp, before string) (file string, err error) {
 	}
 	file = filepath.Join(temp, "overlay.json")
 	return file, os.WriteFile(file, content, 0o666)
+}
+
+// addExporting adds a copy of the package in a subdirectory of a required module, with
+// the file testdata/extra/NAME_export.go.
+func addExporting(o overlay, dir, temp, module, subdir string) error {
+	version, err := moduleVersion(dir, module)
+	if err != nil {
+		return err
+	}
+	root, err := download(dir, module+"@"+version)
+	if err != nil {
+		return err
+	}
+	pkg := path.Join(module, subdir)
+	name, bench := path.Base(pkg), filepath.Join(dir, "bench")
+	c := copied{
+		from: filepath.Join(root, subdir), to: filepath.Join(bench, "thirdparty", name), temp: temp,
+		imports: strings.NewReplacer(pkg, benchPackage+"/thirdparty/"+name),
+	}
+	o.Replace[filepath.Join(c.to, "bench_export.go")] = filepath.Join(bench, "testdata", "extra", name+"_export.go")
+	return c.addTo(o)
 }
 
 // download downloads a module, given as module@version, and returns its directory

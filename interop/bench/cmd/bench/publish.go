@@ -7,17 +7,16 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/kgen-go/kgen/internal/testing/workload"
+	"github.com/kgen-go/kgen/interop/bench/datapath"
 )
 
 // publish rewrites the measured parts of the performance page and keeps its prose.
 // Each part replaces the paragraph that starts with the same two words.
 func publish(path string, res results, a about) error {
-	for _, op := range mainOps {
-		for _, c := range allCases() {
-			if math.IsNaN(res.ratio(op, c, fasterKmsg)) {
-				return fmt.Errorf("cannot publish: %s of %v was not measured", op, c)
-			}
-		}
+	if err := checkComplete(res); err != nil {
+		return err
 	}
 	page, err := os.ReadFile(path)
 	if err != nil {
@@ -26,7 +25,10 @@ func publish(path string, res results, a about) error {
 	conditions := fmt.Sprintf("Measured on %s with %s on %s; medians of %d passes of %v each.",
 		a.date.Format(time.DateOnly), a.goVersion, strings.TrimSpace(a.cpu), a.passes, a.benchtime)
 	paragraphs := strings.Split(strings.TrimSpace(strings.ReplaceAll(string(page), "\r\n", "\n")), "\n\n")
-	for _, part := range []string{conditions, meansTable(res, fasterKmsg), casesTable(res), batchTable(res), fieldTable(res)} {
+	for _, part := range []string{
+		conditions, consumeTable(res), produceTable(res), checkTable(res), pathWorkloadsTable(res),
+		meansTable(res, fasterKmsg), smallTable(res), largeTable(res), fieldTable(res),
+	} {
 		start := strings.Join(strings.Fields(part)[:2], " ") + " "
 		i := slices.IndexFunc(paragraphs, func(p string) bool { return strings.HasPrefix(p, start) })
 		if i < 0 {
@@ -37,32 +39,44 @@ func publish(path string, res results, a about) error {
 	return os.WriteFile(path, []byte(strings.Join(paragraphs, "\n\n")+"\n"), 0o666)
 }
 
-func casesTable(res results) string {
-	t := newTable("workload | version | bytes | " + mainOpHeadings + " | decode time | allocations | encode time")
-	for _, c := range allCases() {
-		cells := []any{c.Name, c.Version, len(c.Wire)}
-		for _, op := range mainOps {
-			cells = append(cells, boldIfSlower(res.ratio(op, c, fasterKmsg)))
+// checkComplete returns an error if the page would lack one of its main figures.
+func checkComplete(res results) error {
+	bases := map[string]baseline{"Consume": franzGo, "Produce": fasterProducer, "Check": franzGoPools}
+	for op, base := range bases {
+		if math.IsNaN(res.mean(pathKeys(op, datapath.Codecs...), base).value) {
+			return fmt.Errorf("cannot publish: %s was not measured for every workload", op)
 		}
-		decode := res.figures[key{"Decode", c.Name, c.Version, "kgen"}]
-		encode := res.figures[key{"Encode", c.Name, c.Version, "kgen"}]
-		t.row(append(cells, duration(decode.ns), math.Round(decode.allocs), duration(encode.ns))...)
 	}
-	return t.String()
+	for _, op := range mainOps {
+		if math.IsNaN(res.mean(allMessages.keys(op), fasterKmsg).value) {
+			return fmt.Errorf("cannot publish: %s was not measured for every workload", op)
+		}
+	}
+	return nil
 }
 
-func batchTable(res results) string {
-	t := newTable("compression | read | read into a slice | write | read time | write time")
-	for _, k := range res.keys {
-		if k.op != "ReadBatch" || k.codec != "kgen" {
-			continue
+// smallTable states differences in nanoseconds. The benchmark's own calls are a large
+// part of these times, and would distort a ratio.
+func smallTable(res results) string {
+	return casesTable(res, "small message", slices.Concat(smallHot.cases(), smallOther.cases()), func(k key) string {
+		difference := int(math.Round(res.figures[k].ns * (1 - 1/res.ratio(k, fasterKmsg))))
+		return boldUnless(difference <= 0, fmt.Sprintf("%+d ns", difference))
+	})
+}
+
+func largeTable(res results) string {
+	return casesTable(res, "large message", large.cases(), func(k key) string { return boldIfSlower(res.ratio(k, fasterKmsg)) })
+}
+
+func casesTable(res results, heading string, cases []workload.Case, compare func(key) string) string {
+	t := newTable(heading + " | version | bytes | " + mainOpHeadings + " | decode time | allocations | encode time")
+	for _, c := range cases {
+		cells := []any{c.Name, c.Version, len(c.Wire)}
+		for _, op := range mainOps {
+			cells = append(cells, compare(caseKey(op, c)))
 		}
-		ns := func(op, codec string) float64 { return res.figures[key{op, k.workload, k.version, codec}].ns }
-		ratio := func(op, codec string) string {
-			return boldIfSlower(res.relativeTime(key{op, k.workload, k.version, codec}, "kmsg"))
-		}
-		t.row(k.workload, ratio("ReadBatch", "kgen"), ratio("ReadBatch", "kgen-slice"), ratio("WriteBatch", "kgen"),
-			duration(ns("ReadBatch", "kgen")), duration(ns("WriteBatch", "kgen")))
+		decode, encode := res.figures[caseKey("Decode", c)], res.figures[caseKey("Encode", c)]
+		t.row(append(cells, duration(decode.ns), math.Round(decode.allocs), duration(encode.ns))...)
 	}
 	return t.String()
 }

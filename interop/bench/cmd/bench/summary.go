@@ -2,7 +2,6 @@ package main
 
 import (
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 	"sync"
@@ -29,78 +28,66 @@ type group struct {
 	contains func(workload.Case) bool
 }
 
+// tinyBytes is the size up to which a message is small, whatever its API.
+const tinyBytes = 50
+
+// isSmall reports whether the fixed costs per message dominate the time of c. The
+// workloads that are marked as small all belong to APIs that the generator treats as hot.
+func isSmall(c workload.Case) bool { return c.Small || len(c.Wire) <= tinyBytes }
+
 var (
-	small  = group{"small", func(c workload.Case) bool { return c.Small }}
-	groups = []group{
-		small,
-		{"small, flexible versions", func(c workload.Case) bool { return c.Small && c.Flexible() }},
-		{"small, classic versions", func(c workload.Case) bool { return c.Small && !c.Flexible() }},
-		{"other", func(c workload.Case) bool { return !c.Small }},
-		{"all", func(workload.Case) bool { return true }},
+	smallHot    = group{"small, hot APIs", func(c workload.Case) bool { return c.Small }}
+	smallOther  = group{"small, other APIs", func(c workload.Case) bool { return isSmall(c) && !c.Small }}
+	large       = group{"large", func(c workload.Case) bool { return !isSmall(c) }}
+	allMessages = group{"all", func(workload.Case) bool { return true }}
+	groups      = []group{
+		smallHot,
+		{"small, hot APIs, flexible versions", func(c workload.Case) bool { return c.Small && c.Flexible() }},
+		{"small, hot APIs, classic versions", func(c workload.Case) bool { return c.Small && !c.Flexible() }},
+		smallOther, large, allMessages,
 	}
 )
 
-// goals limit the geometric means of the small workloads, relative to kmsg.
-var goals = []struct {
-	op    string
-	ratio float64
-}{{"Decode", 0.70}, {"Encode", 0.90}}
-
 // No message of more than tinyBytes should take more than worstRatio of kmsg's time.
-const (
-	tinyBytes  = 50
-	worstRatio = 1.05
-)
-
-// A baseline lists the codecs that kgen is compared with. The fastest one counts.
-type baseline []string
+const worstRatio = 1.05
 
 var (
 	fasterKmsg  = baseline{"kmsg", "kmsg-1.14"}
 	earlierKgen = baseline{"before"}
 )
 
-// ratio returns kgen's time relative to base, or NaN if either was not measured.
-func (res results) ratio(op string, c workload.Case, base baseline) float64 {
-	worst := math.NaN()
-	for _, codec := range base {
-		r := res.relativeTime(key{op, c.Name, c.Version, "kgen"}, codec)
-		if math.IsNaN(worst) || r > worst {
-			worst = r
-		}
-	}
-	return worst
-}
-
-// mean returns the geometric mean of the ratios in g, or NaN if one is missing.
-func (res results) mean(op string, g group, base baseline) float64 {
-	cases := g.cases()
-	sum := 0.0
-	for _, c := range cases {
-		sum += math.Log(res.ratio(op, c, base))
-	}
-	return math.Exp(sum / float64(len(cases)))
-}
+func caseKey(op string, c workload.Case) key { return key{op, c.Name, c.Version, "kgen"} }
 
 func (g group) cases() []workload.Case {
 	return slices.DeleteFunc(slices.Clone(allCases()), func(c workload.Case) bool { return !g.contains(c) })
 }
 
-// summary returns the geometric means and the goals that were missed, as Markdown.
+// keys returns kgen's benchmarks of op.
+func (g group) keys(op string) []key {
+	var keys []key
+	for _, c := range g.cases() {
+		keys = append(keys, caseKey(op, c))
+	}
+	return keys
+}
+
+// workloads returns the number of workloads. Each has a case for each of its versions.
+func (g group) workloads() int {
+	return len(slices.CompactFunc(g.cases(), func(a, b workload.Case) bool { return a.Name == b.Name }))
+}
+
+// summary returns the geometric means and the goals, as Markdown.
 func summary(res results) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "Time relative to the faster kmsg:\n\n%s\n", meansTable(res, fasterKmsg))
+	fmt.Fprintf(&b, "Time of the data path, relative to each column:\n\n%s\n%s\n%s\n", consumeTable(res), produceTable(res), checkTable(res))
+	fmt.Fprintf(&b, "Time of messages, relative to the faster kmsg:\n\n%s\n", meansTable(res, fasterKmsg))
 	if len(changesSince(res)) > 0 {
 		fmt.Fprintf(&b, "Time relative to the commit given with -before:\n\n%s\n", meansTable(res, earlierKgen))
 	}
-	for _, goal := range goals {
-		if mean := res.mean(goal.op, small, fasterKmsg); exceeds(mean, goal.ratio) {
-			fmt.Fprintf(&b, "- missed: %s of the small workloads takes %.2f, goal %.2f\n", goal.op, mean, goal.ratio)
-		}
-	}
+	fmt.Fprintf(&b, "%s\n", goalsTable(res))
 	for _, op := range mainOps {
 		for _, c := range allCases() {
-			if r := res.ratio(op, c, fasterKmsg); len(c.Wire) > tinyBytes && exceeds(r, worstRatio) {
+			if r := res.ratio(caseKey(op, c), fasterKmsg); len(c.Wire) > tinyBytes && exceeds(r, worstRatio) {
 				fmt.Fprintf(&b, "- missed: %s of %v takes %.2f, goal %.2f\n", op, c, r, worstRatio)
 			}
 		}
@@ -108,26 +95,16 @@ func summary(res results) string {
 	return b.String()
 }
 
-// exceeds compares ratios as they are printed, with two decimals.
-func exceeds(ratio, limit float64) bool { return math.Round(ratio*100) > math.Round(limit*100) }
-
 func meansTable(res results, base baseline) string {
-	t := newTable("workloads | cases | " + mainOpHeadings)
+	t := newTable("messages | workloads | cases | " + mainOpHeadings)
 	for _, g := range groups {
-		cells := []any{g.name, len(g.cases())}
+		cells := []any{g.name, g.workloads(), len(g.cases())}
 		for _, op := range mainOps {
-			cells = append(cells, ratioText(res.mean(op, g, base)))
+			cells = append(cells, res.mean(g.keys(op), base))
 		}
 		t.row(cells...)
 	}
 	return t.String()
-}
-
-func ratioText(ratio float64) string {
-	if math.IsNaN(ratio) {
-		return "–"
-	}
-	return fmt.Sprintf("%.2f", ratio)
 }
 
 // A table builds a Markdown table with a column of labels and columns of numbers.

@@ -80,7 +80,7 @@ var targets = []target{
 func (t target) appliesTo(w workload.Workload, version int16) bool {
 	hasPrefix := func(prefix string) bool { return strings.HasPrefix(w.Name, prefix) }
 	switch {
-	case w.Small: // see goals
+	case w.Small: // see messageGoals
 		return false
 	case slices.ContainsFunc(withTags, hasPrefix) || slices.ContainsFunc(t.except, hasPrefix):
 		return false

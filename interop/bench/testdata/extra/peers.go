@@ -1,6 +1,8 @@
 package bench
 
 import (
+	"github.com/kgen-go/kgen/interop/bench/datapath"
+	"github.com/kgen-go/kgen/interop/bench/kgopeer"
 	kmsg114peer "github.com/kgen-go/kgen/interop/bench/kmsg114peer"
 	"github.com/kgen-go/kgen/interop/bench/peer"
 	"github.com/kgen-go/kgen/interop/bench/saramapeer"
@@ -11,4 +13,5 @@ func init() {
 		peer.Peer{Name: "kmsg-1.14", Load: kmsg114peer.Load},
 		peer.Peer{Name: "sarama", Load: saramapeer.Load},
 	)
+	clients = append(clients, saramapeer.Client, datapath.Client{Name: "franz-go-producer", Produce: kgopeer.Produce})
 }

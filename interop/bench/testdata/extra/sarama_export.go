@@ -15,3 +15,8 @@ func BenchDecode(src []byte, m BenchMessage, version int16) error {
 	m.setVersion(version)
 	return versionedDecode(src, m, version, nil)
 }
+
+// BenchProduceFrame encodes a request with its size and header.
+func BenchProduceFrame(clientID string, body *ProduceRequest) ([]byte, error) {
+	return encode(&request{correlationID: 1, clientID: clientID, body: body}, nil)
+}

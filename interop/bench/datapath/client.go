@@ -1,0 +1,14 @@
+package datapath
+
+// A Client prepares the operations of one library for a workload. It may lack some of
+// them. An operation keeps its buffers between calls, as far as the library allows.
+type Client struct {
+	Name string
+	// Consume decodes a Fetch response frame and visits every record. It returns the
+	// total size of their keys, values and headers.
+	Consume func(Workload) func() (int, error)
+	// Produce encodes records as a Produce request frame, in one or more buffers.
+	Produce func(Workload) func() ([][]byte, error)
+	// Check decodes a Produce request frame and verifies its batches.
+	Check func(Workload) func() error
+}
