@@ -24,7 +24,7 @@ func avoidsKgen(inv *Invocation) bool {
 	if err != nil {
 		return false
 	}
-	m, understood := parseMakefile(string(text))
+	m, understood := parseMakefile(string(text), os.Environ())
 	if !understood {
 		return false
 	}
@@ -33,22 +33,36 @@ func avoidsKgen(inv *Invocation) bool {
 		return false
 	}
 	scripts := &Inspection{dirs: []string{dir}, seen: map[string]bool{}}
-	words := shellWords(reached)
-	scripts.scan(words, MayRunKgen)
-	return scripts.Evidence == OtherTool && !slices.ContainsFunc(words, scripts.isUnreadScript)
+	scripts.scan(shellWords(reached), MayRunKgen)
+	return !slices.ContainsFunc(scripts.texts, mayReachKgen.MatchString) &&
+		!slices.ContainsFunc(localPrograms(reached), scripts.isUnread)
 }
 
-// mayReachKgen matches kgen, and the commands that can start it without naming it.
-var mayReachKgen = regexp.MustCompile(`(?i)kgen|\bg?make\b|(\bgo|[)}]) +(-C +\S+ +)?generate\b`)
+// mayReachKgen matches kgen, but not mockgen, and the commands that can start it without naming it.
+var mayReachKgen = regexp.MustCompile(`(?i)(^|[^c])kgen|\bg?make\b|(\bgo[\d.]*|[)}])"?\s+(-C[\s=]+\S+\s+)?(generate|run)\b`)
 
-// isUnreadScript reports whether word names a script that scan has not found.
-func (in *Inspection) isUnreadScript(word string) bool {
+// localCommand matches a command that starts a program by its path, or a script through a shell.
+var localCommand = regexp.MustCompile(`(?m)(?:^\t|[;&|])[ \t@+-]*(?:(?:ba)?sh\s+(\S+)|([^\s=]*/\S*|\$<))`)
+
+// localPrograms returns the scripts and the programs outside PATH that recipes start.
+func localPrograms(recipes string) []string {
+	programs := slices.DeleteFunc(shellWords(recipes), func(word string) bool {
+		return !slices.Contains(scriptExtensions, filepath.Ext(word))
+	})
+	for _, match := range localCommand.FindAllStringSubmatch(recipes, -1) {
+		programs = append(programs, match[1]+match[2])
+	}
+	return programs
+}
+
+// isUnread reports whether scan has not found the named program.
+func (in *Inspection) isUnread(program string) bool {
 	for path := range in.seen {
-		if filepath.Base(path) == filepath.Base(word) {
+		if filepath.Base(path) == filepath.Base(program) {
 			return false
 		}
 	}
-	return slices.Contains(scriptExtensions, filepath.Ext(word))
+	return true
 }
 
 // harmlessMakeFlag matches the flags that do not change which recipes make can run.
@@ -83,33 +97,45 @@ func parseMakeCommand(inv *Invocation) (dir, file string, goals []string, unders
 // A makefile holds the rules and variables in all branches of a makefile's conditionals.
 type makefile struct {
 	rules     []*rule
-	variables map[string][]string // every assigned value
+	variables map[string][]string // every value that a variable may have
 	global    []string            // text that can affect any target
-	inRule    bool                // while parsing: no assignment has followed the last rule
+	immediate []string            // text that make expands while it reads the file
+
+	// The state of the parser:
+	depth        int  // of conditionals
+	inRule       bool // no assignment has followed the last rule
+	sharedRecipe bool // the branch with the last rule has ended, so a recipe may belong to another rule
 }
 
 type rule struct {
-	targets, prerequisites string
+	targets, prerequisites string // expanded as far as possible
 	recipe                 []string
+	depth                  int // of the conditionals around it
 }
 
 var (
 	makeAssignment  = regexp.MustCompile(`^((?:export|override)\s+)*([\w.-]+)\s*(:{0,3}|[?+!])=\s*(.*)$`)
-	makeConditional = regexp.MustCompile(`^(ifn?eq|ifn?def|else|endif)\b`)
-	makeRuleLine    = regexp.MustCompile(`^([^:=;]+)::?([^:=;]*)(?:;(.*))?$`)
-	makeDirective   = regexp.MustCompile(`^(-?include|sinclude|-?load|define|export|vpath)\s|\$[({](eval|guile)\s|^(\.RECIPEPREFIX|\.EXPORT_ALL_VARIABLES|VPATH)\b`)
-	makeVariable    = regexp.MustCompile(`\$[({]([\w.-]+)[)}]`)
-	computedName    = regexp.MustCompile(`\$[({][\w.-]*\$`)
-	makeName        = regexp.MustCompile(`[\w.-]+`)
+	makeConditional = regexp.MustCompile(`^(ifn?eq|ifn?def|else|endif)(?:[\s(]|$)`)
+	makeRuleLine    = regexp.MustCompile(`^([^:=;\\&]+)&?::?([^:=;\\]*)(?:;(.*))?$`)
+	makeDirective   = regexp.MustCompile(`^(-?include|sinclude|-?load|define|export|vpath)\s|\$[({](eval|guile)\s|` +
+		`^(\.RECIPEPREFIX|\.EXPORT_ALL_VARIABLES|\.EXTRA_PREREQS|VPATH)\b|^\.SUFFIXES\s*:\s*\S`)
+	makeVariable     = regexp.MustCompile(`\$[({]([\w.-]+)[)}]`)
+	computedName     = regexp.MustCompile(`\$[({]((call|value)\s+)?[\w.-]*\$`)
+	makeName         = regexp.MustCompile(`[\w.-]+`)
+	makeContinuation = regexp.MustCompile(`(?m)((?:^|[^\\])(?:\\\\)*)\\\r?\n`) // after an odd number of backslashes
 )
 
-func parseMakefile(text string) (m *makefile, understood bool) {
+// parseMakefile parses text for a make that runs with the given environment.
+func parseMakefile(text string, environ []string) (m *makefile, understood bool) {
 	m = &makefile{variables: map[string][]string{}}
-	text = strings.NewReplacer("\\\r\n", " ", "\\\n", " ").Replace(text)
+	for _, variable := range environ {
+		name, value, _ := strings.Cut(variable, "=")
+		m.variables[name] = []string{value}
+	}
+	text = makeContinuation.ReplaceAllString(strings.TrimPrefix(text, "\ufeff"), "$1 ")
 	for line := range strings.Lines(text) {
 		if strings.HasPrefix(line, "\t") && len(m.rules) > 0 {
-			last := m.rules[len(m.rules)-1]
-			last.recipe = append(last.recipe, line)
+			m.addRecipeLine(line)
 			if m.inRule { // otherwise the line may be indented in a conditional
 				continue
 			}
@@ -118,35 +144,79 @@ func parseMakefile(text string) (m *makefile, understood bool) {
 			return nil, false
 		}
 	}
-	return m, true
+	for _, part := range m.withVariables(m.immediate...) {
+		if strings.Contains(part, "shell") {
+			m.global = append(m.global, part)
+		}
+	}
+	return m, m.variables["MAKEFILES"] == nil
+}
+
+func (m *makefile) addRecipeLine(line string) {
+	if m.sharedRecipe {
+		m.global = append(m.global, line)
+		return
+	}
+	last := m.rules[len(m.rules)-1]
+	last.recipe = append(last.recipe, line)
 }
 
 // addLine adds a line that is not part of a recipe, and reports whether it understands it.
 func (m *makefile) addLine(line string) bool {
 	if match := makeAssignment.FindStringSubmatch(line); match != nil {
 		modifier, name, operator, value := match[1], match[2], match[3], match[4]
-		m.variables[name] = append(m.variables[name], value)
-		m.inRule = false
-		runsAtOnce := operator == "!" || (operator != "" && strings.Contains(value, "shell"))
-		if modifier != "" || runsAtOnce || name == "SHELL" || name[0] == '.' {
+		m.assign(name, operator, value)
+		if modifier != "" || operator == "!" || name == "SHELL" || name[0] == '.' {
 			m.global = append(m.global, value)
 		}
 		return !makeDirective.MatchString(name + " " + value)
 	}
 	code, _, _ := strings.Cut(line, "#")
-	match := makeRuleLine.FindStringSubmatch(code)
+	conditional, match := makeConditional.FindStringSubmatch(code), makeRuleLine.FindStringSubmatch(code)
 	switch {
 	case code == "":
-	case makeConditional.MatchString(code):
+	case conditional != nil:
 		m.global = append(m.global, code)
+		m.branch(conditional[1])
 	case match == nil || makeDirective.MatchString(code):
 		return false
 	default:
 		_, recipe, _ := strings.Cut(line, ";")
-		m.inRule = true
-		m.rules = append(m.rules, &rule{match[1], match[2], []string{recipe + "\n"}})
+		targets, prerequisites := m.expand(match[1]), strings.ReplaceAll(m.expand(match[2]), "|", " ")
+		m.rules = append(m.rules, &rule{targets, prerequisites, []string{"\t" + recipe + "\n"}, m.depth})
+		m.immediate = append(m.immediate, match[1], match[2])
+		m.inRule, m.sharedRecipe = true, false
 	}
 	return true
+}
+
+// assign adds a possible value of a variable.
+func (m *makefile) assign(name, operator, value string) {
+	m.inRule = false
+	m.variables[name] = append(m.variables[name], value)
+	if m.depth > 0 {
+		m.variables[name] = append(m.variables[name], "")
+	}
+	if uncommented, _, found := strings.Cut(value, "#"); found { // make sometimes takes # literally
+		m.variables[name] = append(m.variables[name], uncommented)
+	}
+	if operator != "" && operator != "?" {
+		m.immediate = append(m.immediate, value)
+	}
+}
+
+// branch handles a keyword of a conditional.
+func (m *makefile) branch(keyword string) {
+	if strings.HasPrefix(keyword, "if") {
+		m.depth++
+		return
+	}
+	if len(m.rules) > 0 && m.rules[len(m.rules)-1].depth >= m.depth {
+		m.sharedRecipe = true
+	}
+	if keyword == "endif" {
+		m.depth--
+	}
 }
 
 // expand replaces the variables that have exactly one value. It leaves deeply nested ones.
@@ -170,8 +240,12 @@ func (m *makefile) expand(text string) string {
 func (m *makefile) reach(goals []string, file string) (text string, understood bool) {
 	const anyTarget = "" // stands for the targets that every goal may need, such as patterns and computed names
 	byTarget := map[string][]*rule{}
+	needsDefault := len(goals) == 0
+	if needsDefault {
+		goals = slices.Clone(m.variables[".DEFAULT_GOAL"])
+	}
 	for _, r := range m.rules {
-		for _, target := range strings.Fields(m.expand(r.targets)) {
+		for _, target := range strings.Fields(r.targets) {
 			target = filepath.Clean(target)
 			isSpecial := target[0] == '.' && !strings.ContainsAny(target, `/\`)
 			switch {
@@ -181,11 +255,17 @@ func (m *makefile) reach(goals []string, file string) (text string, understood b
 				target = anyTarget
 			case isSpecial || strings.ContainsAny(target, "%$*?["):
 				target = anyTarget
-			case len(goals) == 0:
-				goals = append([]string{target}, m.variables[".DEFAULT_GOAL"]...)
+			case needsDefault:
+				goals = append(goals, target)
+				needsDefault = r.depth > 0
 			}
 			byTarget[target] = append(byTarget[target], r)
 		}
+	}
+
+	// A goal without a rule is left to an implicit rule, or is the value of a flag, as in -j 4.
+	if slices.ContainsFunc(goals, func(goal string) bool { return byTarget[filepath.Clean(goal)] == nil }) {
+		return "", false
 	}
 
 	var reached strings.Builder
@@ -203,12 +283,11 @@ func (m *makefile) reach(goals []string, file string) (text string, understood b
 	for i := 0; i < len(queue) && understood; i++ {
 		if r := queue[i]; !seen[r] {
 			seen[r] = true
-			prerequisites := m.expand(r.prerequisites)
-			understood = visit(prerequisites) && !mayMatch(prerequisites, byTarget)
-			reached.WriteString(r.targets + " " + prerequisites + "\n" + strings.Join(r.recipe, ""))
+			understood = visit(r.prerequisites) && !mayMatch(r.prerequisites, byTarget)
+			reached.WriteString(r.targets + " " + r.prerequisites + "\n" + strings.Join(r.recipe, ""))
 		}
 	}
-	text = m.withVariables(reached.String())
+	text = strings.Join(m.withVariables(reached.String()), "\n")
 	return m.expand(text), understood && !computedName.MatchString(text)
 }
 
@@ -228,9 +307,9 @@ func mayMatch(prerequisites string, byTarget map[string][]*rule) bool {
 	return false
 }
 
-// withVariables appends the values of all variables whose names occur in text, directly or through others.
-func (m *makefile) withVariables(text string) string {
-	parts := []string{text}
+// withVariables returns texts and the values of all variables whose names occur in them, directly or through others.
+func (m *makefile) withVariables(texts ...string) []string {
+	parts := slices.Clone(texts)
 	seen := map[string]bool{}
 	for i := 0; i < len(parts); i++ {
 		for _, name := range makeName.FindAllString(parts[i], -1) {
@@ -240,5 +319,5 @@ func (m *makefile) withVariables(text string) string {
 			}
 		}
 	}
-	return strings.Join(parts, "\n")
+	return parts
 }
