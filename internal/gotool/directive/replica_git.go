@@ -4,9 +4,11 @@ import (
 	"context"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/gotool/git"
+	"github.com/kgen-go/kgen/internal/gotool/ospath"
 )
 
 // runGit runs git in dir and returns its output. Few scripts need git, so it ignores errors.
@@ -36,6 +38,9 @@ func ignoredPaths(ctx context.Context, root string) map[string]bool {
 	return ignored
 }
 
+// remoteSetting matches the settings whose value can be the URL or the path of a remote.
+var remoteSetting = regexp.MustCompile(`\.(url|remote|pushremote|pushdefault)$`)
+
 // copyGit gives the copy of dir the commits, refs, remotes and index of the original, if that is
 // the top of a repository or submodule. A revision then means the same in both.
 func (r *Replica) copyGit(ctx context.Context, dir string) {
@@ -55,10 +60,17 @@ func (r *Replica) copyGit(ctx context.Context, dir string) {
 		if strings.HasSuffix(key, ".pushurl") {
 			continue
 		}
-		inClone("", "config", "--add", key, value)
-		if remote, isURL := strings.CutSuffix(key, ".url"); isURL {
-			inClone("", "config", remote+".pushurl", clone) // a script may fetch, but a check must not publish
+		// A script may fetch, but a check must not publish.
+		if remoteSetting.MatchString(key) && strings.ContainsAny(value, `:/\`) {
+			if path := ospath.In(dir, value); isDir(path) {
+				value = path
+			}
+			inClone("", "config", "--add", "url."+clone+".pushInsteadOf", value)
 		}
+		if remote, isURL := strings.CutSuffix(key, ".url"); isURL {
+			inClone("", "config", remote+".pushurl", clone)
+		}
+		inClone("", "config", "--add", key, value)
 	}
 	inClone(runGit(ctx, dir, "", "ls-files", "-z", "--stage"), "update-index", "-z", "--index-info")
 }
