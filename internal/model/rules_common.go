@@ -38,7 +38,7 @@ func commonStructRules() []Rule {
 			Purpose: "A struct must not contain itself, because malicious input could then nest without limit.",
 		},
 		{
-			ID: "struct-expansion", Accepted: OnDemand, message: checkExpansion,
+			ID: "struct-expansion", Accepted: ByName, message: checkExpansion,
 			Purpose: "Reusing common structs must not add more than 1,000,000 fields to a message, summed over its versions.",
 		},
 		{
