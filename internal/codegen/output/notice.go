@@ -14,7 +14,7 @@ import (
 // Below returns content below a notice, such as a license, as a comment in the language of
 // the named file. The notice is plain text or Go comments, which a Go file keeps as they are.
 func Below(notice, name string, content []byte) []byte {
-	notice = strings.TrimSpace(strings.ReplaceAll(notice, "\r\n", "\n"))
+	notice = strings.TrimSpace(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(notice))
 	formatted, groups := parseComments(notice)
 	switch ext := filepath.Ext(name); {
 	case groups == nil:
