@@ -59,6 +59,7 @@ func TestRequire(t *testing.T) {
 	shared := []string{
 		"GOPROXY=" + gitrepo.FileURL(filepath.Join(cache, "cache", "download")) + "," + proxy, // most modules are there already
 		"GOSUMDB=off", "GOWORK=off", "GOFLAGS=-trimpath -modcacherw", "GOTOOLCHAIN=local",
+		"GOARCH=", // go install refuses to put a cross-compiled program in GOBIN
 	}
 	fromGit := filepath.Join(dir, "git")
 	t.Run("git", func(t *testing.T) {
