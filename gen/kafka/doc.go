@@ -4,8 +4,8 @@
 // To talk to brokers or to write one, start with package
 // [github.com/kgen-go/kgen/kapi], which connects, negotiates versions and retries:
 //
-//	conn, err := kapi.Dial(ctx, "localhost:9092", "my-client")
-//	resp, err := kapi.Do(conn, kafka.NewMetadataRequest()) // a *kafka.MetadataResponse
+//	cluster, err := kapi.Connect(ctx, "localhost:9092", "my-client")
+//	resp, err := kapi.Ask(ctx, cluster, kafka.NewMetadataRequest()) // a *kafka.MetadataResponse
 //
 // In this package, start here:
 //
