@@ -299,6 +299,9 @@ var faultOps = []faultOp{
 	})},
 	{name: "DeleteRecords", items: itemsPerCall, run: askFor(func(id int) *kafka.DeleteRecordsRequest {
 		all := []kafka.DeleteRecordsRequestPartition{{}, {PartitionIndex: 1}, {PartitionIndex: 2}, {PartitionIndex: 3}}
+		for i := range all {
+			all[i].Offset = -1 // the high watermark, so the request must not be repeated
+		}
 		topics := []kafka.DeleteRecordsRequestTopic{{Name: "t", Partitions: all}}
 		return &kafka.DeleteRecordsRequest{TimeoutMs: int32(id), Topics: topics}
 	})},
