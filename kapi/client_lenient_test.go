@@ -132,3 +132,31 @@ func TestCodeOfTruncatedResponse(t *testing.T) {
 		}
 	}
 }
+
+// Fetch has fixed-size fields on both sides of its code.
+func TestCodeOfResponseTruncatedAmongFixedFields(t *testing.T) {
+	for version, header := range map[int16]string{11: "", 12: "00"} {
+		// The throttle time, UNKNOWN_SERVER_ERROR and the session ID.
+		response := hextest.Bytes(t, header+"00000000 ffff 00000007")
+		codeEnd := len(response) - 4
+		n := newNetwork()
+		on(n, func(int32, *kafka.FetchRequest, *kafka.FetchResponse) error { return nil })
+		for size := range response {
+			conn := must(editResponses(n, func(key kafka.Key, _ int16, rest []byte) []byte {
+				if key == kafka.KeyFetch {
+					return response[:size]
+				}
+				return rest
+			}).Open(t.Context(), "memory:0"))
+			defer conn.Close()
+			conn.Limits = kapi.Versions{kafka.KeyFetch: {Highest: version}}
+			_, err := kapi.Do(conn, kafka.NewFetchRequest())
+			wantError(t, err, kwire.ErrShortBuffer)
+			if size >= codeEnd {
+				wantError(t, err, kerror.UnknownServerError.Err())
+			} else if errors.As(err, new(*kerror.Error)) {
+				t.Errorf("version %d, %d bytes: got a code that the broker did not send: %v", version, size, err)
+			}
+		}
+	}
+}
