@@ -29,10 +29,7 @@ var Bound = Client{
 	},
 }
 
-var (
-	castagnoli   = crc32.MakeTable(crc32.Castagnoli)
-	checksumSink uint32
-)
+var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 func boundConsume(w Workload) func() (int, error) {
 	var blocks [][]byte
@@ -43,7 +40,7 @@ func boundConsume(w Workload) func() (int, error) {
 	decompress, buf := newDecompressor(w.Codec), make([]byte, 2*valueBytes)
 	return func() (size int, err error) {
 		for _, block := range blocks {
-			checksumSink = crc32.Checksum(block, castagnoli)
+			_ = crc32.Checksum(block, castagnoli)
 			out, err := decompress(buf, block)
 			if err != nil {
 				return 0, err
@@ -65,7 +62,7 @@ func boundProduce(w Workload) func() ([][]byte, error) {
 			if out[i], err = compress(bufs[i], plain[i]); err != nil {
 				return nil, err
 			}
-			checksumSink = crc32.Checksum(out[i], castagnoli)
+			_ = crc32.Checksum(out[i], castagnoli)
 		}
 		return out, nil
 	}
