@@ -12,9 +12,9 @@ const (
 	ServerSide Side = "server"
 )
 
-// directions reports whether the side encodes and decodes messages of type t.
+// Directions reports whether the side encodes and decodes messages of type t.
 // Both sides encode and decode everything except requests and responses.
-func (s Side) directions(t model.MessageType) (encodes, decodes bool) {
+func (s Side) Directions(t model.MessageType) (encodes, decodes bool) {
 	switch {
 	case s == BothSides || (t != model.Request && t != model.Response):
 		return true, true

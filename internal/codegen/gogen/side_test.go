@@ -22,7 +22,7 @@ func TestDirections(t *testing.T) {
 		{ClientSide, model.Header, true, true},
 		{ServerSide, model.Data, true, true},
 	} {
-		if encodes, decodes := test.side.directions(test.kind); encodes != test.encodes || decodes != test.decodes {
+		if encodes, decodes := test.side.Directions(test.kind); encodes != test.encodes || decodes != test.decodes {
 			t.Errorf("side %q, %s: encodes %v, decodes %v", test.side, test.kind, encodes, decodes)
 		}
 	}

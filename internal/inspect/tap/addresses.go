@@ -38,12 +38,11 @@ func mayHaveAddresses(catalog *layout.Catalog, r request) bool {
 
 func hasHostField(s *model.Struct, version int16) bool {
 	return slices.ContainsFunc(s.Fields, func(f *model.Field) bool {
-		t := f.Type
-		if t.Kind == model.Array {
-			t = *t.Elem
+		if !f.Versions.Contains(version) {
+			return false
 		}
-		return f.Versions.Contains(version) &&
-			(strings.EqualFold(f.Name, "Host") || t.Kind == model.StructKind && hasHostField(t.Struct, version))
+		inner := f.Type.Inner()
+		return strings.EqualFold(f.Name, "Host") || (inner != nil && hasHostField(inner, version))
 	})
 }
 
