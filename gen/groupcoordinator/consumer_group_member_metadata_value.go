@@ -219,14 +219,14 @@ type consumerGroupMemberMetadataValueSlabs struct {
 }
 
 func (m *ConsumerGroupMemberMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.NullString(b, codec.Compact, m.InstanceId, "InstanceId")
-	b = e.NullString(b, codec.Compact, m.RackId, "RackId")
-	b = e.String(b, codec.Compact, m.ClientId, "ClientId")
-	b = e.String(b, codec.Compact, m.ClientHost, "ClientHost")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.InstanceId), "InstanceId"), m.InstanceId)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.RackId), "RackId"), m.RackId)
+	b = append(e.CompactStringLen(b, len(m.ClientId), "ClientId"), m.ClientId...)
+	b = append(e.CompactStringLen(b, len(m.ClientHost), "ClientHost"), m.ClientHost...)
 	b = e.Strings(b, codec.Compact, m.SubscribedTopicNames, "SubscribedTopicNames")
-	b = e.NullString(b, codec.Compact, m.SubscribedTopicRegex, "SubscribedTopicRegex")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.SubscribedTopicRegex), "SubscribedTopicRegex"), m.SubscribedTopicRegex)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.RebalanceTimeoutMs))
-	b = e.NullString(b, codec.Compact, m.ServerAssignor, "ServerAssignor")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ServerAssignor), "ServerAssignor"), m.ServerAssignor)
 	if m.ClassicMemberMetadata == nil || !m.ClassicMemberMetadata.isDefault() || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}

@@ -75,12 +75,13 @@ func (m *ConsumerGroupPartitionMetadataKey) DecodeWith(src []byte, version int16
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &consumerGroupPartitionMetadataKeyInfo, version)
 }
 
 func (m *ConsumerGroupPartitionMetadataKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Classic, m.GroupId, "GroupId")
+	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	return b
 }
 

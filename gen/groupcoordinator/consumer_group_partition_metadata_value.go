@@ -122,6 +122,7 @@ func (m *ConsumerGroupPartitionMetadataValue) DecodeWith(src []byte, version int
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs consumerGroupPartitionMetadataValueSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &consumerGroupPartitionMetadataValueInfo, version)
@@ -170,7 +171,7 @@ func (m *ConsumerGroupPartitionMetadataValue) encode(e *codec.Encoder, b []byte,
 func (m *ConsumerGroupPartitionMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupPartitionMetadataValueSlabs) int {
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 23, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]ConsumerGroupPartitionMetadataValueTopicMetadata, n)
+		m.Topics = codec.MakeOuter[ConsumerGroupPartitionMetadataValueTopicMetadata](n, &slabs.consumerGroupPartitionMetadataValuePartitionMetadataList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

@@ -76,13 +76,14 @@ func (m *ConsumerGroupRegularExpressionKey) DecodeWith(src []byte, version int16
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &consumerGroupRegularExpressionKeyInfo, version)
 }
 
 func (m *ConsumerGroupRegularExpressionKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Classic, m.GroupId, "GroupId")
-	b = e.String(b, codec.Classic, m.RegularExpression, "RegularExpression")
+	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	b = append(e.ClassicStringLen(b, len(m.RegularExpression), "RegularExpression"), m.RegularExpression...)
 	return b
 }
 

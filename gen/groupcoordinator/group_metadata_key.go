@@ -67,12 +67,13 @@ func (m *GroupMetadataKey) DecodeWith(src []byte, version int16, flags kwire.Dec
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &groupMetadataKeyInfo, version)
 }
 
 func (m *GroupMetadataKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Classic, m.Group, "group")
+	b = append(e.ClassicStringLen(b, len(m.Group), "group"), m.Group...)
 	return b
 }
 

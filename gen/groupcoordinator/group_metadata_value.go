@@ -210,19 +210,18 @@ func (m *GroupMetadataValueMemberMetadata) SetDefaults() {
 }
 
 func (m *GroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 4)
-	b = e.String(b, form, m.ProtocolType, "protocolType")
-	b = binary.BigEndian.AppendUint32(b, uint32(m.Generation))
-	b = e.NullString(b, form, m.Protocol, "protocol")
-	b = e.NullString(b, form, m.Leader, "leader")
-	if version >= 2 {
-		b = binary.BigEndian.AppendUint64(b, uint64(m.CurrentStateTimestamp))
-	}
-	b = codec.AppendLen(b, form, len(m.Members))
-	if e.Failed() {
-		return b
-	}
 	if version <= 3 {
+		b = append(e.ClassicStringLen(b, len(m.ProtocolType), "protocolType"), m.ProtocolType...)
+		b = binary.BigEndian.AppendUint32(b, uint32(m.Generation))
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.Protocol), "protocol"), m.Protocol)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.Leader), "leader"), m.Leader)
+		if version >= 2 {
+			b = binary.BigEndian.AppendUint64(b, uint64(m.CurrentStateTimestamp))
+		}
+		b = codec.AppendClassicLen(b, len(m.Members))
+		if e.Failed() {
+			return b
+		}
 		for j, list := 0, m.Members; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.MemberId), "memberId"), elem.MemberId...)
@@ -246,28 +245,40 @@ func (m *GroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) [
 				return e.InElement(b, "members", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Members; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.CompactStringLen(b, len(elem.MemberId), "memberId"), elem.MemberId...)
-			b = e.CompactNullString(b, elem.GroupInstanceId, "groupInstanceId")
-			b = append(e.CompactStringLen(b, len(elem.ClientId), "clientId"), elem.ClientId...)
-			b = append(e.CompactStringLen(b, len(elem.ClientHost), "clientHost"), elem.ClientHost...)
-			b = codec.Extend(b, 8)
-			p := b[len(b)-8:]
-			binary.BigEndian.PutUint32(p, uint32(elem.RebalanceTimeout))
-			binary.BigEndian.PutUint32(p[4:], uint32(elem.SessionTimeout))
-			b = codec.AppendCompactLen(b, len(elem.Subscription))
-			b = e.Content(b, elem.Subscription)
-			b = codec.AppendCompactLen(b, len(elem.Assignment))
-			b = e.Content(b, elem.Assignment)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "members", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = append(e.CompactStringLen(b, len(m.ProtocolType), "protocolType"), m.ProtocolType...)
+	b = binary.BigEndian.AppendUint32(b, uint32(m.Generation))
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Protocol), "protocol"), m.Protocol)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Leader), "leader"), m.Leader)
+	b = binary.BigEndian.AppendUint64(b, uint64(m.CurrentStateTimestamp))
+	b = codec.AppendCompactLen(b, len(m.Members))
+	if e.Failed() {
+		return b
+	}
+	for j, list := 0, m.Members; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.MemberId), "memberId"), elem.MemberId...)
+		b = e.CompactNullString(b, elem.GroupInstanceId, "groupInstanceId")
+		b = append(e.CompactStringLen(b, len(elem.ClientId), "clientId"), elem.ClientId...)
+		b = append(e.CompactStringLen(b, len(elem.ClientHost), "clientHost"), elem.ClientHost...)
+		b = codec.Extend(b, 8)
+		p := b[len(b)-8:]
+		binary.BigEndian.PutUint32(p, uint32(elem.RebalanceTimeout))
+		binary.BigEndian.PutUint32(p[4:], uint32(elem.SessionTimeout))
+		b = codec.AppendCompactLen(b, len(elem.Subscription))
+		b = e.Content(b, elem.Subscription)
+		b = codec.AppendCompactLen(b, len(elem.Assignment))
+		b = e.Content(b, elem.Assignment)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "members", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *GroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {

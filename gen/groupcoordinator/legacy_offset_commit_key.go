@@ -79,13 +79,14 @@ func (m *LegacyOffsetCommitKey) DecodeWith(src []byte, version int16, flags kwir
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &legacyOffsetCommitKeyInfo, version)
 }
 
 func (m *LegacyOffsetCommitKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Classic, m.Group, "group")
-	b = e.String(b, codec.Classic, m.Topic, "topic")
+	b = append(e.ClassicStringLen(b, len(m.Group), "group"), m.Group...)
+	b = append(e.ClassicStringLen(b, len(m.Topic), "topic"), m.Topic...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.Partition))
 	return b
 }

@@ -76,13 +76,14 @@ func (m *LegacyOffsetCommitValue) DecodeWith(src []byte, version int16, flags kw
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &legacyOffsetCommitValueInfo, version)
 }
 
 func (m *LegacyOffsetCommitValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint64(b, uint64(m.Offset))
-	b = e.String(b, codec.Classic, m.Metadata, "metadata")
+	b = append(e.ClassicStringLen(b, len(m.Metadata), "metadata"), m.Metadata...)
 	b = binary.BigEndian.AppendUint64(b, uint64(m.CommitTimestamp))
 	return b
 }

@@ -120,25 +120,33 @@ func (m *OffsetCommitValue) DecodeWith(src []byte, version int16, flags kwire.De
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &offsetCommitValueInfo, version)
 }
 
 func (m *OffsetCommitValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 4)
-	b = binary.BigEndian.AppendUint64(b, uint64(m.Offset))
-	if version >= 3 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.LeaderEpoch))
-	}
-	b = e.String(b, form, m.Metadata, "metadata")
-	b = binary.BigEndian.AppendUint64(b, uint64(m.CommitTimestamp))
-	if version == 1 {
-		b = binary.BigEndian.AppendUint64(b, uint64(m.ExpireTimestamp))
-	}
 	if version <= 3 {
-		e.NoTags(m.UnknownTags)
+		b = binary.BigEndian.AppendUint64(b, uint64(m.Offset))
+		if version >= 3 {
+			b = binary.BigEndian.AppendUint32(b, uint32(m.LeaderEpoch))
+		}
+		b = append(e.ClassicStringLen(b, len(m.Metadata), "metadata"), m.Metadata...)
+		b = binary.BigEndian.AppendUint64(b, uint64(m.CommitTimestamp))
+		if version == 1 {
+			b = binary.BigEndian.AppendUint64(b, uint64(m.ExpireTimestamp))
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
 		return b
 	}
+	b = codec.Extend(b, 12)
+	p := b[len(b)-12:]
+	binary.BigEndian.PutUint64(p, uint64(m.Offset))
+	binary.BigEndian.PutUint32(p[8:], uint32(m.LeaderEpoch))
+	b = append(e.CompactStringLen(b, len(m.Metadata), "metadata"), m.Metadata...)
+	b = binary.BigEndian.AppendUint64(b, uint64(m.CommitTimestamp))
 	if m.TopicId != (kwire.UUID{}) || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}

@@ -74,13 +74,14 @@ func (m *ShareGroupMemberMetadataKey) DecodeWith(src []byte, version int16, flag
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &shareGroupMemberMetadataKeyInfo, version)
 }
 
 func (m *ShareGroupMemberMetadataKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Classic, m.GroupId, "GroupId")
-	b = e.String(b, codec.Classic, m.MemberId, "MemberId")
+	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	return b
 }
 

@@ -93,14 +93,15 @@ func (m *ShareGroupMemberMetadataValue) DecodeWith(src []byte, version int16, fl
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &shareGroupMemberMetadataValueInfo, version)
 }
 
 func (m *ShareGroupMemberMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.NullString(b, codec.Compact, m.RackId, "RackId")
-	b = e.String(b, codec.Compact, m.ClientId, "ClientId")
-	b = e.String(b, codec.Compact, m.ClientHost, "ClientHost")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.RackId), "RackId"), m.RackId)
+	b = append(e.CompactStringLen(b, len(m.ClientId), "ClientId"), m.ClientId...)
+	b = append(e.CompactStringLen(b, len(m.ClientHost), "ClientHost"), m.ClientHost...)
 	b = e.Strings(b, codec.Compact, m.SubscribedTopicNames, "SubscribedTopicNames")
 	return e.UnknownTags(b, m.UnknownTags)
 }

@@ -74,12 +74,13 @@ func (m *ShareGroupStatePartitionMetadataKey) DecodeWith(src []byte, version int
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &shareGroupStatePartitionMetadataKeyInfo, version)
 }
 
 func (m *ShareGroupStatePartitionMetadataKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Classic, m.GroupId, "GroupId")
+	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	return b
 }
 

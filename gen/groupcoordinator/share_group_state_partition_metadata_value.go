@@ -123,6 +123,7 @@ func (m *ShareGroupStatePartitionMetadataValue) DecodeWith(src []byte, version i
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs shareGroupStatePartitionMetadataValueSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &shareGroupStatePartitionMetadataValueInfo, version)

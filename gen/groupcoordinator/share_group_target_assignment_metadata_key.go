@@ -74,12 +74,13 @@ func (m *ShareGroupTargetAssignmentMetadataKey) DecodeWith(src []byte, version i
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &shareGroupTargetAssignmentMetadataKeyInfo, version)
 }
 
 func (m *ShareGroupTargetAssignmentMetadataKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Classic, m.GroupId, "GroupId")
+	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	return b
 }
 

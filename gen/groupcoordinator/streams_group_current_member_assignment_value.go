@@ -149,6 +149,7 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) DecodeWith(src []byte, versio
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs streamsGroupCurrentMemberAssignmentValueSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &streamsGroupCurrentMemberAssignmentValueInfo, version)

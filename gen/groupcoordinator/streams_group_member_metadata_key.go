@@ -74,13 +74,14 @@ func (m *StreamsGroupMemberMetadataKey) DecodeWith(src []byte, version int16, fl
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &streamsGroupMemberMetadataKeyInfo, version)
 }
 
 func (m *StreamsGroupMemberMetadataKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Classic, m.GroupId, "GroupId")
-	b = e.String(b, codec.Classic, m.MemberId, "MemberId")
+	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	return b
 }
 

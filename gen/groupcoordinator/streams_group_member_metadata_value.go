@@ -169,6 +169,7 @@ func (m *StreamsGroupMemberMetadataValue) DecodeWith(src []byte, version int16, 
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &streamsGroupMemberMetadataValueInfo, version)
 }
@@ -198,15 +199,15 @@ func (m *StreamsGroupMemberMetadataValueKeyValue) SetDefaults() {
 }
 
 func (m *StreamsGroupMemberMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.NullString(b, codec.Compact, m.InstanceId, "InstanceId")
-	b = e.NullString(b, codec.Compact, m.RackId, "RackId")
-	b = e.String(b, codec.Compact, m.ClientId, "ClientId")
-	b = e.String(b, codec.Compact, m.ClientHost, "ClientHost")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.InstanceId), "InstanceId"), m.InstanceId)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.RackId), "RackId"), m.RackId)
+	b = append(e.CompactStringLen(b, len(m.ClientId), "ClientId"), m.ClientId...)
+	b = append(e.CompactStringLen(b, len(m.ClientHost), "ClientHost"), m.ClientHost...)
 	b = codec.Extend(b, 8)
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.RebalanceTimeoutMs))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.TopologyEpoch))
-	b = e.String(b, codec.Compact, m.ProcessId, "ProcessId")
+	b = append(e.CompactStringLen(b, len(m.ProcessId), "ProcessId"), m.ProcessId...)
 	if m.UserEndpoint == nil {
 		b = append(b, 0xff)
 	} else if b = append(b, 1); !e.Failed() {

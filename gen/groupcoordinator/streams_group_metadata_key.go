@@ -67,12 +67,13 @@ func (m *StreamsGroupMetadataKey) DecodeWith(src []byte, version int16, flags kw
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &streamsGroupMetadataKeyInfo, version)
 }
 
 func (m *StreamsGroupMetadataKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Classic, m.GroupId, "GroupId")
+	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	return b
 }
 

@@ -139,6 +139,7 @@ func (m *StreamsGroupMetadataValue) DecodeWith(src []byte, version int16, flags 
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &streamsGroupMetadataValueInfo, version)
 }

@@ -104,6 +104,7 @@ func (m *StreamsGroupTargetAssignmentMemberValue) DecodeWith(src []byte, version
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs streamsGroupTargetAssignmentMemberValueSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &streamsGroupTargetAssignmentMemberValueInfo, version)

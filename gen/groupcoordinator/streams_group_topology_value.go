@@ -180,6 +180,7 @@ func (m *StreamsGroupTopologyValue) DecodeWith(src []byte, version int16, flags 
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs streamsGroupTopologyValueSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &streamsGroupTopologyValueInfo, version)
@@ -252,7 +253,7 @@ func (m *StreamsGroupTopologyValue) decode(d *codec.Decoder, b []byte, i int, ve
 	m.Epoch, i = d.Int32(b, i, "Epoch")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Subtopologies")
 	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
-		m.Subtopologies = make([]StreamsGroupTopologyValueSubtopology, n)
+		m.Subtopologies = codec.MakeOuter[StreamsGroupTopologyValueSubtopology](n, &slabs.streamsGroupTopologyValueTopicInfoList)
 	} else if n > len(m.Subtopologies) {
 		clear(m.Subtopologies[len(m.Subtopologies):n])
 	}

@@ -98,19 +98,31 @@ func (m *AddOffsetsToTxnRequest) DecodeWith(src []byte, version int16, flags kwi
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &addOffsetsToTxnRequestInfo, version)
 }
 
 func (m *AddOffsetsToTxnRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 3)
-	b = e.String(b, form, m.TransactionalId, "TransactionalId")
+	if version <= 2 {
+		b = append(e.ClassicStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
+		b = codec.Extend(b, 10)
+		p := b[len(b)-10:]
+		binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
+		binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
+		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = append(e.CompactStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
 	b = codec.Extend(b, 10)
 	p := b[len(b)-10:]
 	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
 	binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
-	b = e.String(b, form, m.GroupId, "GroupId")
-	return e.Tags(b, form, m.UnknownTags)
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *AddOffsetsToTxnRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

@@ -91,12 +91,21 @@ func (m *AddOffsetsToTxnResponse) DecodeWith(src []byte, version int16, flags kw
 }
 
 func (m *AddOffsetsToTxnResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 3)
+	if version <= 2 {
+		b = codec.Extend(b, 6)
+		p := b[len(b)-6:]
+		binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
+		binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *AddOffsetsToTxnResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {

@@ -176,6 +176,7 @@ func (m *AddPartitionsToTxnRequest) DecodeWith(src []byte, version int16, flags 
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs addPartitionsToTxnRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &addPartitionsToTxnRequestInfo, version)
@@ -208,7 +209,29 @@ type addPartitionsToTxnRequestSlabs struct {
 }
 
 func (m *AddPartitionsToTxnRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 3)
+	if version <= 2 {
+		if len(m.Transactions) != 0 {
+			return e.NotInVersion("Transactions")
+		}
+		b = append(e.ClassicStringLen(b, len(m.V3AndBelowTransactionalId), "V3AndBelowTransactionalId"), m.V3AndBelowTransactionalId...)
+		b = codec.Extend(b, 10)
+		p := b[len(b)-10:]
+		binary.BigEndian.PutUint64(p, uint64(m.V3AndBelowProducerId))
+		binary.BigEndian.PutUint16(p[8:], uint16(m.V3AndBelowProducerEpoch))
+		b = codec.AppendClassicLen(b, len(m.V3AndBelowTopics))
+		if e.Failed() {
+			return b
+		}
+		for j := range m.V3AndBelowTopics {
+			if b = m.V3AndBelowTopics[j].encodeClassic(e, b, version); e.Failed() {
+				return e.InElement(b, "V3AndBelowTopics", j)
+			}
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
 	if version >= 4 {
 		b = codec.AppendCompactLen(b, len(m.Transactions))
 		for j := range m.Transactions {
@@ -216,36 +239,38 @@ func (m *AddPartitionsToTxnRequest) encode(e *codec.Encoder, b []byte, version i
 				return e.InElement(b, "Transactions", j)
 			}
 		}
-		e.Absent(m.V3AndBelowTransactionalId != "", "V3AndBelowTransactionalId")
-		e.Absent(m.V3AndBelowProducerId != 0, "V3AndBelowProducerId")
-		e.Absent(m.V3AndBelowProducerEpoch != 0, "V3AndBelowProducerEpoch")
-		e.Absent(len(m.V3AndBelowTopics) != 0, "V3AndBelowTopics")
+		if m.V3AndBelowTransactionalId != "" {
+			return e.NotInVersion("V3AndBelowTransactionalId")
+		}
+		if m.V3AndBelowProducerId != 0 {
+			return e.NotInVersion("V3AndBelowProducerId")
+		}
+		if m.V3AndBelowProducerEpoch != 0 {
+			return e.NotInVersion("V3AndBelowProducerEpoch")
+		}
+		if len(m.V3AndBelowTopics) != 0 {
+			return e.NotInVersion("V3AndBelowTopics")
+		}
 	} else {
-		e.Absent(len(m.Transactions) != 0, "Transactions")
-		b = e.String(b, form, m.V3AndBelowTransactionalId, "V3AndBelowTransactionalId")
+		if len(m.Transactions) != 0 {
+			return e.NotInVersion("Transactions")
+		}
+		b = append(e.CompactStringLen(b, len(m.V3AndBelowTransactionalId), "V3AndBelowTransactionalId"), m.V3AndBelowTransactionalId...)
 		b = codec.Extend(b, 10)
 		p := b[len(b)-10:]
 		binary.BigEndian.PutUint64(p, uint64(m.V3AndBelowProducerId))
 		binary.BigEndian.PutUint16(p[8:], uint16(m.V3AndBelowProducerEpoch))
-		b = codec.AppendLen(b, form, len(m.V3AndBelowTopics))
+		b = codec.AppendCompactLen(b, len(m.V3AndBelowTopics))
 		if e.Failed() {
 			return b
 		}
-		if version <= 2 {
-			for j := range m.V3AndBelowTopics {
-				if b = m.V3AndBelowTopics[j].encodeClassic(e, b, version); e.Failed() {
-					return e.InElement(b, "V3AndBelowTopics", j)
-				}
-			}
-		} else {
-			for j := range m.V3AndBelowTopics {
-				if b = m.V3AndBelowTopics[j].encodeFlexible(e, b, version); e.Failed() {
-					return e.InElement(b, "V3AndBelowTopics", j)
-				}
+		for j := range m.V3AndBelowTopics {
+			if b = m.V3AndBelowTopics[j].encodeFlexible(e, b, version); e.Failed() {
+				return e.InElement(b, "V3AndBelowTopics", j)
 			}
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *AddPartitionsToTxnRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnRequestSlabs) int {
@@ -254,7 +279,7 @@ func (m *AddPartitionsToTxnRequest) decode(d *codec.Decoder, b []byte, i int, ve
 	if version >= 4 {
 		n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "Transactions")
 		if n > cap(m.Transactions) || m.Transactions == nil {
-			m.Transactions = make([]AddPartitionsToTxnRequestTransaction, n)
+			m.Transactions = codec.MakeOuter[AddPartitionsToTxnRequestTransaction](n, &slabs.addPartitionsToTxnRequestTopicList)
 		} else if n > len(m.Transactions) {
 			clear(m.Transactions[len(m.Transactions):n])
 		}
@@ -345,7 +370,9 @@ func (m *AddPartitionsToTxnRequestTransaction) decode(d *codec.Decoder, b []byte
 func (m *AddPartitionsToTxnRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = codec.AppendClassicInt32s(b, m.Partitions)
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

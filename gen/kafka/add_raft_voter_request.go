@@ -135,6 +135,7 @@ func (m *AddRaftVoterRequest) DecodeWith(src []byte, version int16, flags kwire.
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &addRaftVoterRequestInfo, version)
 }
@@ -149,7 +150,7 @@ func NewAddRaftVoterRequestListener() *AddRaftVoterRequestListener {
 func (m *AddRaftVoterRequestListener) SetDefaults() { *m = AddRaftVoterRequestListener{} }
 
 func (m *AddRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.NullString(b, codec.Compact, m.ClusterId, "ClusterId")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ClusterId), "ClusterId"), m.ClusterId)
 	b = codec.Extend(b, 24)
 	p := b[len(b)-24:]
 	binary.BigEndian.PutUint32(p, uint32(m.TimeoutMs))
@@ -171,8 +172,8 @@ func (m *AddRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int16) 
 	}
 	if version >= 1 {
 		b = append(b, codec.BoolByte(m.AckWhenCommitted))
-	} else {
-		e.AbsentWithDefault(!m.AckWhenCommitted, "AckWhenCommitted", "true")
+	} else if !m.AckWhenCommitted {
+		return e.NotInVersionWithDefault("AckWhenCommitted", "true")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }

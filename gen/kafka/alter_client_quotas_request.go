@@ -139,6 +139,7 @@ func (m *AlterClientQuotasRequest) DecodeWith(src []byte, version int16, flags k
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs alterClientQuotasRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterClientQuotasRequestInfo, version)
@@ -184,30 +185,34 @@ type alterClientQuotasRequestSlabs struct {
 }
 
 func (m *AlterClientQuotasRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 1)
-	b = codec.AppendLen(b, form, len(m.Entries))
 	if version == 0 {
+		b = codec.AppendClassicLen(b, len(m.Entries))
 		for j := range m.Entries {
 			if b = m.Entries[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Entries", j)
 			}
 		}
-	} else {
-		for j := range m.Entries {
-			if b = m.Entries[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Entries", j)
-			}
+		b = append(b, codec.BoolByte(m.ValidateOnly))
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.AppendCompactLen(b, len(m.Entries))
+	for j := range m.Entries {
+		if b = m.Entries[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Entries", j)
 		}
 	}
 	b = append(b, codec.BoolByte(m.ValidateOnly))
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *AlterClientQuotasRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasRequestSlabs) int {
 	form := codec.FormOf(version >= 1)
 	n, i := d.ArrayLen(b, i, form, 3, "Entries")
 	if n > cap(m.Entries) || m.Entries == nil {
-		m.Entries = make([]AlterClientQuotasRequestEntryData, n)
+		m.Entries = codec.MakeOuter[AlterClientQuotasRequestEntryData](n, &slabs.alterClientQuotasRequestEntityDataList)
 	} else if n > len(m.Entries) {
 		clear(m.Entries[len(m.Entries):n])
 	}
@@ -257,7 +262,9 @@ func (m *AlterClientQuotasRequestEntryData) encodeClassic(e *codec.Encoder, b []
 			return e.InElement(b, "Ops", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -126,6 +126,7 @@ func (m *AlterClientQuotasResponse) DecodeWith(src []byte, version int16, flags 
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs alterClientQuotasResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterClientQuotasResponseInfo, version)
@@ -167,23 +168,27 @@ type alterClientQuotasResponseSlabs struct {
 }
 
 func (m *AlterClientQuotasResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 1)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendLen(b, form, len(m.Entries))
 	if version == 0 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendClassicLen(b, len(m.Entries))
 		for j := range m.Entries {
 			if b = m.Entries[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Entries", j)
 			}
 		}
-	} else {
-		for j := range m.Entries {
-			if b = m.Entries[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Entries", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Entries))
+	for j := range m.Entries {
+		if b = m.Entries[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Entries", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *AlterClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasResponseSlabs) int {
@@ -191,7 +196,7 @@ func (m *AlterClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int, ve
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	n, i := d.ArrayLen(b, i, form, 5, "Entries")
 	if n > cap(m.Entries) || m.Entries == nil {
-		m.Entries = make([]AlterClientQuotasResponseEntryData, n)
+		m.Entries = codec.MakeOuter[AlterClientQuotasResponseEntryData](n, &slabs.alterClientQuotasResponseEntityDataList)
 	} else if n > len(m.Entries) {
 		clear(m.Entries[len(m.Entries):n])
 	}
@@ -230,7 +235,9 @@ func (m *AlterClientQuotasResponseEntryData) encodeClassic(e *codec.Encoder, b [
 			return e.InElement(b, "Entity", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

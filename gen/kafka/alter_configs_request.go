@@ -128,6 +128,7 @@ func (m *AlterConfigsRequest) DecodeWith(src []byte, version int16, flags kwire.
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs alterConfigsRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterConfigsRequestInfo, version)
@@ -163,30 +164,34 @@ type alterConfigsRequestSlabs struct {
 }
 
 func (m *AlterConfigsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = codec.AppendLen(b, form, len(m.Resources))
 	if version <= 1 {
+		b = codec.AppendClassicLen(b, len(m.Resources))
 		for j := range m.Resources {
 			if b = m.Resources[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Resources", j)
 			}
 		}
-	} else {
-		for j := range m.Resources {
-			if b = m.Resources[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Resources", j)
-			}
+		b = append(b, codec.BoolByte(m.ValidateOnly))
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.AppendCompactLen(b, len(m.Resources))
+	for j := range m.Resources {
+		if b = m.Resources[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Resources", j)
 		}
 	}
 	b = append(b, codec.BoolByte(m.ValidateOnly))
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *AlterConfigsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterConfigsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
 	n, i := d.ArrayLen(b, i, form, 4, "Resources")
 	if n > cap(m.Resources) || m.Resources == nil {
-		m.Resources = make([]AlterConfigsRequestResource, n)
+		m.Resources = codec.MakeOuter[AlterConfigsRequestResource](n, &slabs.alterConfigsRequestAlterableConfigList)
 	} else if n > len(m.Resources) {
 		clear(m.Resources[len(m.Resources):n])
 	}
@@ -226,7 +231,9 @@ func (m *AlterConfigsRequestResource) encodeClassic(e *codec.Encoder, b []byte, 
 			return e.InElement(b, "Configs", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

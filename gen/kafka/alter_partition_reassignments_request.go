@@ -137,6 +137,7 @@ func (m *AlterPartitionReassignmentsRequest) DecodeWith(src []byte, version int1
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs alterPartitionReassignmentsRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterPartitionReassignmentsRequestInfo, version)
@@ -176,8 +177,8 @@ func (m *AlterPartitionReassignmentsRequest) encode(e *codec.Encoder, b []byte, 
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
 	if version >= 1 {
 		b = append(b, codec.BoolByte(m.AllowReplicationFactorChange))
-	} else {
-		e.AbsentWithDefault(!m.AllowReplicationFactorChange, "AllowReplicationFactorChange", "true")
+	} else if !m.AllowReplicationFactorChange {
+		return e.NotInVersionWithDefault("AllowReplicationFactorChange", "true")
 	}
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
@@ -199,8 +200,9 @@ func (m *AlterPartitionReassignmentsRequest) decode(d *codec.Decoder, b []byte, 
 		m.AllowReplicationFactorChange = true
 	}
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]AlterPartitionReassignmentsRequestReassignableTopic, n)
+		m.Topics = codec.MakeOuter[AlterPartitionReassignmentsRequestReassignableTopic](n, &slabs.alterPartitionReassignmentsRequestReassignablePartitionList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

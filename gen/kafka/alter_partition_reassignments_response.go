@@ -155,6 +155,7 @@ func (m *AlterPartitionReassignmentsResponse) DecodeWith(src []byte, version int
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs alterPartitionReassignmentsResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterPartitionReassignmentsResponseInfo, version)
@@ -199,7 +200,7 @@ func (m *AlterPartitionReassignmentsResponse) encode(e *codec.Encoder, b []byte,
 		b = append(b, codec.BoolByte(m.AllowReplicationFactorChange))
 	}
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	if e.Failed() {
 		return b
@@ -223,7 +224,7 @@ func (m *AlterPartitionReassignmentsResponse) decode(d *codec.Decoder, b []byte,
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Responses")
 	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = make([]AlterPartitionReassignmentsResponseReassignableTopicResponse, n)
+		m.Responses = codec.MakeOuter[AlterPartitionReassignmentsResponseReassignableTopicResponse](n, &slabs.alterPartitionReassignmentsResponseReassignablePartitionResponseList)
 	} else if n > len(m.Responses) {
 		clear(m.Responses[len(m.Responses):n])
 	}

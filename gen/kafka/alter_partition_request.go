@@ -248,7 +248,7 @@ func (m *AlterPartitionRequest) decode(d *codec.Decoder, b []byte, i int, versio
 	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]AlterPartitionRequestTopicData, n)
+		m.Topics = codec.MakeOuter[AlterPartitionRequestTopicData](n, &slabs.alterPartitionRequestPartitionDataList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}
@@ -301,9 +301,13 @@ func (m *AlterPartitionRequestPartitionData) encode(e *codec.Encoder, b []byte, 
 	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
 	if version <= 2 {
 		b = codec.AppendCompactInt32s(b, m.NewIsr)
-		e.Absent(len(m.NewIsrWithEpochs) != 0, "NewIsrWithEpochs")
+		if len(m.NewIsrWithEpochs) != 0 {
+			return e.NotInVersion("NewIsrWithEpochs")
+		}
 	} else {
-		e.Absent(len(m.NewIsr) != 0, "NewIsr")
+		if len(m.NewIsr) != 0 {
+			return e.NotInVersion("NewIsr")
+		}
 		b = codec.AppendCompactLen(b, len(m.NewIsrWithEpochs))
 		if e.Failed() {
 			return b

@@ -193,7 +193,7 @@ func (m *AlterPartitionResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]AlterPartitionResponseTopicData, n)
+		m.Topics = codec.MakeOuter[AlterPartitionResponseTopicData](n, &slabs.alterPartitionResponsePartitionDataList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

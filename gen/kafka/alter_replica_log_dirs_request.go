@@ -114,6 +114,7 @@ func (m *AlterReplicaLogDirsRequest) DecodeWith(src []byte, version int16, flags
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs alterReplicaLogDirsRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterReplicaLogDirsRequestInfo, version)
@@ -150,29 +151,32 @@ type alterReplicaLogDirsRequestSlabs struct {
 }
 
 func (m *AlterReplicaLogDirsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = codec.AppendLen(b, form, len(m.Dirs))
 	if version <= 1 {
+		b = codec.AppendClassicLen(b, len(m.Dirs))
 		for j := range m.Dirs {
 			if b = m.Dirs[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Dirs", j)
 			}
 		}
-	} else {
-		for j := range m.Dirs {
-			if b = m.Dirs[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Dirs", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.AppendCompactLen(b, len(m.Dirs))
+	for j := range m.Dirs {
+		if b = m.Dirs[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Dirs", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *AlterReplicaLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
 	n, i := d.ArrayLen(b, i, form, 3, "Dirs")
 	if n > cap(m.Dirs) || m.Dirs == nil {
-		m.Dirs = make([]AlterReplicaLogDirsRequestAlterReplicaLogDir, n)
+		m.Dirs = codec.MakeOuter[AlterReplicaLogDirsRequestAlterReplicaLogDir](n, &slabs.alterReplicaLogDirsRequestAlterReplicaLogDirTopicList)
 	} else if n > len(m.Dirs) {
 		clear(m.Dirs[len(m.Dirs):n])
 	}
@@ -210,7 +214,9 @@ func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) encodeClassic(e *codec.En
 			return e.InElement(b, "Topics", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -118,6 +118,7 @@ func (m *AlterReplicaLogDirsResponse) DecodeWith(src []byte, version int16, flag
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs alterReplicaLogDirsResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterReplicaLogDirsResponseInfo, version)
@@ -153,31 +154,36 @@ type alterReplicaLogDirsResponseSlabs struct {
 }
 
 func (m *AlterReplicaLogDirsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendLen(b, form, len(m.Results))
 	if version <= 1 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendClassicLen(b, len(m.Results))
 		for j := range m.Results {
 			if b = m.Results[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Results", j)
 			}
 		}
-	} else {
-		for j := range m.Results {
-			if b = m.Results[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Results", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Results))
+	for j := range m.Results {
+		if b = m.Results[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Results", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *AlterReplicaLogDirsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsResponseSlabs) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	n, i := d.ArrayLen(b, i, form, 3, "Results")
+	d.ExpectTopics(n)
 	if n > cap(m.Results) || m.Results == nil {
-		m.Results = make([]AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult, n)
+		m.Results = codec.MakeOuter[AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult](n, &slabs.alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList)
 	} else if n > len(m.Results) {
 		clear(m.Results[len(m.Results):n])
 	}
@@ -214,7 +220,9 @@ func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) encodeClassic
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -112,6 +112,7 @@ func (m *AlterShareGroupOffsetsRequest) DecodeWith(src []byte, version int16, fl
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs alterShareGroupOffsetsRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterShareGroupOffsetsRequestInfo, version)
@@ -144,7 +145,7 @@ type alterShareGroupOffsetsRequestSlabs struct {
 }
 
 func (m *AlterShareGroupOffsetsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.GroupId, "GroupId")
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -160,8 +161,9 @@ func (m *AlterShareGroupOffsetsRequest) encode(e *codec.Encoder, b []byte, versi
 func (m *AlterShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterShareGroupOffsetsRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]AlterShareGroupOffsetsRequestTopic, n)
+		m.Topics = codec.MakeOuter[AlterShareGroupOffsetsRequestTopic](n, &slabs.alterShareGroupOffsetsRequestPartitionList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

@@ -139,6 +139,7 @@ func (m *AlterShareGroupOffsetsResponse) DecodeWith(src []byte, version int16, f
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs alterShareGroupOffsetsResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterShareGroupOffsetsResponseInfo, version)
@@ -177,7 +178,7 @@ func (m *AlterShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, vers
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
+	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	if e.Failed() {
 		return b
@@ -196,7 +197,7 @@ func (m *AlterShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i in
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Responses")
 	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = make([]AlterShareGroupOffsetsResponseTopic, n)
+		m.Responses = codec.MakeOuter[AlterShareGroupOffsetsResponseTopic](n, &slabs.alterShareGroupOffsetsResponsePartitionList)
 	} else if n > len(m.Responses) {
 		clear(m.Responses[len(m.Responses):n])
 	}

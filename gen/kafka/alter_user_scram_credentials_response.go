@@ -106,6 +106,7 @@ func (m *AlterUserScramCredentialsResponse) DecodeWith(src []byte, version int16
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &alterUserScramCredentialsResponseInfo, version)
 }

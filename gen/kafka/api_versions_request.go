@@ -122,21 +122,25 @@ func (m *ApiVersionsRequest) DecodeWith(src []byte, version int16, flags kwire.D
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &apiVersionsRequestInfo, version)
 }
 
 func (m *ApiVersionsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 3)
-	if version >= 3 {
-		b = e.String(b, codec.Compact, m.ClientSoftwareName, "ClientSoftwareName")
-		b = e.String(b, codec.Compact, m.ClientSoftwareVersion, "ClientSoftwareVersion")
+	if version <= 2 {
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
 	}
+	b = append(e.CompactStringLen(b, len(m.ClientSoftwareName), "ClientSoftwareName"), m.ClientSoftwareName...)
+	b = append(e.CompactStringLen(b, len(m.ClientSoftwareVersion), "ClientSoftwareVersion"), m.ClientSoftwareVersion...)
 	if version >= 5 {
-		b = e.NullString(b, codec.Compact, m.ClusterId, "ClusterId")
+		b = e.CompactNullString(b, m.ClusterId, "ClusterId")
 		b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *ApiVersionsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

@@ -220,6 +220,7 @@ func (m *ApiVersionsResponse) DecodeWith(src []byte, version int16, flags kwire.
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &apiVersionsResponseInfo, version)
 }
@@ -258,10 +259,9 @@ func (m *ApiVersionsResponseFinalizedFeatureKey) SetDefaults() {
 }
 
 func (m *ApiVersionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 3)
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = codec.AppendLen(b, form, len(m.ApiKeys))
 	if version <= 2 {
+		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendClassicLen(b, len(m.ApiKeys))
 		for j, list := 0, m.ApiKeys; j < len(list); j++ {
 			elem := &list[j]
 			b = codec.Extend(b, 6)
@@ -273,28 +273,30 @@ func (m *ApiVersionsResponse) encode(e *codec.Encoder, b []byte, version int16) 
 				return e.InElement(e.NotFlexible(), "ApiKeys", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.ApiKeys; j < len(list); j++ {
-			elem := &list[j]
-			b = codec.Extend(b, 6)
-			p := b[len(b)-6:]
-			binary.BigEndian.PutUint16(p, uint16(elem.ApiKey))
-			binary.BigEndian.PutUint16(p[2:], uint16(elem.MinVersion))
-			binary.BigEndian.PutUint16(p[4:], uint16(elem.MaxVersion))
-			if elem.UnknownTags.IsEmpty() {
-				b = append(b, 0)
-			} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
-				return e.InElement(b, "ApiKeys", j)
-			}
+		if version >= 1 {
+			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 		}
-	}
-	if version >= 1 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	}
-	if version <= 2 {
-		e.NoTags(m.UnknownTags)
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
 		return b
 	}
+	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendCompactLen(b, len(m.ApiKeys))
+	for j, list := 0, m.ApiKeys; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 6)
+		p := b[len(b)-6:]
+		binary.BigEndian.PutUint16(p, uint16(elem.ApiKey))
+		binary.BigEndian.PutUint16(p[2:], uint16(elem.MinVersion))
+		binary.BigEndian.PutUint16(p[4:], uint16(elem.MaxVersion))
+		if elem.UnknownTags.IsEmpty() {
+			b = append(b, 0)
+		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
+			return e.InElement(b, "ApiKeys", j)
+		}
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 	if len(m.SupportedFeatures) != 0 || m.FinalizedFeaturesEpoch != -1 || len(m.FinalizedFeatures) != 0 || m.ZkMigrationReady || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}

@@ -204,7 +204,7 @@ func (m *AssignReplicasToDirsRequest) decode(d *codec.Decoder, b []byte, i int, 
 	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Directories")
 	if n > cap(m.Directories) || m.Directories == nil {
-		m.Directories = make([]AssignReplicasToDirsRequestDirectoryData, n)
+		m.Directories = codec.MakeOuter[AssignReplicasToDirsRequestDirectoryData](n, &slabs.assignReplicasToDirsRequestTopicDataList)
 	} else if n > len(m.Directories) {
 		clear(m.Directories[len(m.Directories):n])
 	}

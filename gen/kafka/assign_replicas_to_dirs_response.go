@@ -197,7 +197,7 @@ func (m *AssignReplicasToDirsResponse) decode(d *codec.Decoder, b []byte, i int,
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Directories")
 	if n > cap(m.Directories) || m.Directories == nil {
-		m.Directories = make([]AssignReplicasToDirsResponseDirectoryData, n)
+		m.Directories = codec.MakeOuter[AssignReplicasToDirsResponseDirectoryData](n, &slabs.assignReplicasToDirsResponseTopicDataList)
 	} else if n > len(m.Directories) {
 		clear(m.Directories[len(m.Directories):n])
 	}

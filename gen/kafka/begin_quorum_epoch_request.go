@@ -177,6 +177,7 @@ func (m *BeginQuorumEpochRequest) DecodeWith(src []byte, version int16, flags kw
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs beginQuorumEpochRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &beginQuorumEpochRequestInfo, version)
@@ -219,42 +220,45 @@ type beginQuorumEpochRequestSlabs struct {
 }
 
 func (m *BeginQuorumEpochRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 1)
-	b = e.NullString(b, form, m.ClusterId, "ClusterId")
-	if version >= 1 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.VoterId))
-	}
-	b = codec.AppendLen(b, form, len(m.Topics))
-	if e.Failed() {
-		return b
-	}
 	if version == 0 {
+		b = e.ClassicNullString(b, m.ClusterId, "ClusterId")
+		b = codec.AppendClassicLen(b, len(m.Topics))
+		if e.Failed() {
+			return b
+		}
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = e.CompactNullString(b, m.ClusterId, "ClusterId")
+	b = binary.BigEndian.AppendUint32(b, uint32(m.VoterId))
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Topics {
+		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
 		}
 	}
-	if version >= 1 {
-		b = codec.AppendCompactLen(b, len(m.LeaderEndpoints))
-		for j, list := 0, m.LeaderEndpoints; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
-			b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
-			b = binary.BigEndian.AppendUint16(b, elem.Port)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "LeaderEndpoints", j)
-			}
+	b = codec.AppendCompactLen(b, len(m.LeaderEndpoints))
+	for j, list := 0, m.LeaderEndpoints; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
+		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
+		b = binary.BigEndian.AppendUint16(b, elem.Port)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "LeaderEndpoints", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *BeginQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochRequestSlabs) int {
@@ -267,7 +271,7 @@ func (m *BeginQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, vers
 	}
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]BeginQuorumEpochRequestTopicData, n)
+		m.Topics = codec.MakeOuter[BeginQuorumEpochRequestTopicData](n, &slabs.beginQuorumEpochRequestPartitionDataList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}
@@ -329,7 +333,9 @@ func (m *BeginQuorumEpochRequestTopicData) encodeClassic(e *codec.Encoder, b []b
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

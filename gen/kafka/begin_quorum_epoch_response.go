@@ -150,6 +150,7 @@ func (m *BeginQuorumEpochResponse) DecodeWith(src []byte, version int16, flags k
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs beginQuorumEpochResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &beginQuorumEpochResponseInfo, version)
@@ -192,28 +193,28 @@ type beginQuorumEpochResponseSlabs struct {
 }
 
 func (m *BeginQuorumEpochResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 1)
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = codec.AppendLen(b, form, len(m.Topics))
 	if version == 0 {
+		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
+		if len(m.NodeEndpoints) != 0 {
+			return e.NotInVersion("NodeEndpoints")
 		}
-	}
-	if version == 0 {
-		e.Absent(len(m.NodeEndpoints) != 0, "NodeEndpoints")
-	}
-	if version == 0 {
-		e.NoTags(m.UnknownTags)
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
 		return b
+	}
+	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	for j := range m.Topics {
+		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
 	}
 	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -249,7 +250,7 @@ func (m *BeginQuorumEpochResponse) decode(d *codec.Decoder, b []byte, i int, ver
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]BeginQuorumEpochResponseTopicData, n)
+		m.Topics = codec.MakeOuter[BeginQuorumEpochResponseTopicData](n, &slabs.beginQuorumEpochResponsePartitionDataList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}
@@ -330,7 +331,9 @@ func (m *BeginQuorumEpochResponseTopicData) encodeClassic(e *codec.Encoder, b []
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

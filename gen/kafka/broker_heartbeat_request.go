@@ -138,10 +138,14 @@ func (m *BrokerHeartbeatRequest) encode(e *codec.Encoder, b []byte, version int1
 	p[20] = codec.BoolByte(m.WantFence)
 	p[21] = codec.BoolByte(m.WantShutDown)
 	if version == 0 {
-		e.Absent(len(m.OfflineLogDirs) != 0, "OfflineLogDirs")
+		if len(m.OfflineLogDirs) != 0 {
+			return e.NotInVersion("OfflineLogDirs")
+		}
 	}
 	if version <= 1 {
-		e.Absent(m.CordonedLogDirs != nil, "CordonedLogDirs")
+		if m.CordonedLogDirs != nil {
+			return e.NotInVersion("CordonedLogDirs")
+		}
 	}
 	if len(m.OfflineLogDirs) != 0 || m.CordonedLogDirs != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)

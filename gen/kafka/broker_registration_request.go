@@ -190,6 +190,7 @@ func (m *BrokerRegistrationRequest) DecodeWith(src []byte, version int16, flags 
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &brokerRegistrationRequestInfo, version)
 }
@@ -214,7 +215,7 @@ func (m *BrokerRegistrationRequestFeature) SetDefaults() { *m = BrokerRegistrati
 
 func (m *BrokerRegistrationRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.BrokerId))
-	b = e.String(b, codec.Compact, m.ClusterId, "ClusterId")
+	b = append(e.CompactStringLen(b, len(m.ClusterId), "ClusterId"), m.ClusterId...)
 	b = append(b, m.IncarnationId[:]...)
 	b = codec.AppendCompactLen(b, len(m.Listeners))
 	if e.Failed() {
@@ -246,11 +247,11 @@ func (m *BrokerRegistrationRequest) encode(e *codec.Encoder, b []byte, version i
 			return e.InElement(b, "Features", j)
 		}
 	}
-	b = e.NullString(b, codec.Compact, m.Rack, "Rack")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Rack), "Rack"), m.Rack)
 	if version >= 1 {
 		b = append(b, codec.BoolByte(m.IsMigratingZkBroker))
-	} else {
-		e.Absent(m.IsMigratingZkBroker, "IsMigratingZkBroker")
+	} else if m.IsMigratingZkBroker {
+		return e.NotInVersion("IsMigratingZkBroker")
 	}
 	if version >= 2 {
 		b = codec.AppendUUIDs(b, codec.Compact, m.LogDirs)

@@ -80,6 +80,7 @@ func (m *ConsumerGroupDescribeRequest) DecodeWith(src []byte, version int16, fla
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &consumerGroupDescribeRequestInfo, version)
 }

@@ -247,6 +247,7 @@ func (m *ConsumerGroupDescribeResponse) DecodeWith(src []byte, version int16, fl
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs consumerGroupDescribeResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &consumerGroupDescribeResponseInfo, version)
@@ -330,7 +331,7 @@ func (m *ConsumerGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups")
 	if n > cap(m.Groups) || m.Groups == nil {
-		m.Groups = make([]ConsumerGroupDescribeResponseDescribedGroup, n)
+		m.Groups = codec.MakeOuter[ConsumerGroupDescribeResponseDescribedGroup](n, &slabs.consumerGroupDescribeResponseMemberList)
 	} else if n > len(m.Groups) {
 		clear(m.Groups[len(m.Groups):n])
 	}

@@ -224,18 +224,10 @@ func (m *ConsumerGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, versi
 func (m *ConsumerGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupHeartbeatRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 	i = d.CompactString(b, i, &m.MemberId, "MemberId")
-	if i < 0 || len(b)-i < 4 {
-		return d.ShortRun(b, i, "MemberEpoch:4")
-	}
-	m.MemberEpoch = int32(binary.BigEndian.Uint32(b[i:]))
-	i += 4
+	m.MemberEpoch, i = d.Int32(b, i, "MemberEpoch")
 	i = d.CompactNullString(b, i, &m.InstanceId, "InstanceId")
 	i = d.CompactNullString(b, i, &m.RackId, "RackId")
-	if i < 0 || len(b)-i < 4 {
-		return d.ShortRun(b, i, "RebalanceTimeoutMs:4")
-	}
-	m.RebalanceTimeoutMs = int32(binary.BigEndian.Uint32(b[i:]))
-	i += 4
+	m.RebalanceTimeoutMs, i = d.Int32(b, i, "RebalanceTimeoutMs")
 	i = d.Strings(b, i, codec.Compact|codec.Nullable, &m.SubscribedTopicNames, nil, 1, "SubscribedTopicNames")
 	if version >= 1 {
 		i = d.CompactNullString(b, i, &m.SubscribedTopicRegex, "SubscribedTopicRegex")

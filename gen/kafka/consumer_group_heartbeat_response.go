@@ -211,22 +211,12 @@ func (m *ConsumerGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, vers
 
 func (m *ConsumerGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupHeartbeatResponseSlabs) int {
 	var present bool
-	if len(b)-i < 6 {
-		return d.ShortRun(b, i, "ThrottleTimeMs:4 ErrorCode:2")
-	}
-	p := b[i : i+6]
-	m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(p))
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
-	i += 6
+	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	i = d.CompactNullString(b, i, &m.MemberId, "MemberId")
-	if i < 0 || len(b)-i < 8 {
-		return d.ShortRun(b, i, "MemberEpoch:4 HeartbeatIntervalMs:4")
-	}
-	p = b[i : i+8]
-	m.MemberEpoch = int32(binary.BigEndian.Uint32(p))
-	m.HeartbeatIntervalMs = int32(binary.BigEndian.Uint32(p[4:]))
-	i += 8
+	m.MemberEpoch, i = d.Int32(b, i, "MemberEpoch")
+	m.HeartbeatIntervalMs, i = d.Int32(b, i, "HeartbeatIntervalMs")
 	if present, i = d.Present(b, i, "Assignment"); !present {
 		m.Assignment = nil
 	} else {

@@ -141,7 +141,8 @@ func (m *ConsumerProtocolAssignment) encode(e *codec.Encoder, b []byte, version 
 			return e.InElement(b, "AssignedPartitions", j)
 		}
 	}
-	b = e.Bytes(b, codec.Classic|codec.Nullable, m.UserData)
+	b = codec.AppendClassicLen(b, codec.NullableLen(m.UserData))
+	b = e.Content(b, m.UserData)
 	return b
 }
 

@@ -171,7 +171,8 @@ type consumerProtocolSubscriptionSlabs struct {
 
 func (m *ConsumerProtocolSubscription) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.Strings(b, codec.Classic, m.Topics, "Topics")
-	b = e.Bytes(b, codec.Classic|codec.Nullable, m.UserData)
+	b = codec.AppendClassicLen(b, codec.NullableLen(m.UserData))
+	b = e.Content(b, m.UserData)
 	if version >= 1 {
 		b = codec.AppendClassicLen(b, len(m.OwnedPartitions))
 		if e.Failed() {
@@ -190,7 +191,7 @@ func (m *ConsumerProtocolSubscription) encode(e *codec.Encoder, b []byte, versio
 		b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
 	}
 	if version >= 3 {
-		b = e.NullString(b, codec.Classic, m.RackId, "RackId")
+		b = e.ClassicNullString(b, m.RackId, "RackId")
 	}
 	return b
 }

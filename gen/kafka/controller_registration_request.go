@@ -141,6 +141,7 @@ func (m *ControllerRegistrationRequest) DecodeWith(src []byte, version int16, fl
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &controllerRegistrationRequestInfo, version)
 }

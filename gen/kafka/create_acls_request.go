@@ -132,6 +132,7 @@ func (m *CreateAclsRequest) DecodeWith(src []byte, version int16, flags kwire.De
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &createAclsRequestInfo, version)
 }
@@ -155,9 +156,8 @@ func (m *CreateAclsRequestAclCreation) SetDefaults() {
 }
 
 func (m *CreateAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = codec.AppendLen(b, form, len(m.Creations))
 	if version <= 1 {
+		b = codec.AppendClassicLen(b, len(m.Creations))
 		for j, list := 0, m.Creations; j < len(list); j++ {
 			elem := &list[j]
 			b = append(b, byte(elem.ResourceType))
@@ -176,25 +176,29 @@ func (m *CreateAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 				return e.InElement(b, "Creations", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Creations; j < len(list); j++ {
-			elem := &list[j]
-			b = append(b, byte(elem.ResourceType))
-			b = append(e.CompactStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
-			b = append(b, byte(elem.ResourcePatternType))
-			b = append(e.CompactStringLen(b, len(elem.Principal), "Principal"), elem.Principal...)
-			b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
-			b = codec.Extend(b, 2)
-			p := b[len(b)-2:]
-			p[0] = byte(elem.Operation)
-			p[1] = byte(elem.PermissionType)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Creations", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.AppendCompactLen(b, len(m.Creations))
+	for j, list := 0, m.Creations; j < len(list); j++ {
+		elem := &list[j]
+		b = append(b, byte(elem.ResourceType))
+		b = append(e.CompactStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
+		b = append(b, byte(elem.ResourcePatternType))
+		b = append(e.CompactStringLen(b, len(elem.Principal), "Principal"), elem.Principal...)
+		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
+		b = codec.Extend(b, 2)
+		p := b[len(b)-2:]
+		p[0] = byte(elem.Operation)
+		p[1] = byte(elem.PermissionType)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Creations", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *CreateAclsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

@@ -108,6 +108,7 @@ func (m *CreateAclsResponse) DecodeWith(src []byte, version int16, flags kwire.D
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &createAclsResponseInfo, version)
 }
@@ -128,10 +129,9 @@ func (m *CreateAclsResponseAclCreationResult) SetDefaults() {
 }
 
 func (m *CreateAclsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendLen(b, form, len(m.Results))
 	if version <= 1 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendClassicLen(b, len(m.Results))
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
 			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
@@ -143,18 +143,23 @@ func (m *CreateAclsResponse) encode(e *codec.Encoder, b []byte, version int16) [
 				return e.InElement(b, "Results", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Results; j < len(list); j++ {
-			elem := &list[j]
-			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Results", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Results))
+	for j, list := 0, m.Results; j < len(list); j++ {
+		elem := &list[j]
+		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Results", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *CreateAclsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {

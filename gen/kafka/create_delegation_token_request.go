@@ -127,6 +127,7 @@ func (m *CreateDelegationTokenRequest) DecodeWith(src []byte, version int16, fla
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &createDelegationTokenRequestInfo, version)
 }
@@ -144,19 +145,17 @@ func (m *CreateDelegationTokenRequestCreatableRenewers) SetDefaults() {
 }
 
 func (m *CreateDelegationTokenRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	if version >= 3 {
-		b = e.NullString(b, codec.Compact, m.OwnerPrincipalType, "OwnerPrincipalType")
-		b = e.NullString(b, codec.Compact, m.OwnerPrincipalName, "OwnerPrincipalName")
-	} else {
-		e.AbsentWithDefault(m.OwnerPrincipalType != kwire.StringOf(""), "OwnerPrincipalType", "kwire.StringOf(\"\")")
-		e.AbsentWithDefault(m.OwnerPrincipalName != kwire.StringOf(""), "OwnerPrincipalName", "kwire.StringOf(\"\")")
-	}
-	b = codec.AppendLen(b, form, len(m.Renewers))
-	if e.Failed() {
-		return b
-	}
 	if version <= 1 {
+		if m.OwnerPrincipalType != kwire.StringOf("") {
+			return e.NotInVersionWithDefault("OwnerPrincipalType", "kwire.StringOf(\"\")")
+		}
+		if m.OwnerPrincipalName != kwire.StringOf("") {
+			return e.NotInVersionWithDefault("OwnerPrincipalName", "kwire.StringOf(\"\")")
+		}
+		b = codec.AppendClassicLen(b, len(m.Renewers))
+		if e.Failed() {
+			return b
+		}
 		for j, list := 0, m.Renewers; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.PrincipalType), "PrincipalType"), elem.PrincipalType...)
@@ -168,19 +167,38 @@ func (m *CreateDelegationTokenRequest) encode(e *codec.Encoder, b []byte, versio
 				return e.InElement(b, "Renewers", j)
 			}
 		}
+		b = binary.BigEndian.AppendUint64(b, uint64(m.MaxLifetimeMs))
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	if version >= 3 {
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.OwnerPrincipalType), "OwnerPrincipalType"), m.OwnerPrincipalType)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.OwnerPrincipalName), "OwnerPrincipalName"), m.OwnerPrincipalName)
 	} else {
-		for j, list := 0, m.Renewers; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.CompactStringLen(b, len(elem.PrincipalType), "PrincipalType"), elem.PrincipalType...)
-			b = append(e.CompactStringLen(b, len(elem.PrincipalName), "PrincipalName"), elem.PrincipalName...)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Renewers", j)
-			}
+		if m.OwnerPrincipalType != kwire.StringOf("") {
+			return e.NotInVersionWithDefault("OwnerPrincipalType", "kwire.StringOf(\"\")")
+		}
+		if m.OwnerPrincipalName != kwire.StringOf("") {
+			return e.NotInVersionWithDefault("OwnerPrincipalName", "kwire.StringOf(\"\")")
+		}
+	}
+	b = codec.AppendCompactLen(b, len(m.Renewers))
+	if e.Failed() {
+		return b
+	}
+	for j, list := 0, m.Renewers; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.PrincipalType), "PrincipalType"), elem.PrincipalType...)
+		b = append(e.CompactStringLen(b, len(elem.PrincipalName), "PrincipalName"), elem.PrincipalName...)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Renewers", j)
 		}
 	}
 	b = binary.BigEndian.AppendUint64(b, uint64(m.MaxLifetimeMs))
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *CreateDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

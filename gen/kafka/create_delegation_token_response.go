@@ -147,26 +147,54 @@ func (m *CreateDelegationTokenResponse) DecodeWith(src []byte, version int16, fl
 }
 
 func (m *CreateDelegationTokenResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
+	if version <= 1 {
+		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = append(e.ClassicStringLen(b, len(m.PrincipalType), "PrincipalType"), m.PrincipalType...)
+		b = append(e.ClassicStringLen(b, len(m.PrincipalName), "PrincipalName"), m.PrincipalName...)
+		if m.TokenRequesterPrincipalType != "" {
+			return e.NotInVersion("TokenRequesterPrincipalType")
+		}
+		if m.TokenRequesterPrincipalName != "" {
+			return e.NotInVersion("TokenRequesterPrincipalName")
+		}
+		b = codec.Extend(b, 24)
+		p := b[len(b)-24:]
+		binary.BigEndian.PutUint64(p, uint64(m.IssueTimestampMs))
+		binary.BigEndian.PutUint64(p[8:], uint64(m.ExpiryTimestampMs))
+		binary.BigEndian.PutUint64(p[16:], uint64(m.MaxTimestampMs))
+		b = append(e.ClassicStringLen(b, len(m.TokenId), "TokenId"), m.TokenId...)
+		b = codec.AppendClassicLen(b, len(m.Hmac))
+		b = e.Content(b, m.Hmac)
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = e.String(b, form, m.PrincipalType, "PrincipalType")
-	b = e.String(b, form, m.PrincipalName, "PrincipalName")
+	b = append(e.CompactStringLen(b, len(m.PrincipalType), "PrincipalType"), m.PrincipalType...)
+	b = append(e.CompactStringLen(b, len(m.PrincipalName), "PrincipalName"), m.PrincipalName...)
 	if version >= 3 {
-		b = e.String(b, codec.Compact, m.TokenRequesterPrincipalType, "TokenRequesterPrincipalType")
-		b = e.String(b, codec.Compact, m.TokenRequesterPrincipalName, "TokenRequesterPrincipalName")
+		b = append(e.CompactStringLen(b, len(m.TokenRequesterPrincipalType), "TokenRequesterPrincipalType"), m.TokenRequesterPrincipalType...)
+		b = append(e.CompactStringLen(b, len(m.TokenRequesterPrincipalName), "TokenRequesterPrincipalName"), m.TokenRequesterPrincipalName...)
 	} else {
-		e.Absent(m.TokenRequesterPrincipalType != "", "TokenRequesterPrincipalType")
-		e.Absent(m.TokenRequesterPrincipalName != "", "TokenRequesterPrincipalName")
+		if m.TokenRequesterPrincipalType != "" {
+			return e.NotInVersion("TokenRequesterPrincipalType")
+		}
+		if m.TokenRequesterPrincipalName != "" {
+			return e.NotInVersion("TokenRequesterPrincipalName")
+		}
 	}
 	b = codec.Extend(b, 24)
 	p := b[len(b)-24:]
 	binary.BigEndian.PutUint64(p, uint64(m.IssueTimestampMs))
 	binary.BigEndian.PutUint64(p[8:], uint64(m.ExpiryTimestampMs))
 	binary.BigEndian.PutUint64(p[16:], uint64(m.MaxTimestampMs))
-	b = e.String(b, form, m.TokenId, "TokenId")
-	b = e.Bytes(b, form, m.Hmac)
+	b = append(e.CompactStringLen(b, len(m.TokenId), "TokenId"), m.TokenId...)
+	b = codec.AppendCompactLen(b, len(m.Hmac))
+	b = e.Content(b, m.Hmac)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *CreateDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {

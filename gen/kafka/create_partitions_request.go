@@ -127,6 +127,7 @@ func (m *CreatePartitionsRequest) DecodeWith(src []byte, version int16, flags kw
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs createPartitionsRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &createPartitionsRequestInfo, version)
@@ -166,33 +167,41 @@ type createPartitionsRequestSlabs struct {
 }
 
 func (m *CreatePartitionsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = codec.AppendLen(b, form, len(m.Topics))
 	if version <= 1 {
+		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
+		b = codec.Extend(b, 5)
+		p := b[len(b)-5:]
+		binary.BigEndian.PutUint32(p, uint32(m.TimeoutMs))
+		p[4] = codec.BoolByte(m.ValidateOnly)
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	for j := range m.Topics {
+		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
 		}
 	}
 	b = codec.Extend(b, 5)
 	p := b[len(b)-5:]
 	binary.BigEndian.PutUint32(p, uint32(m.TimeoutMs))
 	p[4] = codec.BoolByte(m.ValidateOnly)
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *CreatePartitionsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *createPartitionsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
 	n, i := d.ArrayLen(b, i, form, 7, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]CreatePartitionsRequestTopic, n)
+		m.Topics = codec.MakeOuter[CreatePartitionsRequestTopic](n, &slabs.createPartitionsRequestAssignmentList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}
@@ -229,7 +238,9 @@ func (m *CreatePartitionsRequestTopic) encodeClassic(e *codec.Encoder, b []byte,
 			return e.InElement(e.NotFlexible(), "Assignments", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -107,6 +107,7 @@ func (m *CreatePartitionsResponse) DecodeWith(src []byte, version int16, flags k
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &createPartitionsResponseInfo, version)
 }
@@ -123,10 +124,9 @@ func (m *CreatePartitionsResponseTopicResult) SetDefaults() {
 }
 
 func (m *CreatePartitionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendLen(b, form, len(m.Results))
 	if version <= 1 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendClassicLen(b, len(m.Results))
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
@@ -139,19 +139,24 @@ func (m *CreatePartitionsResponse) encode(e *codec.Encoder, b []byte, version in
 				return e.InElement(b, "Results", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Results; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
-			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-			b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Results", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Results))
+	for j, list := 0, m.Results; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
+		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Results", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *CreatePartitionsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {

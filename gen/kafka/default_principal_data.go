@@ -80,13 +80,14 @@ func (m *DefaultPrincipalData) DecodeWith(src []byte, version int16, flags kwire
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &defaultPrincipalDataInfo, version)
 }
 
 func (m *DefaultPrincipalData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.Type, "Type")
-	b = e.String(b, codec.Compact, m.Name, "Name")
+	b = append(e.CompactStringLen(b, len(m.Type), "Type"), m.Type...)
+	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = append(b, codec.BoolByte(m.TokenAuthenticated))
 	return e.UnknownTags(b, m.UnknownTags)
 }

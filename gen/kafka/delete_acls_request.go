@@ -140,6 +140,7 @@ func (m *DeleteAclsRequest) DecodeWith(src []byte, version int16, flags kwire.De
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &deleteAclsRequestInfo, version)
 }
@@ -170,9 +171,8 @@ func (m *DeleteAclsRequestFilter) SetDefaults() {
 }
 
 func (m *DeleteAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = codec.AppendLen(b, form, len(m.Filters))
 	if version <= 1 {
+		b = codec.AppendClassicLen(b, len(m.Filters))
 		for j, list := 0, m.Filters; j < len(list); j++ {
 			elem := &list[j]
 			b = append(b, byte(elem.ResourceTypeFilter))
@@ -191,25 +191,29 @@ func (m *DeleteAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 				return e.InElement(b, "Filters", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Filters; j < len(list); j++ {
-			elem := &list[j]
-			b = append(b, byte(elem.ResourceTypeFilter))
-			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ResourceNameFilter), "ResourceNameFilter"), elem.ResourceNameFilter)
-			b = append(b, byte(elem.PatternTypeFilter))
-			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.PrincipalFilter), "PrincipalFilter"), elem.PrincipalFilter)
-			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.HostFilter), "HostFilter"), elem.HostFilter)
-			b = codec.Extend(b, 2)
-			p := b[len(b)-2:]
-			p[0] = byte(elem.Operation)
-			p[1] = byte(elem.PermissionType)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Filters", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.AppendCompactLen(b, len(m.Filters))
+	for j, list := 0, m.Filters; j < len(list); j++ {
+		elem := &list[j]
+		b = append(b, byte(elem.ResourceTypeFilter))
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ResourceNameFilter), "ResourceNameFilter"), elem.ResourceNameFilter)
+		b = append(b, byte(elem.PatternTypeFilter))
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.PrincipalFilter), "PrincipalFilter"), elem.PrincipalFilter)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.HostFilter), "HostFilter"), elem.HostFilter)
+		b = codec.Extend(b, 2)
+		p := b[len(b)-2:]
+		p[0] = byte(elem.Operation)
+		p[1] = byte(elem.PermissionType)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Filters", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DeleteAclsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

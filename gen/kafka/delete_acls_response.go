@@ -178,6 +178,7 @@ func (m *DeleteAclsResponse) DecodeWith(src []byte, version int16, flags kwire.D
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs deleteAclsResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &deleteAclsResponseInfo, version)
@@ -220,23 +221,27 @@ type deleteAclsResponseSlabs struct {
 }
 
 func (m *DeleteAclsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendLen(b, form, len(m.FilterResults))
 	if version <= 1 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendClassicLen(b, len(m.FilterResults))
 		for j := range m.FilterResults {
 			if b = m.FilterResults[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "FilterResults", j)
 			}
 		}
-	} else {
-		for j := range m.FilterResults {
-			if b = m.FilterResults[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "FilterResults", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.FilterResults))
+	for j := range m.FilterResults {
+		if b = m.FilterResults[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "FilterResults", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DeleteAclsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteAclsResponseSlabs) int {
@@ -244,7 +249,7 @@ func (m *DeleteAclsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	n, i := d.ArrayLen(b, i, form, 5, "FilterResults")
 	if n > cap(m.FilterResults) || m.FilterResults == nil {
-		m.FilterResults = make([]DeleteAclsResponseFilterResult, n)
+		m.FilterResults = codec.MakeOuter[DeleteAclsResponseFilterResult](n, &slabs.deleteAclsResponseMatchingAclList)
 	} else if n > len(m.FilterResults) {
 		clear(m.FilterResults[len(m.FilterResults):n])
 	}
@@ -292,7 +297,9 @@ func (m *DeleteAclsResponseFilterResult) encodeClassic(e *codec.Encoder, b []byt
 			return e.InElement(b, "MatchingAcls", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -77,14 +77,21 @@ func (m *DeleteGroupsRequest) DecodeWith(src []byte, version int16, flags kwire.
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &deleteGroupsRequestInfo, version)
 }
 
 func (m *DeleteGroupsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = e.Strings(b, form, m.GroupsNames, "GroupsNames")
-	return e.Tags(b, form, m.UnknownTags)
+	if version <= 1 {
+		b = e.Strings(b, codec.Classic, m.GroupsNames, "GroupsNames")
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = e.Strings(b, codec.Compact, m.GroupsNames, "GroupsNames")
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DeleteGroupsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

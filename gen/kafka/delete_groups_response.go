@@ -110,6 +110,7 @@ func (m *DeleteGroupsResponse) DecodeWith(src []byte, version int16, flags kwire
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &deleteGroupsResponseInfo, version)
 }
@@ -127,10 +128,9 @@ func (m *DeleteGroupsResponseDeletableGroupResult) SetDefaults() {
 }
 
 func (m *DeleteGroupsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendLen(b, form, len(m.Results))
 	if version <= 1 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendClassicLen(b, len(m.Results))
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.GroupId), "GroupId"), elem.GroupId...)
@@ -142,21 +142,26 @@ func (m *DeleteGroupsResponse) encode(e *codec.Encoder, b []byte, version int16)
 				return e.InElement(b, "Results", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Results; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.CompactStringLen(b, len(elem.GroupId), "GroupId"), elem.GroupId...)
-			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-			if version >= 3 {
-				b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
-			}
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Results", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Results))
+	for j, list := 0, m.Results; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.GroupId), "GroupId"), elem.GroupId...)
+		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		if version >= 3 {
+			b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
+		}
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Results", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DeleteGroupsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {

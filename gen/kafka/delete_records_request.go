@@ -114,6 +114,7 @@ func (m *DeleteRecordsRequest) DecodeWith(src []byte, version int16, flags kwire
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs deleteRecordsRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &deleteRecordsRequestInfo, version)
@@ -141,30 +142,35 @@ type deleteRecordsRequestSlabs struct {
 }
 
 func (m *DeleteRecordsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = codec.AppendLen(b, form, len(m.Topics))
 	if version <= 1 {
+		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
+		b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	for j := range m.Topics {
+		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
 		}
 	}
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DeleteRecordsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]DeleteRecordsRequestTopic, n)
+		m.Topics = codec.MakeOuter[DeleteRecordsRequestTopic](n, &slabs.deleteRecordsRequestPartitionList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}
@@ -202,7 +208,9 @@ func (m *DeleteRecordsRequestTopic) encodeClassic(e *codec.Encoder, b []byte, ve
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -123,6 +123,7 @@ func (m *DeleteRecordsResponse) DecodeWith(src []byte, version int16, flags kwir
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs deleteRecordsResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &deleteRecordsResponseInfo, version)
@@ -154,31 +155,36 @@ type deleteRecordsResponseSlabs struct {
 }
 
 func (m *DeleteRecordsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendLen(b, form, len(m.Topics))
 	if version <= 1 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	for j := range m.Topics {
+		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DeleteRecordsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsResponseSlabs) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]DeleteRecordsResponseTopicResult, n)
+		m.Topics = codec.MakeOuter[DeleteRecordsResponseTopicResult](n, &slabs.deleteRecordsResponsePartitionResultList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}
@@ -216,7 +222,9 @@ func (m *DeleteRecordsResponseTopicResult) encodeClassic(e *codec.Encoder, b []b
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

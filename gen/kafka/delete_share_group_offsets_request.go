@@ -88,6 +88,7 @@ func (m *DeleteShareGroupOffsetsRequest) DecodeWith(src []byte, version int16, f
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &deleteShareGroupOffsetsRequestInfo, version)
 }
@@ -104,7 +105,7 @@ func (m *DeleteShareGroupOffsetsRequestTopic) SetDefaults() {
 }
 
 func (m *DeleteShareGroupOffsetsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.GroupId, "GroupId")
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b

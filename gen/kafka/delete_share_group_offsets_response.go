@@ -123,6 +123,7 @@ func (m *DeleteShareGroupOffsetsResponse) DecodeWith(src []byte, version int16, 
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &deleteShareGroupOffsetsResponseInfo, version)
 }
@@ -143,7 +144,7 @@ func (m *DeleteShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, ver
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
+	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	if e.Failed() {
 		return b

@@ -106,6 +106,7 @@ func (m *DeleteShareGroupStateRequest) DecodeWith(src []byte, version int16, fla
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs deleteShareGroupStateRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &deleteShareGroupStateRequestInfo, version)
@@ -141,7 +142,7 @@ type deleteShareGroupStateRequestSlabs struct {
 }
 
 func (m *DeleteShareGroupStateRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.GroupId, "GroupId")
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -158,7 +159,7 @@ func (m *DeleteShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int,
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]DeleteShareGroupStateRequestDeleteStateData, n)
+		m.Topics = codec.MakeOuter[DeleteShareGroupStateRequestDeleteStateData](n, &slabs.deleteShareGroupStateRequestPartitionDataList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

@@ -117,6 +117,7 @@ func (m *DeleteShareGroupStateResponse) DecodeWith(src []byte, version int16, fl
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs deleteShareGroupStateResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &deleteShareGroupStateResponseInfo, version)
@@ -164,7 +165,7 @@ func (m *DeleteShareGroupStateResponse) encode(e *codec.Encoder, b []byte, versi
 func (m *DeleteShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteShareGroupStateResponseSlabs) int {
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results")
 	if n > cap(m.Results) || m.Results == nil {
-		m.Results = make([]DeleteShareGroupStateResponseDeleteStateResult, n)
+		m.Results = codec.MakeOuter[DeleteShareGroupStateResponseDeleteStateResult](n, &slabs.deleteShareGroupStateResponsePartitionResultList)
 	} else if n > len(m.Results) {
 		clear(m.Results[len(m.Results):n])
 	}

@@ -131,6 +131,7 @@ func (m *DeleteTopicsResponse) DecodeWith(src []byte, version int16, flags kwire
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &deleteTopicsResponseInfo, version)
 }
@@ -152,10 +153,9 @@ func (m *DeleteTopicsResponseDeletableTopicResult) SetDefaults() {
 }
 
 func (m *DeleteTopicsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 4)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendLen(b, form, len(m.Responses))
 	if version <= 3 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendClassicLen(b, len(m.Responses))
 		for j, list := 0, m.Responses; j < len(list); j++ {
 			elem := &list[j]
 			if !elem.Name.Valid {
@@ -170,29 +170,34 @@ func (m *DeleteTopicsResponse) encode(e *codec.Encoder, b []byte, version int16)
 				return e.InElement(b, "Responses", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Responses; j < len(list); j++ {
-			elem := &list[j]
-			if version <= 5 {
-				if !elem.Name.Valid {
-					return e.InElement(e.NotNullable("Name"), "Responses", j)
-				}
-				b = append(e.CompactStringLen(b, len(elem.Name.Value), "Name"), elem.Name.Value...)
-			} else {
-				b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Name), "Name"), elem.Name)
-				b = append(b, elem.TopicId[:]...)
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Responses))
+	for j, list := 0, m.Responses; j < len(list); j++ {
+		elem := &list[j]
+		if version <= 5 {
+			if !elem.Name.Valid {
+				return e.InElement(e.NotNullable("Name"), "Responses", j)
 			}
-			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-			if version >= 5 {
-				b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
-			}
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Responses", j)
-			}
+			b = append(e.CompactStringLen(b, len(elem.Name.Value), "Name"), elem.Name.Value...)
+		} else {
+			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Name), "Name"), elem.Name)
+			b = append(b, elem.TopicId[:]...)
+		}
+		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		if version >= 5 {
+			b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
+		}
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Responses", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DeleteTopicsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {

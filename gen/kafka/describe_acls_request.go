@@ -146,22 +146,37 @@ func (m *DescribeAclsRequest) DecodeWith(src []byte, version int16, flags kwire.
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeAclsRequestInfo, version)
 }
 
 func (m *DescribeAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
+	if version <= 1 {
+		b = append(b, byte(m.ResourceTypeFilter))
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ResourceNameFilter), "ResourceNameFilter"), m.ResourceNameFilter)
+		b = append(b, byte(m.PatternTypeFilter))
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.PrincipalFilter), "PrincipalFilter"), m.PrincipalFilter)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.HostFilter), "HostFilter"), m.HostFilter)
+		b = codec.Extend(b, 2)
+		p := b[len(b)-2:]
+		p[0] = byte(m.Operation)
+		p[1] = byte(m.PermissionType)
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
 	b = append(b, byte(m.ResourceTypeFilter))
-	b = e.NullString(b, form, m.ResourceNameFilter, "ResourceNameFilter")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ResourceNameFilter), "ResourceNameFilter"), m.ResourceNameFilter)
 	b = append(b, byte(m.PatternTypeFilter))
-	b = e.NullString(b, form, m.PrincipalFilter, "PrincipalFilter")
-	b = e.NullString(b, form, m.HostFilter, "HostFilter")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.PrincipalFilter), "PrincipalFilter"), m.PrincipalFilter)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.HostFilter), "HostFilter"), m.HostFilter)
 	b = codec.Extend(b, 2)
 	p := b[len(b)-2:]
 	p[0] = byte(m.Operation)
 	p[1] = byte(m.PermissionType)
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DescribeAclsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

@@ -176,6 +176,7 @@ func (m *DescribeAclsResponse) DecodeWith(src []byte, version int16, flags kwire
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs describeAclsResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeAclsResponseInfo, version)
@@ -211,30 +212,41 @@ type describeAclsResponseSlabs struct {
 }
 
 func (m *DescribeAclsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = e.NullString(b, form, m.ErrorMessage, "ErrorMessage")
-	b = codec.AppendLen(b, form, len(m.Resources))
-	if e.Failed() {
-		return b
-	}
 	if version <= 1 {
+		b = codec.Extend(b, 6)
+		p := b[len(b)-6:]
+		binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
+		binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+		b = codec.AppendClassicLen(b, len(m.Resources))
+		if e.Failed() {
+			return b
+		}
 		for j := range m.Resources {
 			if b = m.Resources[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Resources", j)
 			}
 		}
-	} else {
-		for j := range m.Resources {
-			if b = m.Resources[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Resources", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.Extend(b, 6)
+	p := b[len(b)-6:]
+	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
+	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = codec.AppendCompactLen(b, len(m.Resources))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Resources {
+		if b = m.Resources[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Resources", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DescribeAclsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeAclsResponseSlabs) int {
@@ -244,7 +256,7 @@ func (m *DescribeAclsResponse) decode(d *codec.Decoder, b []byte, i int, version
 	i = d.NullString(b, i, form, &m.ErrorMessage, "ErrorMessage")
 	n, i := d.ArrayLen(b, i, form, 5, "Resources")
 	if n > cap(m.Resources) || m.Resources == nil {
-		m.Resources = make([]DescribeAclsResponseResource, n)
+		m.Resources = codec.MakeOuter[DescribeAclsResponseResource](n, &slabs.describeAclsResponseAclDescriptionList)
 	} else if n > len(m.Resources) {
 		clear(m.Resources[len(m.Resources):n])
 	}
@@ -288,7 +300,9 @@ func (m *DescribeAclsResponseResource) encodeClassic(e *codec.Encoder, b []byte,
 			return e.InElement(b, "Acls", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -107,6 +107,7 @@ func (m *DescribeClientQuotasRequest) DecodeWith(src []byte, version int16, flag
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeClientQuotasRequestInfo, version)
 }
@@ -128,9 +129,8 @@ func (m *DescribeClientQuotasRequestComponentData) SetDefaults() {
 }
 
 func (m *DescribeClientQuotasRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 1)
-	b = codec.AppendLen(b, form, len(m.Components))
 	if version == 0 {
+		b = codec.AppendClassicLen(b, len(m.Components))
 		for j, list := 0, m.Components; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.EntityType), "EntityType"), elem.EntityType...)
@@ -143,20 +143,25 @@ func (m *DescribeClientQuotasRequest) encode(e *codec.Encoder, b []byte, version
 				return e.InElement(b, "Components", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Components; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.CompactStringLen(b, len(elem.EntityType), "EntityType"), elem.EntityType...)
-			b = append(b, byte(elem.MatchType))
-			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Match), "Match"), elem.Match)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Components", j)
-			}
+		b = append(b, codec.BoolByte(m.Strict))
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.AppendCompactLen(b, len(m.Components))
+	for j, list := 0, m.Components; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.EntityType), "EntityType"), elem.EntityType...)
+		b = append(b, byte(elem.MatchType))
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Match), "Match"), elem.Match)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Components", j)
 		}
 	}
 	b = append(b, codec.BoolByte(m.Strict))
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DescribeClientQuotasRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

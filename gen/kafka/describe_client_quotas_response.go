@@ -164,6 +164,7 @@ func (m *DescribeClientQuotasResponse) DecodeWith(src []byte, version int16, fla
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs describeClientQuotasResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeClientQuotasResponseInfo, version)
@@ -214,30 +215,41 @@ type describeClientQuotasResponseSlabs struct {
 }
 
 func (m *DescribeClientQuotasResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 1)
-	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = e.NullString(b, form, m.ErrorMessage, "ErrorMessage")
-	b = codec.AppendLen(b, form, codec.NullableLen(m.Entries))
-	if e.Failed() {
-		return b
-	}
 	if version == 0 {
+		b = codec.Extend(b, 6)
+		p := b[len(b)-6:]
+		binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
+		binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+		b = codec.AppendClassicLen(b, codec.NullableLen(m.Entries))
+		if e.Failed() {
+			return b
+		}
 		for j := range m.Entries {
 			if b = m.Entries[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Entries", j)
 			}
 		}
-	} else {
-		for j := range m.Entries {
-			if b = m.Entries[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Entries", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.Extend(b, 6)
+	p := b[len(b)-6:]
+	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
+	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = codec.AppendCompactLen(b, codec.NullableLen(m.Entries))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Entries {
+		if b = m.Entries[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Entries", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DescribeClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeClientQuotasResponseSlabs) int {
@@ -250,7 +262,7 @@ func (m *DescribeClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int,
 		m.Entries = nil
 	} else {
 		if n > cap(m.Entries) || m.Entries == nil {
-			m.Entries = make([]DescribeClientQuotasResponseEntryData, n)
+			m.Entries = codec.MakeOuter[DescribeClientQuotasResponseEntryData](n, &slabs.describeClientQuotasResponseEntityDataList)
 		} else if n > len(m.Entries) {
 			clear(m.Entries[len(m.Entries):n])
 		}
@@ -297,7 +309,9 @@ func (m *DescribeClientQuotasResponseEntryData) encodeClassic(e *codec.Encoder, 
 			return e.InElement(b, "Values", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -107,13 +107,13 @@ func (m *DescribeClusterRequest) encode(e *codec.Encoder, b []byte, version int1
 	b = append(b, codec.BoolByte(m.IncludeClusterAuthorizedOperations))
 	if version >= 1 {
 		b = append(b, byte(m.EndpointType))
-	} else {
-		e.AbsentWithDefault(m.EndpointType != 1, "EndpointType", "1")
+	} else if m.EndpointType != 1 {
+		return e.NotInVersionWithDefault("EndpointType", "1")
 	}
 	if version >= 2 {
 		b = append(b, codec.BoolByte(m.IncludeFencedBrokers))
-	} else {
-		e.Absent(m.IncludeFencedBrokers, "IncludeFencedBrokers")
+	} else if m.IncludeFencedBrokers {
+		return e.NotInVersion("IncludeFencedBrokers")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }

@@ -168,6 +168,7 @@ func (m *DescribeClusterResponse) DecodeWith(src []byte, version int16, flags kw
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeClusterResponseInfo, version)
 }
@@ -186,13 +187,13 @@ func (m *DescribeClusterResponse) encode(e *codec.Encoder, b []byte, version int
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
+	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	if version >= 1 {
 		b = append(b, byte(m.EndpointType))
-	} else {
-		e.AbsentWithDefault(m.EndpointType != 1, "EndpointType", "1")
+	} else if m.EndpointType != 1 {
+		return e.NotInVersionWithDefault("EndpointType", "1")
 	}
-	b = e.String(b, codec.Compact, m.ClusterId, "ClusterId")
+	b = append(e.CompactStringLen(b, len(m.ClusterId), "ClusterId"), m.ClusterId...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ControllerId))
 	b = codec.AppendCompactLen(b, len(m.Brokers))
 	if e.Failed() {

@@ -120,6 +120,7 @@ func (m *DescribeConfigsRequest) DecodeWith(src []byte, version int16, flags kwi
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs describeConfigsRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeConfigsRequestInfo, version)
@@ -149,9 +150,8 @@ type describeConfigsRequestSlabs struct {
 }
 
 func (m *DescribeConfigsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 4)
-	b = codec.AppendLen(b, form, len(m.Resources))
 	if version <= 3 {
+		b = codec.AppendClassicLen(b, len(m.Resources))
 		for j, list := 0, m.Resources; j < len(list); j++ {
 			elem := &list[j]
 			b = append(b, byte(elem.ResourceType))
@@ -164,25 +164,33 @@ func (m *DescribeConfigsRequest) encode(e *codec.Encoder, b []byte, version int1
 				return e.InElement(b, "Resources", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Resources; j < len(list); j++ {
-			elem := &list[j]
-			b = append(b, byte(elem.ResourceType))
-			b = append(e.CompactStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
-			b = e.Strings(b, codec.Compact|codec.Nullable, elem.ConfigurationKeys, "ConfigurationKeys")
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Resources", j)
-			}
+		b = append(b, codec.BoolByte(m.IncludeSynonyms))
+		if version >= 3 {
+			b = append(b, codec.BoolByte(m.IncludeDocumentation))
+		} else if m.IncludeDocumentation {
+			return e.NotInVersion("IncludeDocumentation")
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.AppendCompactLen(b, len(m.Resources))
+	for j, list := 0, m.Resources; j < len(list); j++ {
+		elem := &list[j]
+		b = append(b, byte(elem.ResourceType))
+		b = append(e.CompactStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
+		b = e.Strings(b, codec.Compact|codec.Nullable, elem.ConfigurationKeys, "ConfigurationKeys")
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Resources", j)
 		}
 	}
-	b = append(b, codec.BoolByte(m.IncludeSynonyms))
-	if version >= 3 {
-		b = append(b, codec.BoolByte(m.IncludeDocumentation))
-	} else {
-		e.Absent(m.IncludeDocumentation, "IncludeDocumentation")
-	}
-	return e.Tags(b, form, m.UnknownTags)
+	b = codec.Extend(b, 2)
+	p := b[len(b)-2:]
+	p[0] = codec.BoolByte(m.IncludeSynonyms)
+	p[1] = codec.BoolByte(m.IncludeDocumentation)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DescribeConfigsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsRequestSlabs) int {

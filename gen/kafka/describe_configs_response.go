@@ -210,6 +210,7 @@ func (m *DescribeConfigsResponse) DecodeWith(src []byte, version int16, flags kw
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs describeConfigsResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeConfigsResponseInfo, version)
@@ -269,23 +270,27 @@ type describeConfigsResponseSlabs struct {
 }
 
 func (m *DescribeConfigsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 4)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendLen(b, form, len(m.Results))
 	if version <= 3 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendClassicLen(b, len(m.Results))
 		for j := range m.Results {
 			if b = m.Results[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Results", j)
 			}
 		}
-	} else {
-		for j := range m.Results {
-			if b = m.Results[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Results", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Results))
+	for j := range m.Results {
+		if b = m.Results[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Results", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DescribeConfigsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs) int {
@@ -293,7 +298,7 @@ func (m *DescribeConfigsResponse) decode(d *codec.Decoder, b []byte, i int, vers
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	n, i := d.ArrayLen(b, i, form, 7, "Results")
 	if n > cap(m.Results) || m.Results == nil {
-		m.Results = make([]DescribeConfigsResponseResult, n)
+		m.Results = codec.MakeOuter[DescribeConfigsResponseResult](n, &slabs.describeConfigsResponseResourceResultList)
 	} else if n > len(m.Results) {
 		clear(m.Results[len(m.Results):n])
 	}
@@ -328,7 +333,9 @@ func (m *DescribeConfigsResponseResult) encodeClassic(e *codec.Encoder, b []byte
 			return e.InElement(b, "Configs", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 
@@ -436,7 +443,9 @@ func (m *DescribeConfigsResponseResourceResult) encodeClassic(e *codec.Encoder, 
 		b = append(b, byte(m.ConfigType))
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.Documentation), "Documentation"), m.Documentation)
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -111,6 +111,7 @@ func (m *DescribeDelegationTokenRequest) DecodeWith(src []byte, version int16, f
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeDelegationTokenRequestInfo, version)
 }
@@ -127,9 +128,8 @@ func (m *DescribeDelegationTokenRequestOwner) SetDefaults() {
 }
 
 func (m *DescribeDelegationTokenRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = codec.AppendLen(b, form, codec.NullableLen(m.Owners))
 	if version <= 1 {
+		b = codec.AppendClassicLen(b, codec.NullableLen(m.Owners))
 		for j, list := 0, m.Owners; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.PrincipalType), "PrincipalType"), elem.PrincipalType...)
@@ -141,18 +141,22 @@ func (m *DescribeDelegationTokenRequest) encode(e *codec.Encoder, b []byte, vers
 				return e.InElement(b, "Owners", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Owners; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.CompactStringLen(b, len(elem.PrincipalType), "PrincipalType"), elem.PrincipalType...)
-			b = append(e.CompactStringLen(b, len(elem.PrincipalName), "PrincipalName"), elem.PrincipalName...)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Owners", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.AppendCompactLen(b, codec.NullableLen(m.Owners))
+	for j, list := 0, m.Owners; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.PrincipalType), "PrincipalType"), elem.PrincipalType...)
+		b = append(e.CompactStringLen(b, len(elem.PrincipalName), "PrincipalName"), elem.PrincipalName...)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Owners", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DescribeDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

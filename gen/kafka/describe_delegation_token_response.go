@@ -211,24 +211,29 @@ type describeDelegationTokenResponseSlabs struct {
 }
 
 func (m *DescribeDelegationTokenResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = codec.AppendLen(b, form, len(m.Tokens))
 	if version <= 1 {
+		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendClassicLen(b, len(m.Tokens))
 		for j := range m.Tokens {
 			if b = m.Tokens[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Tokens", j)
 			}
 		}
-	} else {
-		for j := range m.Tokens {
-			if b = m.Tokens[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Tokens", j)
-			}
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendCompactLen(b, len(m.Tokens))
+	for j := range m.Tokens {
+		if b = m.Tokens[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Tokens", j)
 		}
 	}
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DescribeDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeDelegationTokenResponseSlabs) int {
@@ -236,7 +241,7 @@ func (m *DescribeDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i i
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	n, i := d.ArrayLen(b, i, form, 30, "Tokens")
 	if n > cap(m.Tokens) || m.Tokens == nil {
-		m.Tokens = make([]DescribeDelegationTokenResponseDescribedDelegationToken, n)
+		m.Tokens = codec.MakeOuter[DescribeDelegationTokenResponseDescribedDelegationToken](n, &slabs.describeDelegationTokenResponseDescribedDelegationTokenRenewerList)
 	} else if n > len(m.Tokens) {
 		clear(m.Tokens[len(m.Tokens):n])
 	}
@@ -261,8 +266,12 @@ func (m *DescribeDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i i
 func (m *DescribeDelegationTokenResponseDescribedDelegationToken) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.PrincipalType), "PrincipalType"), m.PrincipalType...)
 	b = append(e.ClassicStringLen(b, len(m.PrincipalName), "PrincipalName"), m.PrincipalName...)
-	e.Absent(m.TokenRequesterPrincipalType != "", "TokenRequesterPrincipalType")
-	e.Absent(m.TokenRequesterPrincipalName != "", "TokenRequesterPrincipalName")
+	if m.TokenRequesterPrincipalType != "" {
+		return e.NotInVersion("TokenRequesterPrincipalType")
+	}
+	if m.TokenRequesterPrincipalName != "" {
+		return e.NotInVersion("TokenRequesterPrincipalName")
+	}
 	b = codec.Extend(b, 24)
 	p := b[len(b)-24:]
 	binary.BigEndian.PutUint64(p, uint64(m.IssueTimestamp))
@@ -286,7 +295,9 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) encodeClassic(
 			return e.InElement(b, "Renewers", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 
@@ -330,8 +341,12 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) encodeFlexible
 		b = append(e.CompactStringLen(b, len(m.TokenRequesterPrincipalType), "TokenRequesterPrincipalType"), m.TokenRequesterPrincipalType...)
 		b = append(e.CompactStringLen(b, len(m.TokenRequesterPrincipalName), "TokenRequesterPrincipalName"), m.TokenRequesterPrincipalName...)
 	} else {
-		e.Absent(m.TokenRequesterPrincipalType != "", "TokenRequesterPrincipalType")
-		e.Absent(m.TokenRequesterPrincipalName != "", "TokenRequesterPrincipalName")
+		if m.TokenRequesterPrincipalType != "" {
+			return e.NotInVersion("TokenRequesterPrincipalType")
+		}
+		if m.TokenRequesterPrincipalName != "" {
+			return e.NotInVersion("TokenRequesterPrincipalName")
+		}
 	}
 	b = codec.Extend(b, 24)
 	p := b[len(b)-24:]

@@ -87,19 +87,27 @@ func (m *DescribeGroupsRequest) DecodeWith(src []byte, version int16, flags kwir
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeGroupsRequestInfo, version)
 }
 
 func (m *DescribeGroupsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 5)
-	b = e.Strings(b, form, m.Groups, "Groups")
-	if version >= 3 {
-		b = append(b, codec.BoolByte(m.IncludeAuthorizedOperations))
-	} else {
-		e.Absent(m.IncludeAuthorizedOperations, "IncludeAuthorizedOperations")
+	if version <= 4 {
+		b = e.Strings(b, codec.Classic, m.Groups, "Groups")
+		if version >= 3 {
+			b = append(b, codec.BoolByte(m.IncludeAuthorizedOperations))
+		} else if m.IncludeAuthorizedOperations {
+			return e.NotInVersion("IncludeAuthorizedOperations")
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	b = e.Strings(b, codec.Compact, m.Groups, "Groups")
+	b = append(b, codec.BoolByte(m.IncludeAuthorizedOperations))
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DescribeGroupsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

@@ -113,6 +113,7 @@ func (m *DescribeLogDirsRequest) DecodeWith(src []byte, version int16, flags kwi
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs describeLogDirsRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeLogDirsRequestInfo, version)
@@ -136,9 +137,8 @@ type describeLogDirsRequestSlabs struct {
 }
 
 func (m *DescribeLogDirsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = codec.AppendLen(b, form, codec.NullableLen(m.Topics))
 	if version <= 1 {
+		b = codec.AppendClassicLen(b, codec.NullableLen(m.Topics))
 		for j, list := 0, m.Topics; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
@@ -150,18 +150,22 @@ func (m *DescribeLogDirsRequest) encode(e *codec.Encoder, b []byte, version int1
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Topics; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.CompactStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
-			b = codec.AppendCompactInt32s(b, elem.Partitions)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.AppendCompactLen(b, codec.NullableLen(m.Topics))
+	for j, list := 0, m.Topics; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
+		b = codec.AppendCompactInt32s(b, elem.Partitions)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Topics", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DescribeLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsRequestSlabs) int {

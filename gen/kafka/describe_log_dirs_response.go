@@ -190,6 +190,7 @@ func (m *DescribeLogDirsResponse) DecodeWith(src []byte, version int16, flags kw
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs describeLogDirsResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeLogDirsResponseInfo, version)
@@ -236,26 +237,30 @@ type describeLogDirsResponseSlabs struct {
 }
 
 func (m *DescribeLogDirsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	if version >= 3 {
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	}
-	b = codec.AppendLen(b, form, len(m.Results))
 	if version <= 1 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendClassicLen(b, len(m.Results))
 		for j := range m.Results {
 			if b = m.Results[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Results", j)
 			}
 		}
-	} else {
-		for j := range m.Results {
-			if b = m.Results[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Results", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	if version >= 3 {
+		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	}
+	b = codec.AppendCompactLen(b, len(m.Results))
+	for j := range m.Results {
+		if b = m.Results[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Results", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DescribeLogDirsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs) int {
@@ -268,7 +273,7 @@ func (m *DescribeLogDirsResponse) decode(d *codec.Decoder, b []byte, i int, vers
 	}
 	n, i := d.ArrayLen(b, i, form, 5, "Results")
 	if n > cap(m.Results) || m.Results == nil {
-		m.Results = make([]DescribeLogDirsResponseResult, n)
+		m.Results = codec.MakeOuter[DescribeLogDirsResponseResult](n, &slabs.describeLogDirsResponseTopicList)
 	} else if n > len(m.Results) {
 		clear(m.Results[len(m.Results):n])
 	}
@@ -301,7 +306,9 @@ func (m *DescribeLogDirsResponseResult) encodeClassic(e *codec.Encoder, b []byte
 			return e.InElement(b, "Topics", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 
@@ -418,7 +425,9 @@ func (m *DescribeLogDirsResponseTopic) encodeClassic(e *codec.Encoder, b []byte,
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -88,6 +88,7 @@ func (m *DescribeProducersRequest) DecodeWith(src []byte, version int16, flags k
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs describeProducersRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeProducersRequestInfo, version)

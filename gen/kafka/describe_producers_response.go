@@ -168,6 +168,7 @@ func (m *DescribeProducersResponse) DecodeWith(src []byte, version int16, flags 
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs describeProducersResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeProducersResponseInfo, version)
@@ -236,7 +237,7 @@ func (m *DescribeProducersResponse) decode(d *codec.Decoder, b []byte, i int, ve
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]DescribeProducersResponseTopicResponse, n)
+		m.Topics = codec.MakeOuter[DescribeProducersResponseTopicResponse](n, &slabs.describeProducersResponsePartitionResponseList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

@@ -103,6 +103,7 @@ func (m *DescribeQuorumRequest) DecodeWith(src []byte, version int16, flags kwir
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs describeQuorumRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeQuorumRequestInfo, version)
@@ -143,8 +144,9 @@ func (m *DescribeQuorumRequest) encode(e *codec.Encoder, b []byte, version int16
 
 func (m *DescribeQuorumRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumRequestSlabs) int {
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]DescribeQuorumRequestTopicData, n)
+		m.Topics = codec.MakeOuter[DescribeQuorumRequestTopicData](n, &slabs.describeQuorumRequestPartitionDataList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

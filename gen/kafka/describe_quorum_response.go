@@ -261,6 +261,7 @@ func (m *DescribeQuorumResponse) DecodeWith(src []byte, version int16, flags kwi
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs describeQuorumResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeQuorumResponseInfo, version)
@@ -334,7 +335,7 @@ type describeQuorumResponseSlabs struct {
 func (m *DescribeQuorumResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	if version >= 2 {
-		b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	}
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
@@ -352,8 +353,8 @@ func (m *DescribeQuorumResponse) encode(e *codec.Encoder, b []byte, version int1
 				return e.InElement(b, "Nodes", j)
 			}
 		}
-	} else {
-		e.Absent(len(m.Nodes) != 0, "Nodes")
+	} else if len(m.Nodes) != 0 {
+		return e.NotInVersion("Nodes")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -367,7 +368,7 @@ func (m *DescribeQuorumResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	}
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]DescribeQuorumResponseTopicData, n)
+		m.Topics = codec.MakeOuter[DescribeQuorumResponseTopicData](n, &slabs.describeQuorumResponsePartitionDataList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}
@@ -380,7 +381,7 @@ func (m *DescribeQuorumResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	if version >= 2 {
 		n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Nodes")
 		if n > cap(m.Nodes) || m.Nodes == nil {
-			m.Nodes = make([]DescribeQuorumResponseNode, n)
+			m.Nodes = codec.MakeOuter[DescribeQuorumResponseNode](n, &slabs.describeQuorumResponseListenerList)
 		} else if n > len(m.Nodes) {
 			clear(m.Nodes[len(m.Nodes):n])
 		}
@@ -552,8 +553,8 @@ func (m *DescribeQuorumResponseReplicaState) encode(e *codec.Encoder, b []byte, 
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
 	if version >= 2 {
 		b = append(b, m.ReplicaDirectoryId[:]...)
-	} else {
-		e.Absent(m.ReplicaDirectoryId != (kwire.UUID{}), "ReplicaDirectoryId")
+	} else if m.ReplicaDirectoryId != (kwire.UUID{}) {
+		return e.NotInVersion("ReplicaDirectoryId")
 	}
 	b = binary.BigEndian.AppendUint64(b, uint64(m.LogEndOffset))
 	if version >= 1 {

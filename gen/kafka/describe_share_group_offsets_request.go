@@ -113,6 +113,7 @@ func (m *DescribeShareGroupOffsetsRequest) DecodeWith(src []byte, version int16,
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs describeShareGroupOffsetsRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeShareGroupOffsetsRequestInfo, version)
@@ -166,7 +167,7 @@ func (m *DescribeShareGroupOffsetsRequest) encode(e *codec.Encoder, b []byte, ve
 func (m *DescribeShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsRequestSlabs) int {
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Groups")
 	if n > cap(m.Groups) || m.Groups == nil {
-		m.Groups = make([]DescribeShareGroupOffsetsRequestGroup, n)
+		m.Groups = codec.MakeOuter[DescribeShareGroupOffsetsRequestGroup](n, &slabs.describeShareGroupOffsetsRequestTopicList)
 	} else if n > len(m.Groups) {
 		clear(m.Groups[len(m.Groups):n])
 	}

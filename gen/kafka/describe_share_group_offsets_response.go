@@ -177,6 +177,7 @@ func (m *DescribeShareGroupOffsetsResponse) DecodeWith(src []byte, version int16
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs describeShareGroupOffsetsResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeShareGroupOffsetsResponseInfo, version)
@@ -243,7 +244,7 @@ func (m *DescribeShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Groups")
 	if n > cap(m.Groups) || m.Groups == nil {
-		m.Groups = make([]DescribeShareGroupOffsetsResponseGroup, n)
+		m.Groups = codec.MakeOuter[DescribeShareGroupOffsetsResponseGroup](n, &slabs.describeShareGroupOffsetsResponseTopicList)
 	} else if n > len(m.Groups) {
 		clear(m.Groups[len(m.Groups):n])
 	}

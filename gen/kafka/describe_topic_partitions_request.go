@@ -135,6 +135,7 @@ func (m *DescribeTopicPartitionsRequest) DecodeWith(src []byte, version int16, f
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeTopicPartitionsRequestInfo, version)
 }

@@ -217,6 +217,7 @@ func (m *DescribeTopicPartitionsResponse) DecodeWith(src []byte, version int16, 
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs describeTopicPartitionsResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeTopicPartitionsResponseInfo, version)
@@ -292,7 +293,7 @@ func (m *DescribeTopicPartitionsResponse) decode(d *codec.Decoder, b []byte, i i
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 26, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]DescribeTopicPartitionsResponseTopic, n)
+		m.Topics = codec.MakeOuter[DescribeTopicPartitionsResponseTopic](n, &slabs.describeTopicPartitionsResponsePartitionList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

@@ -145,6 +145,7 @@ func (m *DescribeTransactionsResponse) DecodeWith(src []byte, version int16, fla
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs describeTransactionsResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeTransactionsResponseInfo, version)
@@ -194,7 +195,7 @@ func (m *DescribeTransactionsResponse) decode(d *codec.Decoder, b []byte, i int,
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 28, "TransactionStates")
 	if n > cap(m.TransactionStates) || m.TransactionStates == nil {
-		m.TransactionStates = make([]DescribeTransactionsResponseTransactionState, n)
+		m.TransactionStates = codec.MakeOuter[DescribeTransactionsResponseTransactionState](n, &slabs.describeTransactionsResponseTopicDataList)
 	} else if n > len(m.TransactionStates) {
 		clear(m.TransactionStates[len(m.TransactionStates):n])
 	}

@@ -100,6 +100,7 @@ func (m *DescribeUserScramCredentialsRequest) DecodeWith(src []byte, version int
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeUserScramCredentialsRequestInfo, version)
 }

@@ -150,6 +150,7 @@ func (m *DescribeUserScramCredentialsResponse) DecodeWith(src []byte, version in
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs describeUserScramCredentialsResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeUserScramCredentialsResponseInfo, version)
@@ -193,7 +194,7 @@ func (m *DescribeUserScramCredentialsResponse) encode(e *codec.Encoder, b []byte
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	b = codec.AppendCompactLen(b, len(m.Results))
 	if e.Failed() {
 		return b
@@ -212,7 +213,7 @@ func (m *DescribeUserScramCredentialsResponse) decode(d *codec.Decoder, b []byte
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Results")
 	if n > cap(m.Results) || m.Results == nil {
-		m.Results = make([]DescribeUserScramCredentialsResponseResult, n)
+		m.Results = codec.MakeOuter[DescribeUserScramCredentialsResponseResult](n, &slabs.describeUserScramCredentialsResponseCredentialInfoList)
 	} else if n > len(m.Results) {
 		clear(m.Results[len(m.Results):n])
 	}

@@ -127,6 +127,7 @@ func (m *ElectLeadersRequest) DecodeWith(src []byte, version int16, flags kwire.
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs electLeadersRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &electLeadersRequestInfo, version)
@@ -147,17 +148,16 @@ type electLeadersRequestSlabs struct {
 }
 
 func (m *ElectLeadersRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	if version >= 1 {
-		b = append(b, byte(m.ElectionType))
-	} else {
-		e.Absent(m.ElectionType != 0, "ElectionType")
-	}
-	b = codec.AppendLen(b, form, codec.NullableLen(m.TopicPartitions))
-	if e.Failed() {
-		return b
-	}
 	if version <= 1 {
+		if version >= 1 {
+			b = append(b, byte(m.ElectionType))
+		} else if m.ElectionType != 0 {
+			return e.NotInVersion("ElectionType")
+		}
+		b = codec.AppendClassicLen(b, codec.NullableLen(m.TopicPartitions))
+		if e.Failed() {
+			return b
+		}
 		for j, list := 0, m.TopicPartitions; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
@@ -169,19 +169,25 @@ func (m *ElectLeadersRequest) encode(e *codec.Encoder, b []byte, version int16) 
 				return e.InElement(b, "TopicPartitions", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.TopicPartitions; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.CompactStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
-			b = codec.AppendCompactInt32s(b, elem.Partitions)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "TopicPartitions", j)
-			}
+		b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = append(b, byte(m.ElectionType))
+	b = codec.AppendCompactLen(b, codec.NullableLen(m.TopicPartitions))
+	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
+		b = codec.AppendCompactInt32s(b, elem.Partitions)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "TopicPartitions", j)
 		}
 	}
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *ElectLeadersRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *electLeadersRequestSlabs) int {

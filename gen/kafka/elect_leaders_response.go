@@ -132,6 +132,7 @@ func (m *ElectLeadersResponse) DecodeWith(src []byte, version int16, flags kwire
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs electLeadersResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &electLeadersResponseInfo, version)
@@ -170,31 +171,38 @@ type electLeadersResponseSlabs struct {
 }
 
 func (m *ElectLeadersResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	if version >= 1 {
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	} else {
-		e.Absent(m.ErrorCode != 0, "ErrorCode")
-	}
-	b = codec.AppendLen(b, form, len(m.ReplicaElectionResults))
-	if e.Failed() {
-		return b
-	}
 	if version <= 1 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		if version >= 1 {
+			b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		} else if m.ErrorCode != 0 {
+			return e.NotInVersion("ErrorCode")
+		}
+		b = codec.AppendClassicLen(b, len(m.ReplicaElectionResults))
+		if e.Failed() {
+			return b
+		}
 		for j := range m.ReplicaElectionResults {
 			if b = m.ReplicaElectionResults[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "ReplicaElectionResults", j)
 			}
 		}
-	} else {
-		for j := range m.ReplicaElectionResults {
-			if b = m.ReplicaElectionResults[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "ReplicaElectionResults", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.Extend(b, 6)
+	p := b[len(b)-6:]
+	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
+	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	b = codec.AppendCompactLen(b, len(m.ReplicaElectionResults))
+	for j := range m.ReplicaElectionResults {
+		if b = m.ReplicaElectionResults[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "ReplicaElectionResults", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *ElectLeadersResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *electLeadersResponseSlabs) int {
@@ -207,7 +215,7 @@ func (m *ElectLeadersResponse) decode(d *codec.Decoder, b []byte, i int, version
 	}
 	n, i := d.ArrayLen(b, i, form, 3, "ReplicaElectionResults")
 	if n > cap(m.ReplicaElectionResults) || m.ReplicaElectionResults == nil {
-		m.ReplicaElectionResults = make([]ElectLeadersResponseReplicaElectionResult, n)
+		m.ReplicaElectionResults = codec.MakeOuter[ElectLeadersResponseReplicaElectionResult](n, &slabs.electLeadersResponsePartitionResultList)
 	} else if n > len(m.ReplicaElectionResults) {
 		clear(m.ReplicaElectionResults[len(m.ReplicaElectionResults):n])
 	}
@@ -248,7 +256,9 @@ func (m *ElectLeadersResponseReplicaElectionResult) encodeClassic(e *codec.Encod
 			return e.InElement(b, "PartitionResult", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -191,6 +191,7 @@ func (m *EndQuorumEpochRequest) DecodeWith(src []byte, version int16, flags kwir
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs endQuorumEpochRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &endQuorumEpochRequestInfo, version)
@@ -242,39 +243,44 @@ type endQuorumEpochRequestSlabs struct {
 }
 
 func (m *EndQuorumEpochRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 1)
-	b = e.NullString(b, form, m.ClusterId, "ClusterId")
-	b = codec.AppendLen(b, form, len(m.Topics))
-	if e.Failed() {
-		return b
-	}
 	if version == 0 {
+		b = e.ClassicNullString(b, m.ClusterId, "ClusterId")
+		b = codec.AppendClassicLen(b, len(m.Topics))
+		if e.Failed() {
+			return b
+		}
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = e.CompactNullString(b, m.ClusterId, "ClusterId")
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Topics {
+		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
 		}
 	}
-	if version >= 1 {
-		b = codec.AppendCompactLen(b, len(m.LeaderEndpoints))
-		for j, list := 0, m.LeaderEndpoints; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
-			b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
-			b = binary.BigEndian.AppendUint16(b, elem.Port)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "LeaderEndpoints", j)
-			}
+	b = codec.AppendCompactLen(b, len(m.LeaderEndpoints))
+	for j, list := 0, m.LeaderEndpoints; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
+		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
+		b = binary.BigEndian.AppendUint16(b, elem.Port)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "LeaderEndpoints", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *EndQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs) int {
@@ -282,7 +288,7 @@ func (m *EndQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, versio
 	i = d.NullString(b, i, form, &m.ClusterId, "ClusterId")
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]EndQuorumEpochRequestTopicData, n)
+		m.Topics = codec.MakeOuter[EndQuorumEpochRequestTopicData](n, &slabs.endQuorumEpochRequestPartitionDataList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}
@@ -338,7 +344,9 @@ func (m *EndQuorumEpochRequestTopicData) encodeClassic(e *codec.Encoder, b []byt
 			return e.InElement(b, "Partitions", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 
@@ -400,7 +408,9 @@ func (m *EndQuorumEpochRequestPartitionData) encodeClassic(e *codec.Encoder, b [
 	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderId))
 	binary.BigEndian.PutUint32(p[8:], uint32(m.LeaderEpoch))
 	b = codec.AppendClassicInt32s(b, m.PreferredSuccessors)
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -155,6 +155,7 @@ func (m *EndQuorumEpochResponse) DecodeWith(src []byte, version int16, flags kwi
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs endQuorumEpochResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &endQuorumEpochResponseInfo, version)
@@ -195,28 +196,28 @@ type endQuorumEpochResponseSlabs struct {
 }
 
 func (m *EndQuorumEpochResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 1)
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = codec.AppendLen(b, form, len(m.Topics))
 	if version == 0 {
+		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
+		if len(m.NodeEndpoints) != 0 {
+			return e.NotInVersion("NodeEndpoints")
 		}
-	}
-	if version == 0 {
-		e.Absent(len(m.NodeEndpoints) != 0, "NodeEndpoints")
-	}
-	if version == 0 {
-		e.NoTags(m.UnknownTags)
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
 		return b
+	}
+	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	for j := range m.Topics {
+		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
 	}
 	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -252,7 +253,7 @@ func (m *EndQuorumEpochResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]EndQuorumEpochResponseTopicData, n)
+		m.Topics = codec.MakeOuter[EndQuorumEpochResponseTopicData](n, &slabs.endQuorumEpochResponsePartitionDataList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}
@@ -333,7 +334,9 @@ func (m *EndQuorumEpochResponseTopicData) encodeClassic(e *codec.Encoder, b []by
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -95,19 +95,31 @@ func (m *EndTxnRequest) DecodeWith(src []byte, version int16, flags kwire.Decode
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &endTxnRequestInfo, version)
 }
 
 func (m *EndTxnRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 3)
-	b = e.String(b, form, m.TransactionalId, "TransactionalId")
+	if version <= 2 {
+		b = append(e.ClassicStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
+		b = codec.Extend(b, 11)
+		p := b[len(b)-11:]
+		binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
+		binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
+		p[10] = codec.BoolByte(m.Committed)
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = append(e.CompactStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
 	b = codec.Extend(b, 11)
 	p := b[len(b)-11:]
 	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
 	binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
 	p[10] = codec.BoolByte(m.Committed)
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *EndTxnRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

@@ -109,9 +109,12 @@ func (m *EnvelopeRequest) DecodeWith(src []byte, version int16, flags kwire.Deco
 }
 
 func (m *EnvelopeRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.Bytes(b, codec.Compact, m.RequestData)
-	b = e.Bytes(b, codec.Compact|codec.Nullable, m.RequestPrincipal)
-	b = e.Bytes(b, codec.Compact, m.ClientHostAddress)
+	b = codec.AppendCompactLen(b, len(m.RequestData))
+	b = e.Content(b, m.RequestData)
+	b = codec.AppendCompactLen(b, codec.NullableLen(m.RequestPrincipal))
+	b = e.Content(b, m.RequestPrincipal)
+	b = codec.AppendCompactLen(b, len(m.ClientHostAddress))
+	b = e.Content(b, m.ClientHostAddress)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

@@ -96,7 +96,8 @@ func (m *EnvelopeResponse) DecodeWith(src []byte, version int16, flags kwire.Dec
 }
 
 func (m *EnvelopeResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.Bytes(b, codec.Compact|codec.Nullable, m.ResponseData)
+	b = codec.AppendCompactLen(b, codec.NullableLen(m.ResponseData))
+	b = e.Content(b, m.ResponseData)
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	return e.UnknownTags(b, m.UnknownTags)
 }

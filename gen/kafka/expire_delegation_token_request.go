@@ -103,10 +103,19 @@ func (m *ExpireDelegationTokenRequest) DecodeWith(src []byte, version int16, fla
 }
 
 func (m *ExpireDelegationTokenRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = e.Bytes(b, form, m.Hmac)
+	if version <= 1 {
+		b = codec.AppendClassicLen(b, len(m.Hmac))
+		b = e.Content(b, m.Hmac)
+		b = binary.BigEndian.AppendUint64(b, uint64(m.ExpiryTimePeriodMs))
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.AppendCompactLen(b, len(m.Hmac))
+	b = e.Content(b, m.Hmac)
 	b = binary.BigEndian.AppendUint64(b, uint64(m.ExpiryTimePeriodMs))
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *ExpireDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

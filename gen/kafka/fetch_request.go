@@ -531,53 +531,58 @@ func (m *FetchRequest) encodeTags(e *codec.Encoder, b []byte, version int16) []b
 }
 
 func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchRequestSlabs) int {
-	var n int
+	form := codec.FormOf(version >= 12)
 	if version <= 11 {
 		m.ClusterId = kwire.NullString{}
-		if len(b)-i < 17 {
-			return d.ShortRun(b, i, "ReplicaId:4 MaxWaitMs:4 MinBytes:4 MaxBytes:4 IsolationLevel:1")
-		}
-		p := b[i : i+17]
-		m.ReplicaId = int32(binary.BigEndian.Uint32(p))
-		m.MaxWaitMs = int32(binary.BigEndian.Uint32(p[4:]))
-		m.MinBytes = int32(binary.BigEndian.Uint32(p[8:]))
-		m.MaxBytes = int32(binary.BigEndian.Uint32(p[12:]))
-		m.IsolationLevel = int8(p[16])
-		i += 17
+	}
+	if version <= 14 {
+		m.ReplicaId, i = d.Int32(b, i, "ReplicaId")
+	} else {
+		m.ReplicaId = -1
+	}
+	if version <= 11 {
 		m.ReplicaState = nil
-		if version >= 7 {
-			if len(b)-i < 8 {
-				return d.ShortRun(b, i, "SessionId:4 SessionEpoch:4")
-			}
-			p = b[i : i+8]
-			m.SessionId = int32(binary.BigEndian.Uint32(p))
-			m.SessionEpoch = int32(binary.BigEndian.Uint32(p[4:]))
-			i += 8
-		} else {
-			m.SessionId = 0
-			m.SessionEpoch = -1
-		}
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
-		d.ExpectTopics(n)
-		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = codec.MakeOuter[FetchRequestTopic](n, &slabs.fetchRequestPartitionList)
-		} else if n > len(m.Topics) {
-			clear(m.Topics[len(m.Topics):n])
-		}
-		m.Topics = m.Topics[:n]
+	}
+	m.MaxWaitMs, i = d.Int32(b, i, "MaxWaitMs")
+	m.MinBytes, i = d.Int32(b, i, "MinBytes")
+	m.MaxBytes, i = d.Int32(b, i, "MaxBytes")
+	m.IsolationLevel, i = d.Int8(b, i, "IsolationLevel")
+	if version >= 7 {
+		m.SessionId, i = d.Int32(b, i, "SessionId")
+		m.SessionEpoch, i = d.Int32(b, i, "SessionEpoch")
+	} else {
+		m.SessionId = 0
+		m.SessionEpoch = -1
+	}
+	n, i := d.ArrayLen(b, i, form, 2, "Topics")
+	if n > cap(m.Topics) || m.Topics == nil {
+		m.Topics = codec.MakeOuter[FetchRequestTopic](n, &slabs.fetchRequestPartitionList)
+	} else if n > len(m.Topics) {
+		clear(m.Topics[len(m.Topics):n])
+	}
+	m.Topics = m.Topics[:n]
+	if version <= 11 {
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
 			}
 		}
-		if version >= 7 {
-			n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "ForgottenTopicsData")
-			if n > cap(m.ForgottenTopicsData) || m.ForgottenTopicsData == nil {
-				m.ForgottenTopicsData = make([]FetchRequestForgottenTopic, n)
-			} else if n > len(m.ForgottenTopicsData) {
-				clear(m.ForgottenTopicsData[len(m.ForgottenTopicsData):n])
+	} else {
+		for j := range m.Topics {
+			if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+				return d.InElement(i, "Topics", j)
 			}
-			m.ForgottenTopicsData = m.ForgottenTopicsData[:n]
+		}
+	}
+	if version >= 7 {
+		n, i = d.ArrayLen(b, i, form, 2, "ForgottenTopicsData")
+		if n > cap(m.ForgottenTopicsData) || m.ForgottenTopicsData == nil {
+			m.ForgottenTopicsData = make([]FetchRequestForgottenTopic, n)
+		} else if n > len(m.ForgottenTopicsData) {
+			clear(m.ForgottenTopicsData[len(m.ForgottenTopicsData):n])
+		}
+		m.ForgottenTopicsData = m.ForgottenTopicsData[:n]
+		if version <= 11 {
 			for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
 				elem := &list[j]
 				i = d.ClassicString(b, i, &elem.Topic, "Topic")
@@ -589,77 +594,39 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 				}
 			}
 		} else {
-			m.ForgottenTopicsData = nil
+			for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
+				elem := &list[j]
+				if version <= 12 {
+					i = d.CompactString(b, i, &elem.Topic, "Topic")
+					elem.TopicId = kwire.UUID{}
+				} else {
+					elem.Topic = ""
+					if i < 0 || len(b)-i < 16 {
+						return d.InElement(d.ShortRun(b, i, "TopicId:16"), "ForgottenTopicsData", j)
+					}
+					elem.TopicId = kwire.UUID(b[i:])
+					i += 16
+				}
+				i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.ForgottenTopicsData)-j, "Partitions")
+				if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+					i++
+				} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
+					return d.InElement(i, "ForgottenTopicsData", j)
+				}
+			}
 		}
-		if version >= 11 {
-			i = d.ClassicString(b, i, &m.RackId, "RackId")
-		} else {
-			m.RackId = ""
-		}
+	} else {
+		m.ForgottenTopicsData = nil
+	}
+	if version >= 11 {
+		i = d.String(b, i, form, &m.RackId, "RackId")
+	} else {
+		m.RackId = ""
+	}
+	if version <= 11 {
 		m.UnknownTags = kwire.Tags{}
 		return i
 	}
-	if version <= 14 {
-		if len(b)-i < 4 {
-			return d.ShortRun(b, i, "ReplicaId:4")
-		}
-		m.ReplicaId = int32(binary.BigEndian.Uint32(b[i:]))
-		i += 4
-	} else {
-		m.ReplicaId = -1
-	}
-	if len(b)-i < 21 {
-		return d.ShortRun(b, i, "MaxWaitMs:4 MinBytes:4 MaxBytes:4 IsolationLevel:1 SessionId:4 SessionEpoch:4")
-	}
-	p := b[i : i+21]
-	m.MaxWaitMs = int32(binary.BigEndian.Uint32(p))
-	m.MinBytes = int32(binary.BigEndian.Uint32(p[4:]))
-	m.MaxBytes = int32(binary.BigEndian.Uint32(p[8:]))
-	m.IsolationLevel = int8(p[12])
-	m.SessionId = int32(binary.BigEndian.Uint32(p[13:]))
-	m.SessionEpoch = int32(binary.BigEndian.Uint32(p[17:]))
-	i += 21
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
-	d.ExpectTopics(n)
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[FetchRequestTopic](n, &slabs.fetchRequestPartitionList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
-	}
-	m.Topics = m.Topics[:n]
-	for j := range m.Topics {
-		if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-			return d.InElement(i, "Topics", j)
-		}
-	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "ForgottenTopicsData")
-	if n > cap(m.ForgottenTopicsData) || m.ForgottenTopicsData == nil {
-		m.ForgottenTopicsData = make([]FetchRequestForgottenTopic, n)
-	} else if n > len(m.ForgottenTopicsData) {
-		clear(m.ForgottenTopicsData[len(m.ForgottenTopicsData):n])
-	}
-	m.ForgottenTopicsData = m.ForgottenTopicsData[:n]
-	for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
-		elem := &list[j]
-		if version <= 12 {
-			i = d.CompactString(b, i, &elem.Topic, "Topic")
-			elem.TopicId = kwire.UUID{}
-		} else {
-			elem.Topic = ""
-			if i < 0 || len(b)-i < 16 {
-				return d.InElement(d.ShortRun(b, i, "TopicId:16"), "ForgottenTopicsData", j)
-			}
-			elem.TopicId = kwire.UUID(b[i:])
-			i += 16
-		}
-		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.ForgottenTopicsData)-j, "Partitions")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
-		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
-			return d.InElement(i, "ForgottenTopicsData", j)
-		}
-	}
-	i = d.CompactString(b, i, &m.RackId, "RackId")
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.ClusterId = kwire.NullString{}
 		m.ReplicaState = nil

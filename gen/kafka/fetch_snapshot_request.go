@@ -170,6 +170,7 @@ func (m *FetchSnapshotRequest) DecodeWith(src []byte, version int16, flags kwire
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs fetchSnapshotRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &fetchSnapshotRequestInfo, version)
@@ -246,7 +247,7 @@ func (m *FetchSnapshotRequest) decode(d *codec.Decoder, b []byte, i int, version
 	m.MaxBytes, i = d.Int32(b, i, "MaxBytes")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]FetchSnapshotRequestTopicSnapshot, n)
+		m.Topics = codec.MakeOuter[FetchSnapshotRequestTopicSnapshot](n, &slabs.fetchSnapshotRequestPartitionSnapshotList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

@@ -300,7 +300,9 @@ func (m *FetchSnapshotResponse) encode(e *codec.Encoder, b []byte, version int16
 		}
 	}
 	if version == 0 {
-		e.Absent(len(m.NodeEndpoints) != 0, "NodeEndpoints")
+		if len(m.NodeEndpoints) != 0 {
+			return e.NotInVersion("NodeEndpoints")
+		}
 	}
 	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -336,7 +338,7 @@ func (m *FetchSnapshotResponse) decode(d *codec.Decoder, b []byte, i int, versio
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]FetchSnapshotResponseTopicSnapshot, n)
+		m.Topics = codec.MakeOuter[FetchSnapshotResponseTopicSnapshot](n, &slabs.fetchSnapshotResponsePartitionSnapshotList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

@@ -116,6 +116,7 @@ func (m *GetTelemetrySubscriptionsResponse) DecodeWith(src []byte, version int16
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &getTelemetrySubscriptionsResponseInfo, version)
 }

@@ -122,29 +122,14 @@ func (m *HeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 }
 
 func (m *HeartbeatRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	if version <= 3 {
-		i = d.ClassicString(b, i, &m.GroupId, "GroupId")
-		if i < 0 || len(b)-i < 4 {
-			return d.ShortRun(b, i, "GenerationId:4")
-		}
-		m.GenerationId = int32(binary.BigEndian.Uint32(b[i:]))
-		i += 4
-		i = d.ClassicString(b, i, &m.MemberId, "MemberId")
-		if version >= 3 {
-			i = d.ClassicNullString(b, i, &m.GroupInstanceId, "GroupInstanceId")
-		} else {
-			m.GroupInstanceId = kwire.NullString{}
-		}
-		m.UnknownTags = kwire.Tags{}
-		return i
+	form := codec.FormOf(version >= 4)
+	i = d.String(b, i, form, &m.GroupId, "GroupId")
+	m.GenerationId, i = d.Int32(b, i, "GenerationId")
+	i = d.String(b, i, form, &m.MemberId, "MemberId")
+	if version >= 3 {
+		i = d.NullString(b, i, form, &m.GroupInstanceId, "GroupInstanceId")
+	} else {
+		m.GroupInstanceId = kwire.NullString{}
 	}
-	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	if i < 0 || len(b)-i < 4 {
-		return d.ShortRun(b, i, "GenerationId:4")
-	}
-	m.GenerationId = int32(binary.BigEndian.Uint32(b[i:]))
-	i += 4
-	i = d.CompactString(b, i, &m.MemberId, "MemberId")
-	i = d.CompactNullString(b, i, &m.GroupInstanceId, "GroupInstanceId")
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	return d.Tags(b, i, form, &m.UnknownTags)
 }

@@ -113,30 +113,12 @@ func (m *HeartbeatResponse) encode(e *codec.Encoder, b []byte, version int16) []
 }
 
 func (m *HeartbeatResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	if version <= 3 {
-		if version >= 1 {
-			if len(b)-i < 4 {
-				return d.ShortRun(b, i, "ThrottleTimeMs:4")
-			}
-			m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
-			i += 4
-		} else {
-			m.ThrottleTimeMs = 0
-		}
-		if len(b)-i < 2 {
-			return d.ShortRun(b, i, "ErrorCode:2")
-		}
-		m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
-		i += 2
-		m.UnknownTags = kwire.Tags{}
-		return i
+	form := codec.FormOf(version >= 4)
+	if version >= 1 {
+		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	} else {
+		m.ThrottleTimeMs = 0
 	}
-	if len(b)-i < 6 {
-		return d.ShortRun(b, i, "ThrottleTimeMs:4 ErrorCode:2")
-	}
-	p := b[i : i+6]
-	m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(p))
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
-	i += 6
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
+	return d.Tags(b, i, form, &m.UnknownTags)
 }

@@ -135,6 +135,7 @@ func (m *IncrementalAlterConfigsRequest) DecodeWith(src []byte, version int16, f
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs incrementalAlterConfigsRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &incrementalAlterConfigsRequestInfo, version)
@@ -174,30 +175,34 @@ type incrementalAlterConfigsRequestSlabs struct {
 }
 
 func (m *IncrementalAlterConfigsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 1)
-	b = codec.AppendLen(b, form, len(m.Resources))
 	if version == 0 {
+		b = codec.AppendClassicLen(b, len(m.Resources))
 		for j := range m.Resources {
 			if b = m.Resources[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Resources", j)
 			}
 		}
-	} else {
-		for j := range m.Resources {
-			if b = m.Resources[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Resources", j)
-			}
+		b = append(b, codec.BoolByte(m.ValidateOnly))
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.AppendCompactLen(b, len(m.Resources))
+	for j := range m.Resources {
+		if b = m.Resources[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Resources", j)
 		}
 	}
 	b = append(b, codec.BoolByte(m.ValidateOnly))
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *IncrementalAlterConfigsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *incrementalAlterConfigsRequestSlabs) int {
 	form := codec.FormOf(version >= 1)
 	n, i := d.ArrayLen(b, i, form, 4, "Resources")
 	if n > cap(m.Resources) || m.Resources == nil {
-		m.Resources = make([]IncrementalAlterConfigsRequestAlterConfigsResource, n)
+		m.Resources = codec.MakeOuter[IncrementalAlterConfigsRequestAlterConfigsResource](n, &slabs.incrementalAlterConfigsRequestAlterableConfigList)
 	} else if n > len(m.Resources) {
 		clear(m.Resources[len(m.Resources):n])
 	}
@@ -238,7 +243,9 @@ func (m *IncrementalAlterConfigsRequestAlterConfigsResource) encodeClassic(e *co
 			return e.InElement(b, "Configs", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -114,6 +114,7 @@ func (m *IncrementalAlterConfigsResponse) DecodeWith(src []byte, version int16, 
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &incrementalAlterConfigsResponseInfo, version)
 }
@@ -135,10 +136,9 @@ func (m *IncrementalAlterConfigsResponseAlterConfigsResourceResponse) SetDefault
 }
 
 func (m *IncrementalAlterConfigsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 1)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	b = codec.AppendLen(b, form, len(m.Responses))
 	if version == 0 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendClassicLen(b, len(m.Responses))
 		for j, list := 0, m.Responses; j < len(list); j++ {
 			elem := &list[j]
 			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
@@ -152,20 +152,25 @@ func (m *IncrementalAlterConfigsResponse) encode(e *codec.Encoder, b []byte, ver
 				return e.InElement(b, "Responses", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Responses; j < len(list); j++ {
-			elem := &list[j]
-			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
-			b = append(b, byte(elem.ResourceType))
-			b = append(e.CompactStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Responses", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Responses))
+	for j, list := 0, m.Responses; j < len(list); j++ {
+		elem := &list[j]
+		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
+		b = append(b, byte(elem.ResourceType))
+		b = append(e.CompactStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Responses", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *IncrementalAlterConfigsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {

@@ -145,13 +145,33 @@ func (m *InitProducerIdRequest) DecodeWith(src []byte, version int16, flags kwir
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &initProducerIdRequestInfo, version)
 }
 
 func (m *InitProducerIdRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = e.NullString(b, form, m.TransactionalId, "TransactionalId")
+	if version <= 1 {
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.TransactionalId), "TransactionalId"), m.TransactionalId)
+		b = binary.BigEndian.AppendUint32(b, uint32(m.TransactionTimeoutMs))
+		if m.ProducerId != -1 {
+			return e.NotInVersionWithDefault("ProducerId", "-1")
+		}
+		if m.ProducerEpoch != -1 {
+			return e.NotInVersionWithDefault("ProducerEpoch", "-1")
+		}
+		if m.Enable2Pc {
+			return e.NotInVersion("Enable2Pc")
+		}
+		if m.KeepPreparedTxn {
+			return e.NotInVersion("KeepPreparedTxn")
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.TransactionalId), "TransactionalId"), m.TransactionalId)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TransactionTimeoutMs))
 	if version >= 3 {
 		b = codec.Extend(b, 10)
@@ -159,8 +179,12 @@ func (m *InitProducerIdRequest) encode(e *codec.Encoder, b []byte, version int16
 		binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
 		binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
 	} else {
-		e.AbsentWithDefault(m.ProducerId != -1, "ProducerId", "-1")
-		e.AbsentWithDefault(m.ProducerEpoch != -1, "ProducerEpoch", "-1")
+		if m.ProducerId != -1 {
+			return e.NotInVersionWithDefault("ProducerId", "-1")
+		}
+		if m.ProducerEpoch != -1 {
+			return e.NotInVersionWithDefault("ProducerEpoch", "-1")
+		}
 	}
 	if version >= 6 {
 		b = codec.Extend(b, 2)
@@ -168,10 +192,14 @@ func (m *InitProducerIdRequest) encode(e *codec.Encoder, b []byte, version int16
 		p[0] = codec.BoolByte(m.Enable2Pc)
 		p[1] = codec.BoolByte(m.KeepPreparedTxn)
 	} else {
-		e.Absent(m.Enable2Pc, "Enable2Pc")
-		e.Absent(m.KeepPreparedTxn, "KeepPreparedTxn")
+		if m.Enable2Pc {
+			return e.NotInVersion("Enable2Pc")
+		}
+		if m.KeepPreparedTxn {
+			return e.NotInVersion("KeepPreparedTxn")
+		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *InitProducerIdRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

@@ -133,7 +133,24 @@ func (m *InitProducerIdResponse) DecodeWith(src []byte, version int16, flags kwi
 }
 
 func (m *InitProducerIdResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
+	if version <= 1 {
+		b = codec.Extend(b, 16)
+		p := b[len(b)-16:]
+		binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
+		binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+		binary.BigEndian.PutUint64(p[6:], uint64(m.ProducerId))
+		binary.BigEndian.PutUint16(p[14:], uint16(m.ProducerEpoch))
+		if m.OngoingTxnProducerId != -1 {
+			return e.NotInVersionWithDefault("OngoingTxnProducerId", "-1")
+		}
+		if m.OngoingTxnProducerEpoch != -1 {
+			return e.NotInVersionWithDefault("OngoingTxnProducerEpoch", "-1")
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
 	b = codec.Extend(b, 16)
 	p := b[len(b)-16:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
@@ -146,10 +163,14 @@ func (m *InitProducerIdResponse) encode(e *codec.Encoder, b []byte, version int1
 		binary.BigEndian.PutUint64(p, uint64(m.OngoingTxnProducerId))
 		binary.BigEndian.PutUint16(p[8:], uint16(m.OngoingTxnProducerEpoch))
 	} else {
-		e.AbsentWithDefault(m.OngoingTxnProducerId != -1, "OngoingTxnProducerId", "-1")
-		e.AbsentWithDefault(m.OngoingTxnProducerEpoch != -1, "OngoingTxnProducerEpoch", "-1")
+		if m.OngoingTxnProducerId != -1 {
+			return e.NotInVersionWithDefault("OngoingTxnProducerId", "-1")
+		}
+		if m.OngoingTxnProducerEpoch != -1 {
+			return e.NotInVersionWithDefault("OngoingTxnProducerEpoch", "-1")
+		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *InitProducerIdResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {

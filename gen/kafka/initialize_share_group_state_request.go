@@ -120,6 +120,7 @@ func (m *InitializeShareGroupStateRequest) DecodeWith(src []byte, version int16,
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs initializeShareGroupStateRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &initializeShareGroupStateRequestInfo, version)
@@ -155,7 +156,7 @@ type initializeShareGroupStateRequestSlabs struct {
 }
 
 func (m *InitializeShareGroupStateRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.GroupId, "GroupId")
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -172,7 +173,7 @@ func (m *InitializeShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i 
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]InitializeShareGroupStateRequestInitializeStateData, n)
+		m.Topics = codec.MakeOuter[InitializeShareGroupStateRequestInitializeStateData](n, &slabs.initializeShareGroupStateRequestPartitionDataList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

@@ -118,6 +118,7 @@ func (m *InitializeShareGroupStateResponse) DecodeWith(src []byte, version int16
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs initializeShareGroupStateResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &initializeShareGroupStateResponseInfo, version)
@@ -165,7 +166,7 @@ func (m *InitializeShareGroupStateResponse) encode(e *codec.Encoder, b []byte, v
 func (m *InitializeShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *initializeShareGroupStateResponseSlabs) int {
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results")
 	if n > cap(m.Results) || m.Results == nil {
-		m.Results = make([]InitializeShareGroupStateResponseInitializeStateResult, n)
+		m.Results = codec.MakeOuter[InitializeShareGroupStateResponseInitializeStateResult](n, &slabs.initializeShareGroupStateResponsePartitionResultList)
 	} else if n > len(m.Results) {
 		clear(m.Results[len(m.Results):n])
 	}

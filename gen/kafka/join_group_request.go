@@ -184,24 +184,23 @@ func NewJoinGroupRequestProtocol() *JoinGroupRequestProtocol { return new(JoinGr
 func (m *JoinGroupRequestProtocol) SetDefaults() { *m = JoinGroupRequestProtocol{} }
 
 func (m *JoinGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 6)
-	b = e.String(b, form, m.GroupId, "GroupId")
-	b = binary.BigEndian.AppendUint32(b, uint32(m.SessionTimeoutMs))
-	if version >= 1 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.RebalanceTimeoutMs))
-	}
-	b = e.String(b, form, m.MemberId, "MemberId")
-	if version >= 5 {
-		b = e.NullString(b, form, m.GroupInstanceId, "GroupInstanceId")
-	} else {
-		e.Absent(m.GroupInstanceId.Valid, "GroupInstanceId")
-	}
-	b = e.String(b, form, m.ProtocolType, "ProtocolType")
-	b = codec.AppendLen(b, form, len(m.Protocols))
-	if e.Failed() {
-		return b
-	}
 	if version <= 5 {
+		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+		b = binary.BigEndian.AppendUint32(b, uint32(m.SessionTimeoutMs))
+		if version >= 1 {
+			b = binary.BigEndian.AppendUint32(b, uint32(m.RebalanceTimeoutMs))
+		}
+		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+		if version >= 5 {
+			b = e.ClassicNullString(b, m.GroupInstanceId, "GroupInstanceId")
+		} else if m.GroupInstanceId.Valid {
+			return e.NotInVersion("GroupInstanceId")
+		}
+		b = append(e.ClassicStringLen(b, len(m.ProtocolType), "ProtocolType"), m.ProtocolType...)
+		b = codec.AppendClassicLen(b, len(m.Protocols))
+		if e.Failed() {
+			return b
+		}
 		for j, list := 0, m.Protocols; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
@@ -214,22 +213,37 @@ func (m *JoinGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 				return e.InElement(b, "Protocols", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Protocols; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
-			b = codec.AppendCompactLen(b, len(elem.Metadata))
-			b = e.Content(b, elem.Metadata)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Protocols", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	b = codec.Extend(b, 8)
+	p := b[len(b)-8:]
+	binary.BigEndian.PutUint32(p, uint32(m.SessionTimeoutMs))
+	binary.BigEndian.PutUint32(p[4:], uint32(m.RebalanceTimeoutMs))
+	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+	b = e.CompactNullString(b, m.GroupInstanceId, "GroupInstanceId")
+	b = append(e.CompactStringLen(b, len(m.ProtocolType), "ProtocolType"), m.ProtocolType...)
+	b = codec.AppendCompactLen(b, len(m.Protocols))
+	if e.Failed() {
+		return b
+	}
+	for j, list := 0, m.Protocols; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
+		b = codec.AppendCompactLen(b, len(elem.Metadata))
+		b = e.Content(b, elem.Metadata)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Protocols", j)
 		}
 	}
 	if version >= 8 {
-		b = e.NullString(b, codec.Compact, m.Reason, "Reason")
+		b = e.CompactNullString(b, m.Reason, "Reason")
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *JoinGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

@@ -164,8 +164,8 @@ func (m *LeaderChangeMessageVoter) encode(e *codec.Encoder, b []byte, version in
 	b = binary.BigEndian.AppendUint32(b, uint32(m.VoterId))
 	if version >= 1 {
 		b = append(b, m.VoterDirectoryId[:]...)
-	} else {
-		e.Absent(m.VoterDirectoryId != (kwire.UUID{}), "VoterDirectoryId")
+	} else if m.VoterDirectoryId != (kwire.UUID{}) {
+		return e.NotInVersion("VoterDirectoryId")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }

@@ -120,6 +120,7 @@ func (m *LeaveGroupRequest) DecodeWith(src []byte, version int16, flags kwire.De
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &leaveGroupRequestInfo, version)
 }
@@ -134,18 +135,21 @@ func NewLeaveGroupRequestMemberIdentity() *LeaveGroupRequestMemberIdentity {
 func (m *LeaveGroupRequestMemberIdentity) SetDefaults() { *m = LeaveGroupRequestMemberIdentity{} }
 
 func (m *LeaveGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 4)
-	b = e.String(b, form, m.GroupId, "GroupId")
-	if version <= 2 {
-		b = e.String(b, codec.Classic, m.MemberId, "MemberId")
-		e.Absent(len(m.Members) != 0, "Members")
-	} else {
-		e.Absent(m.MemberId != "", "MemberId")
-		b = codec.AppendLen(b, form, len(m.Members))
-		if e.Failed() {
-			return b
-		}
-		if version <= 3 {
+	if version <= 3 {
+		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+		if version <= 2 {
+			b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+			if len(m.Members) != 0 {
+				return e.NotInVersion("Members")
+			}
+		} else {
+			if m.MemberId != "" {
+				return e.NotInVersion("MemberId")
+			}
+			b = codec.AppendClassicLen(b, len(m.Members))
+			if e.Failed() {
+				return b
+			}
 			for j, list := 0, m.Members; j < len(list); j++ {
 				elem := &list[j]
 				b = append(e.ClassicStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
@@ -157,22 +161,33 @@ func (m *LeaveGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []
 					return e.InElement(b, "Members", j)
 				}
 			}
-		} else {
-			for j, list := 0, m.Members; j < len(list); j++ {
-				elem := &list[j]
-				b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
-				b = e.CompactNullString(b, elem.GroupInstanceId, "GroupInstanceId")
-				if version >= 5 {
-					b = e.CompactNullString(b, elem.Reason, "Reason")
-				}
-				b = e.UnknownTags(b, elem.UnknownTags)
-				if e.Failed() {
-					return e.InElement(b, "Members", j)
-				}
-			}
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	if m.MemberId != "" {
+		return e.NotInVersion("MemberId")
+	}
+	b = codec.AppendCompactLen(b, len(m.Members))
+	if e.Failed() {
+		return b
+	}
+	for j, list := 0, m.Members; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
+		b = e.CompactNullString(b, elem.GroupInstanceId, "GroupInstanceId")
+		if version >= 5 {
+			b = e.CompactNullString(b, elem.Reason, "Reason")
+		}
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Members", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *LeaveGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

@@ -127,6 +127,7 @@ func (m *LeaveGroupResponse) DecodeWith(src []byte, version int16, flags kwire.D
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &leaveGroupResponseInfo, version)
 }
@@ -147,14 +148,13 @@ func (m *LeaveGroupResponseMemberResponse) SetDefaults() {
 }
 
 func (m *LeaveGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 4)
-	if version >= 1 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	}
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	if version >= 3 {
-		b = codec.AppendLen(b, form, len(m.Members))
-		if version <= 3 {
+	if version <= 3 {
+		if version >= 1 {
+			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		}
+		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		if version >= 3 {
+			b = codec.AppendClassicLen(b, len(m.Members))
 			for j, list := 0, m.Members; j < len(list); j++ {
 				elem := &list[j]
 				b = append(e.ClassicStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
@@ -167,22 +167,30 @@ func (m *LeaveGroupResponse) encode(e *codec.Encoder, b []byte, version int16) [
 					return e.InElement(b, "Members", j)
 				}
 			}
-		} else {
-			for j, list := 0, m.Members; j < len(list); j++ {
-				elem := &list[j]
-				b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
-				b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
-				b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
-				b = e.UnknownTags(b, elem.UnknownTags)
-				if e.Failed() {
-					return e.InElement(b, "Members", j)
-				}
-			}
+		} else if len(m.Members) != 0 {
+			return e.NotInVersion("Members")
 		}
-	} else {
-		e.Absent(len(m.Members) != 0, "Members")
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	b = codec.Extend(b, 6)
+	p := b[len(b)-6:]
+	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
+	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	b = codec.AppendCompactLen(b, len(m.Members))
+	for j, list := 0, m.Members; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
+		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Members", j)
+		}
+	}
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *LeaveGroupResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {

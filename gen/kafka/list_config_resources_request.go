@@ -88,8 +88,8 @@ func (m *ListConfigResourcesRequest) DecodeWith(src []byte, version int16, flags
 func (m *ListConfigResourcesRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version >= 1 {
 		b = codec.AppendInts(b, codec.Compact, m.ResourceTypes)
-	} else {
-		e.Absent(len(m.ResourceTypes) != 0, "ResourceTypes")
+	} else if len(m.ResourceTypes) != 0 {
+		return e.NotInVersion("ResourceTypes")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }

@@ -110,6 +110,7 @@ func (m *ListConfigResourcesResponse) DecodeWith(src []byte, version int16, flag
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &listConfigResourcesResponseInfo, version)
 }

@@ -90,23 +90,35 @@ func (m *ListGroupsRequest) DecodeWith(src []byte, version int16, flags kwire.De
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &listGroupsRequestInfo, version)
 }
 
 func (m *ListGroupsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 3)
+	if version <= 2 {
+		if len(m.StatesFilter) != 0 {
+			return e.NotInVersion("StatesFilter")
+		}
+		if len(m.TypesFilter) != 0 {
+			return e.NotInVersion("TypesFilter")
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
 	if version >= 4 {
 		b = e.Strings(b, codec.Compact, m.StatesFilter, "StatesFilter")
-	} else {
-		e.Absent(len(m.StatesFilter) != 0, "StatesFilter")
+	} else if len(m.StatesFilter) != 0 {
+		return e.NotInVersion("StatesFilter")
 	}
 	if version >= 5 {
 		b = e.Strings(b, codec.Compact, m.TypesFilter, "TypesFilter")
-	} else {
-		e.Absent(len(m.TypesFilter) != 0, "TypesFilter")
+	} else if len(m.TypesFilter) != 0 {
+		return e.NotInVersion("TypesFilter")
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *ListGroupsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

@@ -124,6 +124,7 @@ func (m *ListGroupsResponse) DecodeWith(src []byte, version int16, flags kwire.D
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &listGroupsResponseInfo, version)
 }
@@ -138,13 +139,12 @@ func NewListGroupsResponseListedGroup() *ListGroupsResponseListedGroup {
 func (m *ListGroupsResponseListedGroup) SetDefaults() { *m = ListGroupsResponseListedGroup{} }
 
 func (m *ListGroupsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 3)
-	if version >= 1 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	}
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = codec.AppendLen(b, form, len(m.Groups))
 	if version <= 2 {
+		if version >= 1 {
+			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		}
+		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendClassicLen(b, len(m.Groups))
 		for j, list := 0, m.Groups; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.GroupId), "GroupId"), elem.GroupId...)
@@ -156,24 +156,32 @@ func (m *ListGroupsResponse) encode(e *codec.Encoder, b []byte, version int16) [
 				return e.InElement(b, "Groups", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Groups; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.CompactStringLen(b, len(elem.GroupId), "GroupId"), elem.GroupId...)
-			b = append(e.CompactStringLen(b, len(elem.ProtocolType), "ProtocolType"), elem.ProtocolType...)
-			if version >= 4 {
-				b = append(e.CompactStringLen(b, len(elem.GroupState), "GroupState"), elem.GroupState...)
-			}
-			if version >= 5 {
-				b = append(e.CompactStringLen(b, len(elem.GroupType), "GroupType"), elem.GroupType...)
-			}
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Groups", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.Extend(b, 6)
+	p := b[len(b)-6:]
+	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
+	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	b = codec.AppendCompactLen(b, len(m.Groups))
+	for j, list := 0, m.Groups; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.GroupId), "GroupId"), elem.GroupId...)
+		b = append(e.CompactStringLen(b, len(elem.ProtocolType), "ProtocolType"), elem.ProtocolType...)
+		if version >= 4 {
+			b = append(e.CompactStringLen(b, len(elem.GroupState), "GroupState"), elem.GroupState...)
+		}
+		if version >= 5 {
+			b = append(e.CompactStringLen(b, len(elem.GroupType), "GroupType"), elem.GroupType...)
+		}
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Groups", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *ListGroupsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {

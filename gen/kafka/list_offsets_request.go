@@ -167,6 +167,7 @@ func (m *ListOffsetsRequest) DecodeWith(src []byte, version int16, flags kwire.D
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs listOffsetsRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &listOffsetsRequestInfo, version)
@@ -200,34 +201,41 @@ type listOffsetsRequestSlabs struct {
 }
 
 func (m *ListOffsetsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 6)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
-	if version >= 2 {
-		b = append(b, byte(m.IsolationLevel))
-	} else {
-		e.Absent(m.IsolationLevel != 0, "IsolationLevel")
-	}
-	b = codec.AppendLen(b, form, len(m.Topics))
-	if e.Failed() {
-		return b
-	}
 	if version <= 5 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
+		if version >= 2 {
+			b = append(b, byte(m.IsolationLevel))
+		} else if m.IsolationLevel != 0 {
+			return e.NotInVersion("IsolationLevel")
+		}
+		b = codec.AppendClassicLen(b, len(m.Topics))
+		if e.Failed() {
+			return b
+		}
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.Extend(b, 5)
+	p := b[len(b)-5:]
+	binary.BigEndian.PutUint32(p, uint32(m.ReplicaId))
+	p[4] = byte(m.IsolationLevel)
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	for j := range m.Topics {
+		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
 		}
 	}
 	if version >= 10 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *ListOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsRequestSlabs) int {
@@ -239,8 +247,9 @@ func (m *ListOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version i
 		m.IsolationLevel = 0
 	}
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]ListOffsetsRequestTopic, n)
+		m.Topics = codec.MakeOuter[ListOffsetsRequestTopic](n, &slabs.listOffsetsRequestPartitionList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}
@@ -283,7 +292,9 @@ func (m *ListOffsetsRequestTopic) encodeClassic(e *codec.Encoder, b []byte, vers
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

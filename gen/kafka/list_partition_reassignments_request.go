@@ -112,6 +112,7 @@ func (m *ListPartitionReassignmentsRequest) DecodeWith(src []byte, version int16
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs listPartitionReassignmentsRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &listPartitionReassignmentsRequestInfo, version)

@@ -143,6 +143,7 @@ func (m *ListPartitionReassignmentsResponse) DecodeWith(src []byte, version int1
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs listPartitionReassignmentsResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &listPartitionReassignmentsResponseInfo, version)
@@ -183,7 +184,7 @@ func (m *ListPartitionReassignmentsResponse) encode(e *codec.Encoder, b []byte, 
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -201,8 +202,9 @@ func (m *ListPartitionReassignmentsResponse) decode(d *codec.Decoder, b []byte, 
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]ListPartitionReassignmentsResponseOngoingTopicReassignment, n)
+		m.Topics = codec.MakeOuter[ListPartitionReassignmentsResponseOngoingTopicReassignment](n, &slabs.listPartitionReassignmentsResponseOngoingPartitionReassignmentList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

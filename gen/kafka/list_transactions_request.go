@@ -109,6 +109,7 @@ func (m *ListTransactionsRequest) DecodeWith(src []byte, version int16, flags kw
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &listTransactionsRequestInfo, version)
 }
@@ -118,13 +119,13 @@ func (m *ListTransactionsRequest) encode(e *codec.Encoder, b []byte, version int
 	b = codec.AppendInts(b, codec.Compact, m.ProducerIdFilters)
 	if version >= 1 {
 		b = binary.BigEndian.AppendUint64(b, uint64(m.DurationFilter))
-	} else {
-		e.AbsentWithDefault(m.DurationFilter != -1, "DurationFilter", "-1")
+	} else if m.DurationFilter != -1 {
+		return e.NotInVersionWithDefault("DurationFilter", "-1")
 	}
 	if version >= 2 {
-		b = e.NullString(b, codec.Compact, m.TransactionalIdPattern, "TransactionalIdPattern")
-	} else {
-		e.Absent(m.TransactionalIdPattern.Valid, "TransactionalIdPattern")
+		b = e.CompactNullString(b, m.TransactionalIdPattern, "TransactionalIdPattern")
+	} else if m.TransactionalIdPattern.Valid {
+		return e.NotInVersion("TransactionalIdPattern")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }

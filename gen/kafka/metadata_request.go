@@ -157,6 +157,7 @@ func (m *MetadataRequest) DecodeWith(src []byte, version int16, flags kwire.Deco
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &metadataRequestInfo, version)
 }
@@ -177,13 +178,12 @@ func (m *MetadataRequestTopic) SetDefaults() {
 }
 
 func (m *MetadataRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 9)
-	e.Null(version == 0 && m.Topics == nil, "Topics")
-	b = codec.AppendLen(b, form, codec.NullableLen(m.Topics))
-	if e.Failed() {
-		return b
-	}
 	if version <= 8 {
+		e.Null(version == 0 && m.Topics == nil, "Topics")
+		b = codec.AppendClassicLen(b, codec.NullableLen(m.Topics))
+		if e.Failed() {
+			return b
+		}
 		for j, list := 0, m.Topics; j < len(list); j++ {
 			elem := &list[j]
 			if !elem.Name.Valid {
@@ -197,40 +197,54 @@ func (m *MetadataRequest) encode(e *codec.Encoder, b []byte, version int16) []by
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Topics; j < len(list); j++ {
-			elem := &list[j]
-			if version >= 10 {
-				b = append(b, elem.TopicId[:]...)
-				b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Name), "Name"), elem.Name)
-			} else {
-				if !elem.Name.Valid {
-					return e.InElement(e.NotNullable("Name"), "Topics", j)
-				}
-				b = append(e.CompactStringLen(b, len(elem.Name.Value), "Name"), elem.Name.Value...)
+		if version >= 4 {
+			b = append(b, codec.BoolByte(m.AllowAutoTopicCreation))
+		} else if !m.AllowAutoTopicCreation {
+			return e.NotInVersionWithDefault("AllowAutoTopicCreation", "true")
+		}
+		if version >= 8 {
+			b = codec.Extend(b, 2)
+			p := b[len(b)-2:]
+			p[0] = codec.BoolByte(m.IncludeClusterAuthorizedOperations)
+			p[1] = codec.BoolByte(m.IncludeTopicAuthorizedOperations)
+		} else {
+			if m.IncludeClusterAuthorizedOperations {
+				return e.NotInVersion("IncludeClusterAuthorizedOperations")
 			}
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Topics", j)
+			if m.IncludeTopicAuthorizedOperations {
+				return e.NotInVersion("IncludeTopicAuthorizedOperations")
 			}
 		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
 	}
-	if version >= 4 {
-		b = append(b, codec.BoolByte(m.AllowAutoTopicCreation))
-	} else {
-		e.AbsentWithDefault(!m.AllowAutoTopicCreation, "AllowAutoTopicCreation", "true")
+	b = codec.AppendCompactLen(b, codec.NullableLen(m.Topics))
+	for j, list := 0, m.Topics; j < len(list); j++ {
+		elem := &list[j]
+		if version >= 10 {
+			b = append(b, elem.TopicId[:]...)
+			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Name), "Name"), elem.Name)
+		} else {
+			if !elem.Name.Valid {
+				return e.InElement(e.NotNullable("Name"), "Topics", j)
+			}
+			b = append(e.CompactStringLen(b, len(elem.Name.Value), "Name"), elem.Name.Value...)
+		}
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
 	}
-	if version >= 8 && version <= 10 {
+	b = append(b, codec.BoolByte(m.AllowAutoTopicCreation))
+	if version <= 10 {
 		b = append(b, codec.BoolByte(m.IncludeClusterAuthorizedOperations))
-	} else {
-		e.Absent(m.IncludeClusterAuthorizedOperations, "IncludeClusterAuthorizedOperations")
+	} else if m.IncludeClusterAuthorizedOperations {
+		return e.NotInVersion("IncludeClusterAuthorizedOperations")
 	}
-	if version >= 8 {
-		b = append(b, codec.BoolByte(m.IncludeTopicAuthorizedOperations))
-	} else {
-		e.Absent(m.IncludeTopicAuthorizedOperations, "IncludeTopicAuthorizedOperations")
-	}
-	return e.Tags(b, form, m.UnknownTags)
+	b = append(b, codec.BoolByte(m.IncludeTopicAuthorizedOperations))
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *MetadataRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

@@ -282,6 +282,7 @@ func (m *MetadataResponse) DecodeWith(src []byte, version int16, flags kwire.Dec
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs metadataResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &metadataResponseInfo, version)
@@ -332,12 +333,11 @@ type metadataResponseSlabs struct {
 }
 
 func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 9)
-	if version >= 3 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	}
-	b = codec.AppendLen(b, form, len(m.Brokers))
 	if version <= 8 {
+		if version >= 3 {
+			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		}
+		b = codec.AppendClassicLen(b, len(m.Brokers))
 		for j, list := 0, m.Brokers; j < len(list); j++ {
 			elem := &list[j]
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
@@ -353,51 +353,64 @@ func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 				return e.InElement(b, "Brokers", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Brokers; j < len(list); j++ {
-			elem := &list[j]
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
-			b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
-			b = e.CompactNullString(b, elem.Rack, "Rack")
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Brokers", j)
-			}
+		if version >= 2 {
+			b = e.ClassicNullString(b, m.ClusterId, "ClusterId")
 		}
-	}
-	if version >= 2 {
-		b = e.NullString(b, form, m.ClusterId, "ClusterId")
-	}
-	if version >= 1 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ControllerId))
-	}
-	b = codec.AppendLen(b, form, len(m.Topics))
-	if e.Failed() {
-		return b
-	}
-	if version <= 8 {
+		if version >= 1 {
+			b = binary.BigEndian.AppendUint32(b, uint32(m.ControllerId))
+		}
+		b = codec.AppendClassicLen(b, len(m.Topics))
+		if e.Failed() {
+			return b
+		}
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
+		if version >= 8 {
+			b = binary.BigEndian.AppendUint32(b, uint32(m.ClusterAuthorizedOperations))
+		} else if m.ClusterAuthorizedOperations != -2147483648 {
+			return e.NotInVersionWithDefault("ClusterAuthorizedOperations", "-2147483648")
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Brokers))
+	for j, list := 0, m.Brokers; j < len(list); j++ {
+		elem := &list[j]
+		b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
+		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
+		b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
+		b = e.CompactNullString(b, elem.Rack, "Rack")
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Brokers", j)
 		}
 	}
-	if version >= 8 && version <= 10 {
+	b = e.CompactNullString(b, m.ClusterId, "ClusterId")
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ControllerId))
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Topics {
+		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+	}
+	if version <= 10 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ClusterAuthorizedOperations))
-	} else {
-		e.AbsentWithDefault(m.ClusterAuthorizedOperations != -2147483648, "ClusterAuthorizedOperations", "-2147483648")
+	} else if m.ClusterAuthorizedOperations != -2147483648 {
+		return e.NotInVersionWithDefault("ClusterAuthorizedOperations", "-2147483648")
 	}
 	if version >= 13 {
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *metadataResponseSlabs) int {
@@ -469,8 +482,9 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 		m.ControllerId = -1
 	}
 	n, i = d.ArrayLen(b, i, form, 8, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]MetadataResponseTopic, n)
+		m.Topics = codec.MakeOuter[MetadataResponseTopic](n, &slabs.metadataResponsePartitionList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}
@@ -535,10 +549,12 @@ func (m *MetadataResponseTopic) encodeClassic(e *codec.Encoder, b []byte, versio
 	}
 	if version >= 8 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.TopicAuthorizedOperations))
-	} else {
-		e.AbsentWithDefault(m.TopicAuthorizedOperations != -2147483648, "TopicAuthorizedOperations", "-2147483648")
+	} else if m.TopicAuthorizedOperations != -2147483648 {
+		return e.NotInVersionWithDefault("TopicAuthorizedOperations", "-2147483648")
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -273,68 +273,41 @@ func (m *OffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int16) 
 }
 
 func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitRequestSlabs) int {
-	var n int
-	if version <= 7 {
-		i = d.ClassicString(b, i, &m.GroupId, "GroupId")
-		if i < 0 || len(b)-i < 4 {
-			return d.ShortRun(b, i, "GenerationIdOrMemberEpoch:4")
-		}
-		m.GenerationIdOrMemberEpoch = int32(binary.BigEndian.Uint32(b[i:]))
-		i += 4
-		i = d.ClassicString(b, i, &m.MemberId, "MemberId")
-		if version >= 7 {
-			i = d.ClassicNullString(b, i, &m.GroupInstanceId, "GroupInstanceId")
-		} else {
-			m.GroupInstanceId = kwire.NullString{}
-		}
-		if version <= 4 {
-			if i < 0 || len(b)-i < 8 {
-				return d.ShortRun(b, i, "RetentionTimeMs:8")
-			}
-			m.RetentionTimeMs = int64(binary.BigEndian.Uint64(b[i:]))
-			i += 8
-		} else {
-			m.RetentionTimeMs = -1
-		}
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
-		d.ExpectTopics(n)
-		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = codec.MakeOuter[OffsetCommitRequestTopic](n, &slabs.offsetCommitRequestPartitionList)
-		} else if n > len(m.Topics) {
-			clear(m.Topics[len(m.Topics):n])
-		}
-		m.Topics = m.Topics[:n]
-		for j := range m.Topics {
-			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-				return d.InElement(i, "Topics", j)
-			}
-		}
-		m.UnknownTags = kwire.Tags{}
-		return i
+	form := codec.FormOf(version >= 8)
+	i = d.String(b, i, form, &m.GroupId, "GroupId")
+	m.GenerationIdOrMemberEpoch, i = d.Int32(b, i, "GenerationIdOrMemberEpoch")
+	i = d.String(b, i, form, &m.MemberId, "MemberId")
+	if version >= 7 {
+		i = d.NullString(b, i, form, &m.GroupInstanceId, "GroupInstanceId")
+	} else {
+		m.GroupInstanceId = kwire.NullString{}
 	}
-	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	if i < 0 || len(b)-i < 4 {
-		return d.ShortRun(b, i, "GenerationIdOrMemberEpoch:4")
+	if version <= 4 {
+		m.RetentionTimeMs, i = d.Int64(b, i, "RetentionTimeMs")
+	} else {
+		m.RetentionTimeMs = -1
 	}
-	m.GenerationIdOrMemberEpoch = int32(binary.BigEndian.Uint32(b[i:]))
-	i += 4
-	i = d.CompactString(b, i, &m.MemberId, "MemberId")
-	i = d.CompactNullString(b, i, &m.GroupInstanceId, "GroupInstanceId")
-	m.RetentionTimeMs = -1
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
-	d.ExpectTopics(n)
+	n, i := d.ArrayLen(b, i, form, 2, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[OffsetCommitRequestTopic](n, &slabs.offsetCommitRequestPartitionList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
-	for j := range m.Topics {
-		if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-			return d.InElement(i, "Topics", j)
+	if version <= 7 {
+		for j := range m.Topics {
+			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+				return d.InElement(i, "Topics", j)
+			}
+		}
+	} else {
+		for j := range m.Topics {
+			if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+				return d.InElement(i, "Topics", j)
+			}
 		}
 	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
 func (m *OffsetCommitRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {

@@ -196,39 +196,13 @@ func (m *OffsetCommitResponse) encode(e *codec.Encoder, b []byte, version int16)
 }
 
 func (m *OffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitResponseSlabs) int {
-	var n int
-	if version <= 7 {
-		if version >= 3 {
-			if len(b)-i < 4 {
-				return d.ShortRun(b, i, "ThrottleTimeMs:4")
-			}
-			m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
-			i += 4
-		} else {
-			m.ThrottleTimeMs = 0
-		}
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Topics")
-		d.ExpectTopics(n)
-		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = codec.MakeOuter[OffsetCommitResponseTopic](n, &slabs.offsetCommitResponsePartitionList)
-		} else if n > len(m.Topics) {
-			clear(m.Topics[len(m.Topics):n])
-		}
-		m.Topics = m.Topics[:n]
-		for j := range m.Topics {
-			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-				return d.InElement(i, "Topics", j)
-			}
-		}
-		m.UnknownTags = kwire.Tags{}
-		return i
+	form := codec.FormOf(version >= 8)
+	if version >= 3 {
+		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	} else {
+		m.ThrottleTimeMs = 0
 	}
-	if len(b)-i < 4 {
-		return d.ShortRun(b, i, "ThrottleTimeMs:4")
-	}
-	m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
-	i += 4
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
+	n, i := d.ArrayLen(b, i, form, 2, "Topics")
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[OffsetCommitResponseTopic](n, &slabs.offsetCommitResponsePartitionList)
@@ -236,12 +210,20 @@ func (m *OffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, version
 		clear(m.Topics[len(m.Topics):n])
 	}
 	m.Topics = m.Topics[:n]
-	for j := range m.Topics {
-		if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
-			return d.InElement(i, "Topics", j)
+	if version <= 7 {
+		for j := range m.Topics {
+			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+				return d.InElement(i, "Topics", j)
+			}
+		}
+	} else {
+		for j := range m.Topics {
+			if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
+				return d.InElement(i, "Topics", j)
+			}
 		}
 	}
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
 func (m *OffsetCommitResponseTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {

@@ -98,6 +98,7 @@ func (m *OffsetDeleteRequest) DecodeWith(src []byte, version int16, flags kwire.
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs offsetDeleteRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetDeleteRequestInfo, version)
@@ -125,7 +126,7 @@ type offsetDeleteRequestSlabs struct {
 }
 
 func (m *OffsetDeleteRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Classic, m.GroupId, "GroupId")
+	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = codec.AppendClassicLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -141,8 +142,9 @@ func (m *OffsetDeleteRequest) encode(e *codec.Encoder, b []byte, version int16) 
 func (m *OffsetDeleteRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetDeleteRequestSlabs) int {
 	i = d.ClassicString(b, i, &m.GroupId, "GroupId")
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]OffsetDeleteRequestTopic, n)
+		m.Topics = codec.MakeOuter[OffsetDeleteRequestTopic](n, &slabs.offsetDeleteRequestPartitionList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

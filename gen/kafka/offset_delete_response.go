@@ -112,6 +112,7 @@ func (m *OffsetDeleteResponse) DecodeWith(src []byte, version int16, flags kwire
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs offsetDeleteResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetDeleteResponseInfo, version)
@@ -156,8 +157,9 @@ func (m *OffsetDeleteResponse) decode(d *codec.Decoder, b []byte, i int, version
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]OffsetDeleteResponseTopic, n)
+		m.Topics = codec.MakeOuter[OffsetDeleteResponseTopic](n, &slabs.offsetDeleteResponsePartitionList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

@@ -209,6 +209,7 @@ func (m *OffsetFetchRequest) DecodeWith(src []byte, version int16, flags kwire.D
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs offsetFetchRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetFetchRequestInfo, version)
@@ -254,41 +255,60 @@ type offsetFetchRequestSlabs struct {
 }
 
 func (m *OffsetFetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 6)
-	if version <= 7 {
-		b = e.String(b, form, m.GroupId, "GroupId")
+	if version <= 5 {
+		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 		e.Null(version <= 1 && m.Topics == nil, "Topics")
-		b = codec.AppendLen(b, form, codec.NullableLen(m.Topics))
+		b = codec.AppendClassicLen(b, codec.NullableLen(m.Topics))
 		if e.Failed() {
 			return b
 		}
-		if version <= 5 {
-			for j, list := 0, m.Topics; j < len(list); j++ {
-				elem := &list[j]
-				b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
-				b = codec.AppendClassicInt32s(b, elem.PartitionIndexes)
-				if !elem.UnknownTags.IsEmpty() {
-					return e.InElement(e.NotFlexible(), "Topics", j)
-				}
-				if e.Failed() {
-					return e.InElement(b, "Topics", j)
-				}
+		for j, list := 0, m.Topics; j < len(list); j++ {
+			elem := &list[j]
+			b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
+			b = codec.AppendClassicInt32s(b, elem.PartitionIndexes)
+			if !elem.UnknownTags.IsEmpty() {
+				return e.InElement(e.NotFlexible(), "Topics", j)
 			}
-		} else {
-			for j, list := 0, m.Topics; j < len(list); j++ {
-				elem := &list[j]
-				b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
-				b = codec.AppendCompactInt32s(b, elem.PartitionIndexes)
-				b = e.UnknownTags(b, elem.UnknownTags)
-				if e.Failed() {
-					return e.InElement(b, "Topics", j)
-				}
+			if e.Failed() {
+				return e.InElement(b, "Topics", j)
 			}
 		}
-		e.Absent(len(m.Groups) != 0, "Groups")
+		if len(m.Groups) != 0 {
+			return e.NotInVersion("Groups")
+		}
+		if m.RequireStable {
+			return e.NotInVersion("RequireStable")
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	if version <= 7 {
+		b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+		b = codec.AppendCompactLen(b, codec.NullableLen(m.Topics))
+		if e.Failed() {
+			return b
+		}
+		for j, list := 0, m.Topics; j < len(list); j++ {
+			elem := &list[j]
+			b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
+			b = codec.AppendCompactInt32s(b, elem.PartitionIndexes)
+			b = e.UnknownTags(b, elem.UnknownTags)
+			if e.Failed() {
+				return e.InElement(b, "Topics", j)
+			}
+		}
+		if len(m.Groups) != 0 {
+			return e.NotInVersion("Groups")
+		}
 	} else {
-		e.Absent(m.GroupId != "", "GroupId")
-		e.Absent(len(m.Topics) != 0, "Topics")
+		if m.GroupId != "" {
+			return e.NotInVersion("GroupId")
+		}
+		if len(m.Topics) != 0 {
+			return e.NotInVersion("Topics")
+		}
 		b = codec.AppendCompactLen(b, len(m.Groups))
 		if e.Failed() {
 			return b
@@ -301,10 +321,10 @@ func (m *OffsetFetchRequest) encode(e *codec.Encoder, b []byte, version int16) [
 	}
 	if version >= 7 {
 		b = append(b, codec.BoolByte(m.RequireStable))
-	} else {
-		e.Absent(m.RequireStable, "RequireStable")
+	} else if m.RequireStable {
+		return e.NotInVersion("RequireStable")
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchRequestSlabs) int {
@@ -354,7 +374,7 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 		m.Topics = []OffsetFetchRequestTopic{}
 		n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "Groups")
 		if n > cap(m.Groups) || m.Groups == nil {
-			m.Groups = make([]OffsetFetchRequestGroup, n)
+			m.Groups = codec.MakeOuter[OffsetFetchRequestGroup](n, &slabs.offsetFetchRequestTopicsList)
 		} else if n > len(m.Groups) {
 			clear(m.Groups[len(m.Groups):n])
 		}

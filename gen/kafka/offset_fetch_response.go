@@ -281,6 +281,7 @@ func (m *OffsetFetchResponse) DecodeWith(src []byte, version int16, flags kwire.
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs offsetFetchResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetFetchResponseInfo, version)
@@ -347,32 +348,43 @@ type offsetFetchResponseSlabs struct {
 }
 
 func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 6)
-	if version >= 3 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	}
-	if version <= 7 {
-		b = codec.AppendLen(b, form, len(m.Topics))
-		if version <= 5 {
-			for j := range m.Topics {
-				if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
-					return e.InElement(b, "Topics", j)
-				}
-			}
-		} else {
-			for j := range m.Topics {
-				if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-					return e.InElement(b, "Topics", j)
-				}
+	if version <= 5 {
+		if version >= 3 {
+			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		}
+		b = codec.AppendClassicLen(b, len(m.Topics))
+		for j := range m.Topics {
+			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
+				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		e.Absent(len(m.Topics) != 0, "Topics")
+		if version >= 2 {
+			b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		}
+		if len(m.Groups) != 0 {
+			return e.NotInVersion("Groups")
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
 	}
-	if version >= 2 && version <= 7 {
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	if version <= 7 {
+		b = codec.AppendCompactLen(b, len(m.Topics))
+		for j := range m.Topics {
+			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+				return e.InElement(b, "Topics", j)
+			}
+		}
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	}
-	if version >= 8 {
+		if len(m.Groups) != 0 {
+			return e.NotInVersion("Groups")
+		}
+	} else {
+		if len(m.Topics) != 0 {
+			return e.NotInVersion("Topics")
+		}
 		b = codec.AppendCompactLen(b, len(m.Groups))
 		if e.Failed() {
 			return b
@@ -382,10 +394,8 @@ func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) 
 				return e.InElement(b, "Groups", j)
 			}
 		}
-	} else {
-		e.Absent(len(m.Groups) != 0, "Groups")
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs) int {
@@ -399,7 +409,7 @@ func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version 
 	if version <= 7 {
 		n, i = d.ArrayLen(b, i, form, 3, "Topics")
 		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = make([]OffsetFetchResponseTopic, n)
+			m.Topics = codec.MakeOuter[OffsetFetchResponseTopic](n, &slabs.offsetFetchResponsePartitionList)
 		} else if n > len(m.Topics) {
 			clear(m.Topics[len(m.Topics):n])
 		}
@@ -428,7 +438,7 @@ func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version 
 	if version >= 8 {
 		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "Groups")
 		if n > cap(m.Groups) || m.Groups == nil {
-			m.Groups = make([]OffsetFetchResponseGroup, n)
+			m.Groups = codec.MakeOuter[OffsetFetchResponseGroup](n, &slabs.offsetFetchResponseTopicsList)
 		} else if n > len(m.Groups) {
 			clear(m.Groups[len(m.Groups):n])
 		}
@@ -468,7 +478,9 @@ func (m *OffsetFetchResponseTopic) encodeClassic(e *codec.Encoder, b []byte, ver
 			return e.InElement(b, "Partitions", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -146,6 +146,7 @@ func (m *OffsetForLeaderEpochRequest) DecodeWith(src []byte, version int16, flag
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs offsetForLeaderEpochRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetForLeaderEpochRequestInfo, version)
@@ -185,25 +186,29 @@ type offsetForLeaderEpochRequestSlabs struct {
 }
 
 func (m *OffsetForLeaderEpochRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 4)
-	if version >= 3 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
-	}
-	b = codec.AppendLen(b, form, len(m.Topics))
 	if version <= 3 {
+		if version >= 3 {
+			b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
+		}
+		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	for j := range m.Topics {
+		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *OffsetForLeaderEpochRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochRequestSlabs) int {
@@ -214,8 +219,9 @@ func (m *OffsetForLeaderEpochRequest) decode(d *codec.Decoder, b []byte, i int, 
 		m.ReplicaId = -2
 	}
 	n, i := d.ArrayLen(b, i, form, 3, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]OffsetForLeaderEpochRequestOffsetForLeaderTopic, n)
+		m.Topics = codec.MakeOuter[OffsetForLeaderEpochRequestOffsetForLeaderTopic](n, &slabs.offsetForLeaderEpochRequestOffsetForLeaderPartitionList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}
@@ -253,7 +259,9 @@ func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) encodeClassic(e *codec
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

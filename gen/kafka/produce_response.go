@@ -425,48 +425,35 @@ func (m *ProduceResponse) encodeTags(e *codec.Encoder, b []byte, version int16) 
 }
 
 func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs) int {
-	var n int
-	if version <= 8 {
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Responses")
-		d.ExpectTopics(n)
-		if n > cap(m.Responses) || m.Responses == nil {
-			m.Responses = codec.MakeOuter[ProduceResponseTopicProduceResponse](n, &slabs.produceResponsePartitionProduceResponseList)
-		} else if n > len(m.Responses) {
-			clear(m.Responses[len(m.Responses):n])
-		}
-		m.Responses = m.Responses[:n]
-		for j := range m.Responses {
-			if i = m.Responses[j].decodeClassic(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
-				return d.InElement(i, "Responses", j)
-			}
-		}
-		if i < 0 || len(b)-i < 4 {
-			return d.ShortRun(b, i, "ThrottleTimeMs:4")
-		}
-		m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
-		i += 4
-		m.NodeEndpoints = nil
-		m.UnknownTags = kwire.Tags{}
-		return i
-	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Responses")
-	d.ExpectTopics(n)
+	form := codec.FormOf(version >= 9)
+	n, i := d.ArrayLen(b, i, form, 2, "Responses")
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = codec.MakeOuter[ProduceResponseTopicProduceResponse](n, &slabs.produceResponsePartitionProduceResponseList)
 	} else if n > len(m.Responses) {
 		clear(m.Responses[len(m.Responses):n])
 	}
 	m.Responses = m.Responses[:n]
-	for j := range m.Responses {
-		if i = m.Responses[j].decodeFlexible(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
-			return d.InElement(i, "Responses", j)
+	if version <= 8 {
+		for j := range m.Responses {
+			if i = m.Responses[j].decodeClassic(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
+				return d.InElement(i, "Responses", j)
+			}
+		}
+	} else {
+		for j := range m.Responses {
+			if i = m.Responses[j].decodeFlexible(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
+				return d.InElement(i, "Responses", j)
+			}
 		}
 	}
-	if i < 0 || len(b)-i < 4 {
-		return d.ShortRun(b, i, "ThrottleTimeMs:4")
+	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	if version <= 8 {
+		m.NodeEndpoints = nil
 	}
-	m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
-	i += 4
+	if version <= 8 {
+		m.UnknownTags = kwire.Tags{}
+		return i
+	}
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.NodeEndpoints = nil
 		return i + 1

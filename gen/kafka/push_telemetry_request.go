@@ -114,7 +114,8 @@ func (m *PushTelemetryRequest) encode(e *codec.Encoder, b []byte, version int16)
 	binary.BigEndian.PutUint32(p[16:], uint32(m.SubscriptionId))
 	p[20] = codec.BoolByte(m.Terminating)
 	p[21] = byte(m.CompressionType)
-	b = e.Bytes(b, codec.Compact, m.Metrics)
+	b = codec.AppendCompactLen(b, len(m.Metrics))
+	b = e.Content(b, m.Metrics)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

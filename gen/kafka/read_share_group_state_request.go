@@ -111,6 +111,7 @@ func (m *ReadShareGroupStateRequest) DecodeWith(src []byte, version int16, flags
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs readShareGroupStateRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &readShareGroupStateRequestInfo, version)
@@ -146,7 +147,7 @@ type readShareGroupStateRequestSlabs struct {
 }
 
 func (m *ReadShareGroupStateRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.GroupId, "GroupId")
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -163,7 +164,7 @@ func (m *ReadShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, v
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]ReadShareGroupStateRequestReadStateData, n)
+		m.Topics = codec.MakeOuter[ReadShareGroupStateRequestReadStateData](n, &slabs.readShareGroupStateRequestPartitionDataList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

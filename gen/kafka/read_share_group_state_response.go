@@ -155,6 +155,7 @@ func (m *ReadShareGroupStateResponse) DecodeWith(src []byte, version int16, flag
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs readShareGroupStateResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &readShareGroupStateResponseInfo, version)
@@ -214,7 +215,7 @@ func (m *ReadShareGroupStateResponse) encode(e *codec.Encoder, b []byte, version
 func (m *ReadShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateResponseSlabs) int {
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results")
 	if n > cap(m.Results) || m.Results == nil {
-		m.Results = make([]ReadShareGroupStateResponseReadStateResult, n)
+		m.Results = codec.MakeOuter[ReadShareGroupStateResponseReadStateResult](n, &slabs.readShareGroupStateResponsePartitionResultList)
 	} else if n > len(m.Results) {
 		clear(m.Results[len(m.Results):n])
 	}

@@ -115,6 +115,7 @@ func (m *ReadShareGroupStateSummaryRequest) DecodeWith(src []byte, version int16
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs readShareGroupStateSummaryRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &readShareGroupStateSummaryRequestInfo, version)
@@ -150,7 +151,7 @@ type readShareGroupStateSummaryRequestSlabs struct {
 }
 
 func (m *ReadShareGroupStateSummaryRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.GroupId, "GroupId")
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -167,7 +168,7 @@ func (m *ReadShareGroupStateSummaryRequest) decode(d *codec.Decoder, b []byte, i
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]ReadShareGroupStateSummaryRequestReadStateSummaryData, n)
+		m.Topics = codec.MakeOuter[ReadShareGroupStateSummaryRequestReadStateSummaryData](n, &slabs.readShareGroupStateSummaryRequestPartitionDataList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

@@ -143,6 +143,7 @@ func (m *ReadShareGroupStateSummaryResponse) DecodeWith(src []byte, version int1
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs readShareGroupStateSummaryResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &readShareGroupStateSummaryResponseInfo, version)
@@ -194,7 +195,7 @@ func (m *ReadShareGroupStateSummaryResponse) encode(e *codec.Encoder, b []byte, 
 func (m *ReadShareGroupStateSummaryResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateSummaryResponseSlabs) int {
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results")
 	if n > cap(m.Results) || m.Results == nil {
-		m.Results = make([]ReadShareGroupStateSummaryResponseReadStateSummaryResult, n)
+		m.Results = codec.MakeOuter[ReadShareGroupStateSummaryResponseReadStateSummaryResult](n, &slabs.readShareGroupStateSummaryResponsePartitionResultList)
 	} else if n > len(m.Results) {
 		clear(m.Results[len(m.Results):n])
 	}

@@ -92,12 +92,13 @@ func (m *RemoveRaftVoterRequest) DecodeWith(src []byte, version int16, flags kwi
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &removeRaftVoterRequestInfo, version)
 }
 
 func (m *RemoveRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.NullString(b, codec.Compact, m.ClusterId, "ClusterId")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ClusterId), "ClusterId"), m.ClusterId)
 	b = codec.Extend(b, 20)
 	p := b[len(b)-20:]
 	binary.BigEndian.PutUint32(p, uint32(m.VoterId))

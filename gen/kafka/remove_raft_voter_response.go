@@ -96,6 +96,7 @@ func (m *RemoveRaftVoterResponse) DecodeWith(src []byte, version int16, flags kw
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &removeRaftVoterResponseInfo, version)
 }
@@ -105,7 +106,7 @@ func (m *RemoveRaftVoterResponse) encode(e *codec.Encoder, b []byte, version int
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

@@ -95,13 +95,23 @@ func (m *RenewDelegationTokenResponse) DecodeWith(src []byte, version int16, fla
 }
 
 func (m *RenewDelegationTokenResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
+	if version <= 1 {
+		b = codec.Extend(b, 14)
+		p := b[len(b)-14:]
+		binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
+		binary.BigEndian.PutUint64(p[2:], uint64(m.ExpiryTimestampMs))
+		binary.BigEndian.PutUint32(p[10:], uint32(m.ThrottleTimeMs))
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
 	b = codec.Extend(b, 14)
 	p := b[len(b)-14:]
 	binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
 	binary.BigEndian.PutUint64(p[2:], uint64(m.ExpiryTimestampMs))
 	binary.BigEndian.PutUint32(p[10:], uint32(m.ThrottleTimeMs))
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *RenewDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {

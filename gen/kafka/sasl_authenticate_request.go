@@ -92,9 +92,17 @@ func (m *SaslAuthenticateRequest) DecodeWith(src []byte, version int16, flags kw
 }
 
 func (m *SaslAuthenticateRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = e.Bytes(b, form, m.AuthBytes)
-	return e.Tags(b, form, m.UnknownTags)
+	if version <= 1 {
+		b = codec.AppendClassicLen(b, len(m.AuthBytes))
+		b = e.Content(b, m.AuthBytes)
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.AppendCompactLen(b, len(m.AuthBytes))
+	b = e.Content(b, m.AuthBytes)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *SaslAuthenticateRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

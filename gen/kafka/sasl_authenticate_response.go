@@ -125,14 +125,25 @@ func (m *SaslAuthenticateResponse) DecodeWith(src []byte, version int16, flags k
 }
 
 func (m *SaslAuthenticateResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 2)
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	b = e.NullString(b, form, m.ErrorMessage, "ErrorMessage")
-	b = e.Bytes(b, form, m.AuthBytes)
-	if version >= 1 {
-		b = binary.BigEndian.AppendUint64(b, uint64(m.SessionLifetimeMs))
+	if version <= 1 {
+		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+		b = codec.AppendClassicLen(b, len(m.AuthBytes))
+		b = e.Content(b, m.AuthBytes)
+		if version >= 1 {
+			b = binary.BigEndian.AppendUint64(b, uint64(m.SessionLifetimeMs))
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	b = codec.AppendCompactLen(b, len(m.AuthBytes))
+	b = e.Content(b, m.AuthBytes)
+	b = binary.BigEndian.AppendUint64(b, uint64(m.SessionLifetimeMs))
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *SaslAuthenticateResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {

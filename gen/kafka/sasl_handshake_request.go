@@ -75,12 +75,13 @@ func (m *SaslHandshakeRequest) DecodeWith(src []byte, version int16, flags kwire
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &saslHandshakeRequestInfo, version)
 }
 
 func (m *SaslHandshakeRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Classic, m.Mechanism, "Mechanism")
+	b = append(e.ClassicStringLen(b, len(m.Mechanism), "Mechanism"), m.Mechanism...)
 	return b
 }
 

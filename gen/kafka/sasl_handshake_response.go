@@ -78,6 +78,7 @@ func (m *SaslHandshakeResponse) DecodeWith(src []byte, version int16, flags kwir
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &saslHandshakeResponseInfo, version)
 }

@@ -247,22 +247,13 @@ func (m *ShareAcknowledgeRequest) encode(e *codec.Encoder, b []byte, version int
 func (m *ShareAcknowledgeRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareAcknowledgeRequestSlabs) int {
 	i = d.CompactNullString(b, i, &m.GroupId, "GroupId")
 	i = d.CompactNullString(b, i, &m.MemberId, "MemberId")
-	if i < 0 || len(b)-i < 4 {
-		return d.ShortRun(b, i, "ShareSessionEpoch:4")
-	}
-	m.ShareSessionEpoch = int32(binary.BigEndian.Uint32(b[i:]))
-	i += 4
+	m.ShareSessionEpoch, i = d.Int32(b, i, "ShareSessionEpoch")
 	if version >= 2 {
-		if len(b)-i < 1 {
-			return d.ShortRun(b, i, "IsRenewAck:1")
-		}
-		m.IsRenewAck = b[i] != 0
-		i++
+		m.IsRenewAck, i = d.Bool(b, i, "IsRenewAck")
 	} else {
 		m.IsRenewAck = false
 	}
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
-	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ShareAcknowledgeRequestAcknowledgeTopic](n, &slabs.shareAcknowledgeRequestAcknowledgePartitionList)
 	} else if n > len(m.Topics) {

@@ -329,31 +329,20 @@ func (m *ShareFetchRequest) encode(e *codec.Encoder, b []byte, version int16) []
 func (m *ShareFetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchRequestSlabs) int {
 	i = d.CompactNullString(b, i, &m.GroupId, "GroupId")
 	i = d.CompactNullString(b, i, &m.MemberId, "MemberId")
-	if i < 0 || len(b)-i < 24 {
-		return d.ShortRun(b, i, "ShareSessionEpoch:4 MaxWaitMs:4 MinBytes:4 MaxBytes:4 MaxRecords:4 BatchSize:4")
-	}
-	p := b[i : i+24]
-	m.ShareSessionEpoch = int32(binary.BigEndian.Uint32(p))
-	m.MaxWaitMs = int32(binary.BigEndian.Uint32(p[4:]))
-	m.MinBytes = int32(binary.BigEndian.Uint32(p[8:]))
-	m.MaxBytes = int32(binary.BigEndian.Uint32(p[12:]))
-	m.MaxRecords = int32(binary.BigEndian.Uint32(p[16:]))
-	m.BatchSize = int32(binary.BigEndian.Uint32(p[20:]))
-	i += 24
+	m.ShareSessionEpoch, i = d.Int32(b, i, "ShareSessionEpoch")
+	m.MaxWaitMs, i = d.Int32(b, i, "MaxWaitMs")
+	m.MinBytes, i = d.Int32(b, i, "MinBytes")
+	m.MaxBytes, i = d.Int32(b, i, "MaxBytes")
+	m.MaxRecords, i = d.Int32(b, i, "MaxRecords")
+	m.BatchSize, i = d.Int32(b, i, "BatchSize")
 	if version >= 2 {
-		if len(b)-i < 2 {
-			return d.ShortRun(b, i, "ShareAcquireMode:1 IsRenewAck:1")
-		}
-		p = b[i : i+2]
-		m.ShareAcquireMode = int8(p[0])
-		m.IsRenewAck = p[1] != 0
-		i += 2
+		m.ShareAcquireMode, i = d.Int8(b, i, "ShareAcquireMode")
+		m.IsRenewAck, i = d.Bool(b, i, "IsRenewAck")
 	} else {
 		m.ShareAcquireMode = 0
 		m.IsRenewAck = false
 	}
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
-	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ShareFetchRequestFetchTopic](n, &slabs.shareFetchRequestFetchPartitionList)
 	} else if n > len(m.Topics) {

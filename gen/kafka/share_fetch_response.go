@@ -347,21 +347,11 @@ func (m *ShareFetchResponse) encode(e *codec.Encoder, b []byte, version int16) [
 }
 
 func (m *ShareFetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchResponseSlabs) int {
-	if len(b)-i < 6 {
-		return d.ShortRun(b, i, "ThrottleTimeMs:4 ErrorCode:2")
-	}
-	p := b[i : i+6]
-	m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(p))
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
-	i += 6
+	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	if i < 0 || len(b)-i < 4 {
-		return d.ShortRun(b, i, "AcquisitionLockTimeoutMs:4")
-	}
-	m.AcquisitionLockTimeoutMs = int32(binary.BigEndian.Uint32(b[i:]))
-	i += 4
+	m.AcquisitionLockTimeoutMs, i = d.Int32(b, i, "AcquisitionLockTimeoutMs")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Responses")
-	d.ExpectTopics(n)
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = codec.MakeOuter[ShareFetchResponseShareFetchableTopicResponse](n, &slabs.shareFetchResponsePartitionDataList)
 	} else if n > len(m.Responses) {

@@ -218,6 +218,7 @@ func (m *ShareGroupDescribeResponse) DecodeWith(src []byte, version int16, flags
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs shareGroupDescribeResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &shareGroupDescribeResponseInfo, version)
@@ -294,7 +295,7 @@ func (m *ShareGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, v
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups")
 	if n > cap(m.Groups) || m.Groups == nil {
-		m.Groups = make([]ShareGroupDescribeResponseDescribedGroup, n)
+		m.Groups = codec.MakeOuter[ShareGroupDescribeResponseDescribedGroup](n, &slabs.shareGroupDescribeResponseMemberList)
 	} else if n > len(m.Groups) {
 		clear(m.Groups[len(m.Groups):n])
 	}

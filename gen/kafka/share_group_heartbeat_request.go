@@ -103,15 +103,16 @@ func (m *ShareGroupHeartbeatRequest) DecodeWith(src []byte, version int16, flags
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &shareGroupHeartbeatRequestInfo, version)
 }
 
 func (m *ShareGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.GroupId, "GroupId")
-	b = e.String(b, codec.Compact, m.MemberId, "MemberId")
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.MemberEpoch))
-	b = e.NullString(b, codec.Compact, m.RackId, "RackId")
+	b = e.CompactNullString(b, m.RackId, "RackId")
 	b = e.Strings(b, codec.Compact|codec.Nullable, m.SubscribedTopicNames, "SubscribedTopicNames")
 	return e.UnknownTags(b, m.UnknownTags)
 }

@@ -153,6 +153,7 @@ func (m *ShareGroupHeartbeatResponse) DecodeWith(src []byte, version int16, flag
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs shareGroupHeartbeatResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &shareGroupHeartbeatResponseInfo, version)
@@ -192,8 +193,8 @@ func (m *ShareGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, version
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
-	b = e.NullString(b, codec.Compact, m.MemberId, "MemberId")
+	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
+	b = e.CompactNullString(b, m.MemberId, "MemberId")
 	b = codec.Extend(b, 8)
 	p = b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.MemberEpoch))

@@ -87,6 +87,7 @@ func (m *StreamsGroupDescribeRequest) DecodeWith(src []byte, version int16, flag
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &streamsGroupDescribeRequestInfo, version)
 }
@@ -96,8 +97,8 @@ func (m *StreamsGroupDescribeRequest) encode(e *codec.Encoder, b []byte, version
 	b = append(b, codec.BoolByte(m.IncludeAuthorizedOperations))
 	if version >= 1 {
 		b = append(b, codec.BoolByte(m.IncludeTopologyDescription))
-	} else {
-		e.Absent(m.IncludeTopologyDescription, "IncludeTopologyDescription")
+	} else if m.IncludeTopologyDescription {
+		return e.NotInVersion("IncludeTopologyDescription")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }

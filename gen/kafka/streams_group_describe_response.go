@@ -537,6 +537,7 @@ func (m *StreamsGroupDescribeResponse) DecodeWith(src []byte, version int16, fla
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs streamsGroupDescribeResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &streamsGroupDescribeResponseInfo, version)
@@ -767,7 +768,7 @@ func (m *StreamsGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int,
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups")
 	if n > cap(m.Groups) || m.Groups == nil {
-		m.Groups = make([]StreamsGroupDescribeResponseDescribedGroup, n)
+		m.Groups = codec.MakeOuter[StreamsGroupDescribeResponseDescribedGroup](n, &slabs.streamsGroupDescribeResponseMemberList)
 	} else if n > len(m.Groups) {
 		clear(m.Groups[len(m.Groups):n])
 	}
@@ -813,8 +814,12 @@ func (m *StreamsGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b 
 		b = append(b, byte(m.TopologyDescriptionStatus))
 		b = e.CompactNullString(b, m.AssignorName, "AssignorName")
 	} else {
-		e.Absent(m.TopologyDescription != nil, "TopologyDescription")
-		e.Absent(m.TopologyDescriptionStatus != 0, "TopologyDescriptionStatus")
+		if m.TopologyDescription != nil {
+			return e.NotInVersion("TopologyDescription")
+		}
+		if m.TopologyDescriptionStatus != 0 {
+			return e.NotInVersion("TopologyDescriptionStatus")
+		}
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }

@@ -400,6 +400,7 @@ func (m *StreamsGroupHeartbeatRequest) DecodeWith(src []byte, version int16, fla
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs streamsGroupHeartbeatRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &streamsGroupHeartbeatRequestInfo, version)
@@ -508,14 +509,14 @@ type streamsGroupHeartbeatRequestSlabs struct {
 }
 
 func (m *StreamsGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.GroupId, "GroupId")
-	b = e.String(b, codec.Compact, m.MemberId, "MemberId")
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	b = codec.Extend(b, 8)
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.MemberEpoch))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.EndpointInformationEpoch))
-	b = e.NullString(b, codec.Compact, m.InstanceId, "InstanceId")
-	b = e.NullString(b, codec.Compact, m.RackId, "RackId")
+	b = e.CompactNullString(b, m.InstanceId, "InstanceId")
+	b = e.CompactNullString(b, m.RackId, "RackId")
 	b = binary.BigEndian.AppendUint32(b, uint32(m.RebalanceTimeoutMs))
 	if m.Topology == nil {
 		b = append(b, 0xff)
@@ -543,7 +544,7 @@ func (m *StreamsGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, versio
 			return e.InElement(b, "WarmupTasks", j)
 		}
 	}
-	b = e.NullString(b, codec.Compact, m.ProcessId, "ProcessId")
+	b = e.CompactNullString(b, m.ProcessId, "ProcessId")
 	if m.UserEndpoint == nil {
 		b = append(b, 0xff)
 	} else if b = append(b, 1); !e.Failed() {

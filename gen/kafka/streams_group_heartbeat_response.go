@@ -281,6 +281,7 @@ func (m *StreamsGroupHeartbeatResponse) DecodeWith(src []byte, version int16, fl
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs streamsGroupHeartbeatResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &streamsGroupHeartbeatResponseInfo, version)
@@ -354,16 +355,16 @@ func (m *StreamsGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, versi
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
-	b = e.String(b, codec.Compact, m.MemberId, "MemberId")
+	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
+	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	b = codec.Extend(b, 8)
 	p = b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.MemberEpoch))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.HeartbeatIntervalMs))
 	if version == 0 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.AcceptableRecoveryLagLegacy))
-	} else {
-		e.Absent(m.AcceptableRecoveryLagLegacy != 0, "AcceptableRecoveryLagLegacy")
+	} else if m.AcceptableRecoveryLagLegacy != 0 {
+		return e.NotInVersion("AcceptableRecoveryLagLegacy")
 	}
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TaskOffsetIntervalMs))
 	if version >= 1 {
@@ -402,8 +403,8 @@ func (m *StreamsGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, versi
 	}
 	if version >= 1 {
 		b = append(b, codec.BoolByte(m.TopologyDescriptionRequired))
-	} else {
-		e.Absent(m.TopologyDescriptionRequired, "TopologyDescriptionRequired")
+	} else if m.TopologyDescriptionRequired {
+		return e.NotInVersion("TopologyDescriptionRequired")
 	}
 	b = binary.BigEndian.AppendUint32(b, uint32(m.EndpointInformationEpoch))
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.PartitionsByUserEndpoint))
@@ -518,7 +519,7 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 		m.PartitionsByUserEndpoint = nil
 	} else {
 		if n > cap(m.PartitionsByUserEndpoint) || m.PartitionsByUserEndpoint == nil {
-			m.PartitionsByUserEndpoint = make([]StreamsGroupHeartbeatResponseEndpointToPartitions, n)
+			m.PartitionsByUserEndpoint = codec.MakeOuter[StreamsGroupHeartbeatResponseEndpointToPartitions](n, &slabs.streamsGroupHeartbeatResponseTopicPartitionList)
 		} else if n > len(m.PartitionsByUserEndpoint) {
 			clear(m.PartitionsByUserEndpoint[len(m.PartitionsByUserEndpoint):n])
 		}

@@ -191,6 +191,7 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequest) DecodeWith(src []byte, ve
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs streamsGroupTopologyDescriptionUpdateRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &streamsGroupTopologyDescriptionUpdateRequestInfo, version)
@@ -256,8 +257,8 @@ type streamsGroupTopologyDescriptionUpdateRequestSlabs struct {
 }
 
 func (m *StreamsGroupTopologyDescriptionUpdateRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.GroupId, "GroupId")
-	b = e.String(b, codec.Compact, m.MemberId, "MemberId")
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TopologyEpoch))
 	if !e.Failed() {
 		b = e.InField(m.TopologyDescription.encode(e, b, version), "TopologyDescription")

@@ -92,6 +92,7 @@ func (m *StreamsGroupTopologyDescriptionUpdateResponse) DecodeWith(src []byte, v
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &streamsGroupTopologyDescriptionUpdateResponseInfo, version)
 }
@@ -101,7 +102,7 @@ func (m *StreamsGroupTopologyDescriptionUpdateResponse) encode(e *codec.Encoder,
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
+	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

@@ -157,24 +157,19 @@ func NewSyncGroupRequestAssignment() *SyncGroupRequestAssignment {
 func (m *SyncGroupRequestAssignment) SetDefaults() { *m = SyncGroupRequestAssignment{} }
 
 func (m *SyncGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 4)
-	b = e.String(b, form, m.GroupId, "GroupId")
-	b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
-	b = e.String(b, form, m.MemberId, "MemberId")
-	if version >= 3 {
-		b = e.NullString(b, form, m.GroupInstanceId, "GroupInstanceId")
-	} else {
-		e.Absent(m.GroupInstanceId.Valid, "GroupInstanceId")
-	}
-	if version >= 5 {
-		b = e.NullString(b, codec.Compact, m.ProtocolType, "ProtocolType")
-		b = e.NullString(b, codec.Compact, m.ProtocolName, "ProtocolName")
-	}
-	b = codec.AppendLen(b, form, len(m.Assignments))
-	if e.Failed() {
-		return b
-	}
 	if version <= 3 {
+		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+		b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
+		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+		if version >= 3 {
+			b = e.ClassicNullString(b, m.GroupInstanceId, "GroupInstanceId")
+		} else if m.GroupInstanceId.Valid {
+			return e.NotInVersion("GroupInstanceId")
+		}
+		b = codec.AppendClassicLen(b, len(m.Assignments))
+		if e.Failed() {
+			return b
+		}
 		for j, list := 0, m.Assignments; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
@@ -187,19 +182,34 @@ func (m *SyncGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 				return e.InElement(b, "Assignments", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Assignments; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
-			b = codec.AppendCompactLen(b, len(elem.Assignment))
-			b = e.Content(b, elem.Assignment)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Assignments", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
+	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+	b = e.CompactNullString(b, m.GroupInstanceId, "GroupInstanceId")
+	if version >= 5 {
+		b = e.CompactNullString(b, m.ProtocolType, "ProtocolType")
+		b = e.CompactNullString(b, m.ProtocolName, "ProtocolName")
+	}
+	b = codec.AppendCompactLen(b, len(m.Assignments))
+	if e.Failed() {
+		return b
+	}
+	for j, list := 0, m.Assignments; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
+		b = codec.AppendCompactLen(b, len(elem.Assignment))
+		b = e.Content(b, elem.Assignment)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Assignments", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *SyncGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

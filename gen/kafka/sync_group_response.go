@@ -127,17 +127,29 @@ func (m *SyncGroupResponse) DecodeWith(src []byte, version int16, flags kwire.De
 }
 
 func (m *SyncGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 4)
-	if version >= 1 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	if version <= 3 {
+		if version >= 1 {
+			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		}
+		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendClassicLen(b, len(m.Assignment))
+		b = e.Content(b, m.Assignment)
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
 	}
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.Extend(b, 6)
+	p := b[len(b)-6:]
+	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
+	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
 	if version >= 5 {
-		b = e.NullString(b, codec.Compact, m.ProtocolType, "ProtocolType")
-		b = e.NullString(b, codec.Compact, m.ProtocolName, "ProtocolName")
+		b = e.CompactNullString(b, m.ProtocolType, "ProtocolType")
+		b = e.CompactNullString(b, m.ProtocolName, "ProtocolName")
 	}
-	b = e.Bytes(b, form, m.Assignment)
-	return e.Tags(b, form, m.UnknownTags)
+	b = codec.AppendCompactLen(b, len(m.Assignment))
+	b = e.Content(b, m.Assignment)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *SyncGroupResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {

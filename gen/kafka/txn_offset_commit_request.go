@@ -198,6 +198,7 @@ func (m *TxnOffsetCommitRequest) DecodeWith(src []byte, version int16, flags kwi
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs txnOffsetCommitRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &txnOffsetCommitRequestInfo, version)
@@ -234,40 +235,55 @@ type txnOffsetCommitRequestSlabs struct {
 }
 
 func (m *TxnOffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 3)
-	b = e.String(b, form, m.TransactionalId, "TransactionalId")
-	b = e.String(b, form, m.GroupId, "GroupId")
-	b = codec.Extend(b, 10)
-	p := b[len(b)-10:]
-	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
-	binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
-	if version >= 3 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationIdOrMemberEpoch))
-		b = e.String(b, codec.Compact, m.MemberId, "MemberId")
-		b = e.NullString(b, codec.Compact, m.GroupInstanceId, "GroupInstanceId")
-	} else {
-		e.AbsentWithDefault(m.GenerationIdOrMemberEpoch != -1, "GenerationIdOrMemberEpoch", "-1")
-		e.Absent(m.MemberId != "", "MemberId")
-		e.Absent(m.GroupInstanceId.Valid, "GroupInstanceId")
-	}
-	b = codec.AppendLen(b, form, len(m.Topics))
-	if e.Failed() {
-		return b
-	}
 	if version <= 2 {
+		b = append(e.ClassicStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
+		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+		b = codec.Extend(b, 10)
+		p := b[len(b)-10:]
+		binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
+		binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
+		if m.GenerationIdOrMemberEpoch != -1 {
+			return e.NotInVersionWithDefault("GenerationIdOrMemberEpoch", "-1")
+		}
+		if m.MemberId != "" {
+			return e.NotInVersion("MemberId")
+		}
+		if m.GroupInstanceId.Valid {
+			return e.NotInVersion("GroupInstanceId")
+		}
+		b = codec.AppendClassicLen(b, len(m.Topics))
+		if e.Failed() {
+			return b
+		}
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = append(e.CompactStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	b = codec.Extend(b, 14)
+	p := b[len(b)-14:]
+	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
+	binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
+	binary.BigEndian.PutUint32(p[10:], uint32(m.GenerationIdOrMemberEpoch))
+	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+	b = e.CompactNullString(b, m.GroupInstanceId, "GroupInstanceId")
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	if e.Failed() {
+		return b
+	}
+	for j := range m.Topics {
+		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *TxnOffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *txnOffsetCommitRequestSlabs) int {
@@ -287,7 +303,7 @@ func (m *TxnOffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, versi
 	}
 	n, i := d.ArrayLen(b, i, form, 2, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]TxnOffsetCommitRequestTopic, n)
+		m.Topics = codec.MakeOuter[TxnOffsetCommitRequestTopic](n, &slabs.txnOffsetCommitRequestPartitionList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}
@@ -331,7 +347,9 @@ func (m *TxnOffsetCommitRequestTopic) encodeClassic(e *codec.Encoder, b []byte, 
 			return e.InElement(b, "Partitions", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

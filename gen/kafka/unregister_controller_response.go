@@ -95,6 +95,7 @@ func (m *UnregisterControllerResponse) DecodeWith(src []byte, version int16, fla
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &unregisterControllerResponseInfo, version)
 }
@@ -104,7 +105,7 @@ func (m *UnregisterControllerResponse) encode(e *codec.Encoder, b []byte, versio
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

@@ -137,6 +137,7 @@ func (m *UpdateFeaturesRequest) DecodeWith(src []byte, version int16, flags kwir
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &updateFeaturesRequestInfo, version)
 }
@@ -181,8 +182,8 @@ func (m *UpdateFeaturesRequest) encode(e *codec.Encoder, b []byte, version int16
 	}
 	if version >= 1 {
 		b = append(b, codec.BoolByte(m.ValidateOnly))
-	} else {
-		e.Absent(m.ValidateOnly, "ValidateOnly")
+	} else if m.ValidateOnly {
+		return e.NotInVersion("ValidateOnly")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }

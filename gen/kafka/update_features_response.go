@@ -135,6 +135,7 @@ func (m *UpdateFeaturesResponse) DecodeWith(src []byte, version int16, flags kwi
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &updateFeaturesResponseInfo, version)
 }
@@ -160,7 +161,7 @@ func (m *UpdateFeaturesResponse) encode(e *codec.Encoder, b []byte, version int1
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	b = e.NullString(b, codec.Compact, m.ErrorMessage, "ErrorMessage")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	if version <= 1 {
 		b = codec.AppendCompactLen(b, len(m.Results))
 		if e.Failed() {

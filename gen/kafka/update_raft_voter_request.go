@@ -145,6 +145,7 @@ func (m *UpdateRaftVoterRequest) DecodeWith(src []byte, version int16, flags kwi
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &updateRaftVoterRequestInfo, version)
 }
@@ -171,7 +172,7 @@ func (m *UpdateRaftVoterRequestKRaftVersionFeature) SetDefaults() {
 }
 
 func (m *UpdateRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.NullString(b, codec.Compact, m.ClusterId, "ClusterId")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ClusterId), "ClusterId"), m.ClusterId)
 	b = codec.Extend(b, 24)
 	p := b[len(b)-24:]
 	binary.BigEndian.PutUint32(p, uint32(m.CurrentLeaderEpoch))

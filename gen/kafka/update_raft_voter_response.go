@@ -126,6 +126,7 @@ func (m *UpdateRaftVoterResponse) DecodeWith(src []byte, version int16, flags kw
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &updateRaftVoterResponseInfo, version)
 }

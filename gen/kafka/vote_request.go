@@ -163,6 +163,7 @@ func (m *VoteRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFl
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs voteRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &voteRequestInfo, version)
@@ -188,7 +189,7 @@ type voteRequestSlabs struct {
 }
 
 func (m *VoteRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.NullString(b, codec.Compact, m.ClusterId, "ClusterId")
+	b = e.CompactNullString(b, m.ClusterId, "ClusterId")
 	if version >= 1 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.VoterId))
 	}
@@ -212,8 +213,9 @@ func (m *VoteRequest) decode(d *codec.Decoder, b []byte, i int, version int16, s
 		m.VoterId = -1
 	}
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]VoteRequestTopicData, n)
+		m.Topics = codec.MakeOuter[VoteRequestTopicData](n, &slabs.voteRequestPartitionDataList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

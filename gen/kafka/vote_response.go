@@ -149,6 +149,7 @@ func (m *VoteResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeF
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs voteResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &voteResponseInfo, version)
@@ -189,7 +190,9 @@ func (m *VoteResponse) encode(e *codec.Encoder, b []byte, version int16) []byte 
 		}
 	}
 	if version == 0 {
-		e.Absent(len(m.NodeEndpoints) != 0, "NodeEndpoints")
+		if len(m.NodeEndpoints) != 0 {
+			return e.NotInVersion("NodeEndpoints")
+		}
 	}
 	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -224,7 +227,7 @@ func (m *VoteResponse) decode(d *codec.Decoder, b []byte, i int, version int16, 
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]VoteResponseTopicData, n)
+		m.Topics = codec.MakeOuter[VoteResponseTopicData](n, &slabs.voteResponsePartitionDataList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

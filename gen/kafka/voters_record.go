@@ -130,6 +130,7 @@ func (m *VotersRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeF
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs votersRecordSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &votersRecordInfo, version)
@@ -178,7 +179,7 @@ func (m *VotersRecord) decode(d *codec.Decoder, b []byte, i int, version int16, 
 	m.Version, i = d.Int16(b, i, "Version")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 27, "Voters")
 	if n > cap(m.Voters) || m.Voters == nil {
-		m.Voters = make([]VotersRecordVoter, n)
+		m.Voters = codec.MakeOuter[VotersRecordVoter](n, &slabs.votersRecordEndpointList)
 	} else if n > len(m.Voters) {
 		clear(m.Voters[len(m.Voters):n])
 	}

@@ -165,6 +165,7 @@ func (m *WriteShareGroupStateRequest) DecodeWith(src []byte, version int16, flag
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs writeShareGroupStateRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &writeShareGroupStateRequestInfo, version)
@@ -216,7 +217,7 @@ type writeShareGroupStateRequestSlabs struct {
 }
 
 func (m *WriteShareGroupStateRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.GroupId, "GroupId")
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -233,7 +234,7 @@ func (m *WriteShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, 
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]WriteShareGroupStateRequestWriteStateData, n)
+		m.Topics = codec.MakeOuter[WriteShareGroupStateRequestWriteStateData](n, &slabs.writeShareGroupStateRequestPartitionDataList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

@@ -118,6 +118,7 @@ func (m *WriteShareGroupStateResponse) DecodeWith(src []byte, version int16, fla
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs writeShareGroupStateResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &writeShareGroupStateResponseInfo, version)
@@ -165,7 +166,7 @@ func (m *WriteShareGroupStateResponse) encode(e *codec.Encoder, b []byte, versio
 func (m *WriteShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeShareGroupStateResponseSlabs) int {
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results")
 	if n > cap(m.Results) || m.Results == nil {
-		m.Results = make([]WriteShareGroupStateResponseWriteStateResult, n)
+		m.Results = codec.MakeOuter[WriteShareGroupStateResponseWriteStateResult](n, &slabs.writeShareGroupStateResponsePartitionResultList)
 	} else if n > len(m.Results) {
 		clear(m.Results[len(m.Results):n])
 	}

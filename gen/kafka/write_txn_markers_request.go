@@ -132,6 +132,7 @@ func (m *WriteTxnMarkersRequest) DecodeWith(src []byte, version int16, flags kwi
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs writeTxnMarkersRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &writeTxnMarkersRequestInfo, version)
@@ -180,7 +181,7 @@ func (m *WriteTxnMarkersRequest) encode(e *codec.Encoder, b []byte, version int1
 func (m *WriteTxnMarkersRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersRequestSlabs) int {
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Markers")
 	if n > cap(m.Markers) || m.Markers == nil {
-		m.Markers = make([]WriteTxnMarkersRequestWritableTxnMarker, n)
+		m.Markers = codec.MakeOuter[WriteTxnMarkersRequestWritableTxnMarker](n, &slabs.writeTxnMarkersRequestWritableTxnMarkerTopicList)
 	} else if n > len(m.Markers) {
 		clear(m.Markers[len(m.Markers):n])
 	}

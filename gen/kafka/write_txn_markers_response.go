@@ -126,6 +126,7 @@ func (m *WriteTxnMarkersResponse) DecodeWith(src []byte, version int16, flags kw
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs writeTxnMarkersResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &writeTxnMarkersResponseInfo, version)
@@ -186,7 +187,7 @@ func (m *WriteTxnMarkersResponse) encode(e *codec.Encoder, b []byte, version int
 func (m *WriteTxnMarkersResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersResponseSlabs) int {
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 10, "Markers")
 	if n > cap(m.Markers) || m.Markers == nil {
-		m.Markers = make([]WriteTxnMarkersResponseWritableTxnMarkerResult, n)
+		m.Markers = codec.MakeOuter[WriteTxnMarkersResponseWritableTxnMarkerResult](n, &slabs.writeTxnMarkersResponseWritableTxnMarkerTopicResultList)
 	} else if n > len(m.Markers) {
 		clear(m.Markers[len(m.Markers):n])
 	}

@@ -102,6 +102,7 @@ func (m *AccessControlEntryRecord) DecodeWith(src []byte, version int16, flags k
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &accessControlEntryRecordInfo, version)
 }
@@ -111,10 +112,10 @@ func (m *AccessControlEntryRecord) encode(e *codec.Encoder, b []byte, version in
 	p := b[len(b)-17:]
 	copy(p, m.Id[:])
 	p[16] = byte(m.ResourceType)
-	b = e.String(b, codec.Compact, m.ResourceName, "ResourceName")
+	b = append(e.CompactStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
 	b = append(b, byte(m.PatternType))
-	b = e.String(b, codec.Compact, m.Principal, "Principal")
-	b = e.String(b, codec.Compact, m.Host, "Host")
+	b = append(e.CompactStringLen(b, len(m.Principal), "Principal"), m.Principal...)
+	b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
 	b = codec.Extend(b, 2)
 	p = b[len(b)-2:]
 	p[0] = byte(m.Operation)

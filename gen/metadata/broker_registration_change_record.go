@@ -118,13 +118,19 @@ func (m *BrokerRegistrationChangeRecord) encode(e *codec.Encoder, b []byte, vers
 	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.BrokerEpoch))
 	if version == 0 {
-		e.Absent(m.InControlledShutdown != 0, "InControlledShutdown")
+		if m.InControlledShutdown != 0 {
+			return e.NotInVersion("InControlledShutdown")
+		}
 	}
 	if version <= 1 {
-		e.Absent(len(m.LogDirs) != 0, "LogDirs")
+		if len(m.LogDirs) != 0 {
+			return e.NotInVersion("LogDirs")
+		}
 	}
 	if version <= 2 {
-		e.Absent(m.CordonedLogDirs != nil, "CordonedLogDirs")
+		if m.CordonedLogDirs != nil {
+			return e.NotInVersion("CordonedLogDirs")
+		}
 	}
 	if m.Fenced != 0 || m.InControlledShutdown != 0 || len(m.LogDirs) != 0 || m.CordonedLogDirs != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)

@@ -68,12 +68,13 @@ func (m *ClearElrRecord) DecodeWith(src []byte, version int16, flags kwire.Decod
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &clearElrRecordInfo, version)
 }
 
 func (m *ClearElrRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.TopicName, "TopicName")
+	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

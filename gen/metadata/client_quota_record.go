@@ -104,6 +104,7 @@ func (m *ClientQuotaRecord) DecodeWith(src []byte, version int16, flags kwire.De
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &clientQuotaRecordInfo, version)
 }
@@ -134,7 +135,7 @@ func (m *ClientQuotaRecord) encode(e *codec.Encoder, b []byte, version int16) []
 			return e.InElement(b, "Entity", j)
 		}
 	}
-	b = e.String(b, codec.Compact, m.Key, "Key")
+	b = append(e.CompactStringLen(b, len(m.Key), "Key"), m.Key...)
 	b = codec.Extend(b, 9)
 	p := b[len(b)-9:]
 	binary.BigEndian.PutUint64(p, math.Float64bits(m.Value))

@@ -89,15 +89,16 @@ func (m *ConfigRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeF
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &configRecordInfo, version)
 }
 
 func (m *ConfigRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, byte(m.ResourceType))
-	b = e.String(b, codec.Compact, m.ResourceName, "ResourceName")
-	b = e.String(b, codec.Compact, m.Name, "Name")
-	b = e.NullString(b, codec.Compact, m.Value, "Value")
+	b = append(e.CompactStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
+	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Value), "Value"), m.Value)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

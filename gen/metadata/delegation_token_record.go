@@ -98,20 +98,21 @@ func (m *DelegationTokenRecord) DecodeWith(src []byte, version int16, flags kwir
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &delegationTokenRecordInfo, version)
 }
 
 func (m *DelegationTokenRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.Owner, "Owner")
-	b = e.String(b, codec.Compact, m.Requester, "Requester")
+	b = append(e.CompactStringLen(b, len(m.Owner), "Owner"), m.Owner...)
+	b = append(e.CompactStringLen(b, len(m.Requester), "Requester"), m.Requester...)
 	b = e.Strings(b, codec.Compact, m.Renewers, "Renewers")
 	b = codec.Extend(b, 24)
 	p := b[len(b)-24:]
 	binary.BigEndian.PutUint64(p, uint64(m.IssueTimestamp))
 	binary.BigEndian.PutUint64(p[8:], uint64(m.MaxTimestamp))
 	binary.BigEndian.PutUint64(p[16:], uint64(m.ExpirationTimestamp))
-	b = e.String(b, codec.Compact, m.TokenId, "TokenId")
+	b = append(e.CompactStringLen(b, len(m.TokenId), "TokenId"), m.TokenId...)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

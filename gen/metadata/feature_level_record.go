@@ -76,12 +76,13 @@ func (m *FeatureLevelRecord) DecodeWith(src []byte, version int16, flags kwire.D
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &featureLevelRecordInfo, version)
 }
 
 func (m *FeatureLevelRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.Name, "Name")
+	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = binary.BigEndian.AppendUint16(b, uint16(m.FeatureLevel))
 	return e.UnknownTags(b, m.UnknownTags)
 }

@@ -167,11 +167,17 @@ func (m *PartitionChangeRecord) encode(e *codec.Encoder, b []byte, version int16
 	binary.BigEndian.PutUint32(p, uint32(m.PartitionId))
 	copy(p[4:], m.TopicId[:])
 	if version == 0 {
-		e.Absent(m.Directories != nil, "Directories")
+		if m.Directories != nil {
+			return e.NotInVersion("Directories")
+		}
 	}
 	if version <= 1 {
-		e.Absent(m.EligibleLeaderReplicas != nil, "EligibleLeaderReplicas")
-		e.Absent(m.LastKnownElr != nil, "LastKnownElr")
+		if m.EligibleLeaderReplicas != nil {
+			return e.NotInVersion("EligibleLeaderReplicas")
+		}
+		if m.LastKnownElr != nil {
+			return e.NotInVersion("LastKnownElr")
+		}
 	}
 	if m.Isr != nil || m.Leader != -2 || m.Replicas != nil || m.RemovingReplicas != nil || m.AddingReplicas != nil || m.LeaderRecoveryState != -1 || m.Directories != nil || m.EligibleLeaderReplicas != nil || m.LastKnownElr != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)

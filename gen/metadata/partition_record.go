@@ -178,12 +178,16 @@ func (m *PartitionRecord) encode(e *codec.Encoder, b []byte, version int16) []by
 	binary.BigEndian.PutUint32(p[8:], uint32(m.PartitionEpoch))
 	if version >= 1 {
 		b = codec.AppendUUIDs(b, codec.Compact, m.Directories)
-	} else {
-		e.Absent(len(m.Directories) != 0, "Directories")
+	} else if len(m.Directories) != 0 {
+		return e.NotInVersion("Directories")
 	}
 	if version <= 1 {
-		e.Absent(m.EligibleLeaderReplicas != nil, "EligibleLeaderReplicas")
-		e.Absent(m.LastKnownElr != nil, "LastKnownElr")
+		if m.EligibleLeaderReplicas != nil {
+			return e.NotInVersion("EligibleLeaderReplicas")
+		}
+		if m.LastKnownElr != nil {
+			return e.NotInVersion("LastKnownElr")
+		}
 	}
 	if m.LeaderRecoveryState != 0 || m.EligibleLeaderReplicas != nil || m.LastKnownElr != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)

@@ -199,6 +199,7 @@ func (m *RegisterBrokerRecord) DecodeWith(src []byte, version int16, flags kwire
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &registerBrokerRecordInfo, version)
 }
@@ -225,8 +226,8 @@ func (m *RegisterBrokerRecord) encode(e *codec.Encoder, b []byte, version int16)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.BrokerId))
 	if version >= 2 {
 		b = append(b, codec.BoolByte(m.IsMigratingZkBroker))
-	} else {
-		e.Absent(m.IsMigratingZkBroker, "IsMigratingZkBroker")
+	} else if m.IsMigratingZkBroker {
+		return e.NotInVersion("IsMigratingZkBroker")
 	}
 	b = codec.Extend(b, 24)
 	p := b[len(b)-24:]
@@ -262,18 +263,22 @@ func (m *RegisterBrokerRecord) encode(e *codec.Encoder, b []byte, version int16)
 			return e.InElement(b, "Features", j)
 		}
 	}
-	b = e.NullString(b, codec.Compact, m.Rack, "Rack")
+	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Rack), "Rack"), m.Rack)
 	b = append(b, codec.BoolByte(m.Fenced))
 	if version >= 1 {
 		b = append(b, codec.BoolByte(m.InControlledShutdown))
-	} else {
-		e.Absent(m.InControlledShutdown, "InControlledShutdown")
+	} else if m.InControlledShutdown {
+		return e.NotInVersion("InControlledShutdown")
 	}
 	if version <= 2 {
-		e.Absent(len(m.LogDirs) != 0, "LogDirs")
+		if len(m.LogDirs) != 0 {
+			return e.NotInVersion("LogDirs")
+		}
 	}
 	if version <= 3 {
-		e.Absent(m.CordonedLogDirs != nil, "CordonedLogDirs")
+		if m.CordonedLogDirs != nil {
+			return e.NotInVersion("CordonedLogDirs")
+		}
 	}
 	if len(m.LogDirs) != 0 || m.CordonedLogDirs != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)

@@ -137,6 +137,7 @@ func (m *RegisterControllerRecord) DecodeWith(src []byte, version int16, flags k
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &registerControllerRecordInfo, version)
 }

@@ -69,12 +69,13 @@ func (m *RemoveDelegationTokenRecord) DecodeWith(src []byte, version int16, flag
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &removeDelegationTokenRecordInfo, version)
 }
 
 func (m *RemoveDelegationTokenRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.TokenId, "TokenId")
+	b = append(e.CompactStringLen(b, len(m.TokenId), "TokenId"), m.TokenId...)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

@@ -74,12 +74,13 @@ func (m *RemoveUserScramCredentialRecord) DecodeWith(src []byte, version int16, 
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &removeUserScramCredentialRecordInfo, version)
 }
 
 func (m *RemoveUserScramCredentialRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.Name, "Name")
+	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = append(b, byte(m.Mechanism))
 	return e.UnknownTags(b, m.UnknownTags)
 }

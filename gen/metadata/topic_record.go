@@ -66,12 +66,13 @@ func (m *TopicRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFl
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &topicRecordInfo, version)
 }
 
 func (m *TopicRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.Name, "Name")
+	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = append(b, m.TopicId[:]...)
 	return e.UnknownTags(b, m.UnknownTags)
 }

@@ -113,11 +113,14 @@ func (m *UserScramCredentialRecord) DecodeWith(src []byte, version int16, flags 
 }
 
 func (m *UserScramCredentialRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.Name, "Name")
+	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = append(b, byte(m.Mechanism))
-	b = e.Bytes(b, codec.Compact, m.Salt)
-	b = e.Bytes(b, codec.Compact, m.StoredKey)
-	b = e.Bytes(b, codec.Compact, m.ServerKey)
+	b = codec.AppendCompactLen(b, len(m.Salt))
+	b = e.Content(b, m.Salt)
+	b = codec.AppendCompactLen(b, len(m.StoredKey))
+	b = e.Content(b, m.StoredKey)
+	b = codec.AppendCompactLen(b, len(m.ServerKey))
+	b = e.Content(b, m.ServerKey)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.Iterations))
 	return e.UnknownTags(b, m.UnknownTags)
 }

@@ -146,6 +146,7 @@ func (m *QuorumStateData) DecodeWith(src []byte, version int16, flags kwire.Deco
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &quorumStateDataInfo, version)
 }
@@ -159,9 +160,9 @@ func (m *QuorumStateDataVoter) SetDefaults() { *m = QuorumStateDataVoter{} }
 
 func (m *QuorumStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version == 0 {
-		b = e.String(b, codec.Compact, m.ClusterId, "ClusterId")
-	} else {
-		e.Absent(m.ClusterId != "", "ClusterId")
+		b = append(e.CompactStringLen(b, len(m.ClusterId), "ClusterId"), m.ClusterId...)
+	} else if m.ClusterId != "" {
+		return e.NotInVersion("ClusterId")
 	}
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
@@ -170,10 +171,16 @@ func (m *QuorumStateData) encode(e *codec.Encoder, b []byte, version int16) []by
 	binary.BigEndian.PutUint32(p[8:], uint32(m.VotedId))
 	if version >= 1 {
 		b = append(b, m.VotedDirectoryId[:]...)
-		e.Absent(m.AppliedOffset != 0, "AppliedOffset")
-		e.Absent(len(m.CurrentVoters) != 0, "CurrentVoters")
+		if m.AppliedOffset != 0 {
+			return e.NotInVersion("AppliedOffset")
+		}
+		if len(m.CurrentVoters) != 0 {
+			return e.NotInVersion("CurrentVoters")
+		}
 	} else {
-		e.Absent(m.VotedDirectoryId != (kwire.UUID{}), "VotedDirectoryId")
+		if m.VotedDirectoryId != (kwire.UUID{}) {
+			return e.NotInVersion("VotedDirectoryId")
+		}
 		b = binary.BigEndian.AppendUint64(b, uint64(m.AppliedOffset))
 		b = codec.AppendCompactLen(b, codec.NullableLen(m.CurrentVoters))
 		if e.Failed() {

@@ -79,12 +79,13 @@ func (m *ShareSnapshotKey) DecodeWith(src []byte, version int16, flags kwire.Dec
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &shareSnapshotKeyInfo, version)
 }
 
 func (m *ShareSnapshotKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Classic, m.GroupId, "GroupId")
+	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = codec.Extend(b, 20)
 	p := b[len(b)-20:]
 	copy(p, m.TopicId[:])

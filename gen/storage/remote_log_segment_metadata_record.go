@@ -251,7 +251,8 @@ func (m *RemoteLogSegmentMetadataRecord) encode(e *codec.Encoder, b []byte, vers
 		}
 	}
 	b = binary.BigEndian.AppendUint32(b, uint32(m.SegmentSizeInBytes))
-	b = e.Bytes(b, codec.Compact|codec.Nullable, m.CustomMetadata)
+	b = codec.AppendCompactLen(b, codec.NullableLen(m.CustomMetadata))
+	b = e.Content(b, m.CustomMetadata)
 	b = append(b, byte(m.RemoteLogSegmentState))
 	if m.TxnIndexEmpty || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)

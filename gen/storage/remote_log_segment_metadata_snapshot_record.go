@@ -194,7 +194,8 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) encode(e *codec.Encoder, b []by
 		}
 	}
 	b = binary.BigEndian.AppendUint32(b, uint32(m.SegmentSizeInBytes))
-	b = e.Bytes(b, codec.Compact|codec.Nullable, m.CustomMetadata)
+	b = codec.AppendCompactLen(b, codec.NullableLen(m.CustomMetadata))
+	b = e.Content(b, m.CustomMetadata)
 	b = append(b, byte(m.RemoteLogSegmentState))
 	if m.TxnIndexEmpty || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)

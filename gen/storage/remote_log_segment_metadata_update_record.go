@@ -181,7 +181,8 @@ func (m *RemoteLogSegmentMetadataUpdateRecord) encode(e *codec.Encoder, b []byte
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.EventTimestampMs))
-	b = e.Bytes(b, codec.Compact|codec.Nullable, m.CustomMetadata)
+	b = codec.AppendCompactLen(b, codec.NullableLen(m.CustomMetadata))
+	b = e.Content(b, m.CustomMetadata)
 	b = append(b, byte(m.RemoteLogSegmentState))
 	return e.UnknownTags(b, m.UnknownTags)
 }

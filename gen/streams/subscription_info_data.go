@@ -333,8 +333,8 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.Version))
 	if version >= 3 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.LatestSupportedVersion))
-	} else {
-		e.AbsentWithDefault(m.LatestSupportedVersion != -1, "latestSupportedVersion", "-1")
+	} else if m.LatestSupportedVersion != -1 {
+		return e.NotInVersionWithDefault("latestSupportedVersion", "-1")
 	}
 	b = append(b, m.ProcessId[:]...)
 	if version <= 6 {
@@ -357,13 +357,18 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 			}
 		}
 	} else {
-		e.Absent(len(m.PrevTasks) != 0, "prevTasks")
-		e.Absent(len(m.StandbyTasks) != 0, "standbyTasks")
+		if len(m.PrevTasks) != 0 {
+			return e.NotInVersion("prevTasks")
+		}
+		if len(m.StandbyTasks) != 0 {
+			return e.NotInVersion("standbyTasks")
+		}
 	}
 	if version >= 2 {
-		b = e.Bytes(b, codec.Classic, m.UserEndPoint)
-	} else {
-		e.Absent(len(m.UserEndPoint) != 0, "userEndPoint")
+		b = codec.AppendClassicLen(b, len(m.UserEndPoint))
+		b = e.Content(b, m.UserEndPoint)
+	} else if len(m.UserEndPoint) != 0 {
+		return e.NotInVersion("userEndPoint")
 	}
 	if version >= 7 {
 		b = codec.AppendClassicLen(b, len(m.TaskOffsetSums))
@@ -375,18 +380,18 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 				return e.InElement(b, "taskOffsetSums", j)
 			}
 		}
-	} else {
-		e.Absent(len(m.TaskOffsetSums) != 0, "taskOffsetSums")
+	} else if len(m.TaskOffsetSums) != 0 {
+		return e.NotInVersion("taskOffsetSums")
 	}
 	if version >= 8 {
 		b = append(b, byte(m.UniqueField))
-	} else {
-		e.Absent(m.UniqueField != 0, "uniqueField")
+	} else if m.UniqueField != 0 {
+		return e.NotInVersion("uniqueField")
 	}
 	if version >= 9 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ErrorCode))
-	} else {
-		e.Absent(m.ErrorCode != 0, "errorCode")
+	} else if m.ErrorCode != 0 {
+		return e.NotInVersion("errorCode")
 	}
 	if version >= 11 {
 		b = codec.AppendClassicLen(b, len(m.ClientTags))
@@ -400,8 +405,8 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 			b = codec.AppendClassicLen(b, len(elem.Value))
 			b = e.Content(b, elem.Value)
 		}
-	} else {
-		e.Absent(len(m.ClientTags) != 0, "clientTags")
+	} else if len(m.ClientTags) != 0 {
+		return e.NotInVersion("clientTags")
 	}
 	return b
 }
@@ -447,8 +452,9 @@ func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version
 	}
 	if version >= 7 {
 		n, i = d.ClassicArrayLen(b, i, codec.Classic, 4, "taskOffsetSums")
+		d.ExpectTopics(n)
 		if n > cap(m.TaskOffsetSums) || m.TaskOffsetSums == nil {
-			m.TaskOffsetSums = make([]SubscriptionInfoDataTaskOffsetSum, n)
+			m.TaskOffsetSums = codec.MakeOuter[SubscriptionInfoDataTaskOffsetSum](n, &slabs.subscriptionInfoDataPartitionToOffsetSumList)
 		} else if n > len(m.TaskOffsetSums) {
 			clear(m.TaskOffsetSums[len(m.TaskOffsetSums):n])
 		}
@@ -518,11 +524,19 @@ func (m *SubscriptionInfoDataTaskOffsetSum) encode(e *codec.Encoder, b []byte, v
 		binary.BigEndian.PutUint32(p, uint32(m.Partition))
 		binary.BigEndian.PutUint64(p[4:], uint64(m.OffsetSum))
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.NamedTopology), "namedTopology"), m.NamedTopology)
-		e.Absent(len(m.PartitionToOffsetSum) != 0, "partitionToOffsetSum")
+		if len(m.PartitionToOffsetSum) != 0 {
+			return e.NotInVersion("partitionToOffsetSum")
+		}
 	} else {
-		e.Absent(m.Partition != 0, "partition")
-		e.Absent(m.OffsetSum != 0, "offsetSum")
-		e.AbsentWithDefault(m.NamedTopology != kwire.StringOf(""), "namedTopology", "kwire.StringOf(\"\")")
+		if m.Partition != 0 {
+			return e.NotInVersion("partition")
+		}
+		if m.OffsetSum != 0 {
+			return e.NotInVersion("offsetSum")
+		}
+		if m.NamedTopology != kwire.StringOf("") {
+			return e.NotInVersionWithDefault("namedTopology", "kwire.StringOf(\"\")")
+		}
 		b = codec.AppendClassicLen(b, len(m.PartitionToOffsetSum))
 		if e.Failed() {
 			return b

@@ -68,12 +68,13 @@ func (m *TransactionLogKey) DecodeWith(src []byte, version int16, flags kwire.De
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &transactionLogKeyInfo, version)
 }
 
 func (m *TransactionLogKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Classic, m.TransactionalId, "TransactionalId")
+	b = append(e.ClassicStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
 	return b
 }
 

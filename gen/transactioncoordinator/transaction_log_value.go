@@ -169,6 +169,7 @@ func (m *TransactionLogValue) DecodeWith(src []byte, version int16, flags kwire.
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs transactionLogValueSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &transactionLogValueInfo, version)
@@ -191,23 +192,26 @@ type transactionLogValueSlabs struct {
 }
 
 func (m *TransactionLogValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 1)
-	b = codec.Extend(b, 15)
-	p := b[len(b)-15:]
-	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
-	binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
-	binary.BigEndian.PutUint32(p[10:], uint32(m.TransactionTimeoutMs))
-	p[14] = byte(m.TransactionStatus)
 	if version == 0 {
-		e.AbsentWithDefault(m.PreviousProducerId != -1, "PreviousProducerId", "-1")
-		e.AbsentWithDefault(m.NextProducerId != -1, "NextProducerId", "-1")
-		e.AbsentWithDefault(m.NextProducerEpoch != -1, "NextProducerEpoch", "-1")
-	}
-	b = codec.AppendLen(b, form, codec.NullableLen(m.TransactionPartitions))
-	if e.Failed() {
-		return b
-	}
-	if version == 0 {
+		b = codec.Extend(b, 15)
+		p := b[len(b)-15:]
+		binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
+		binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
+		binary.BigEndian.PutUint32(p[10:], uint32(m.TransactionTimeoutMs))
+		p[14] = byte(m.TransactionStatus)
+		if m.PreviousProducerId != -1 {
+			return e.NotInVersionWithDefault("PreviousProducerId", "-1")
+		}
+		if m.NextProducerId != -1 {
+			return e.NotInVersionWithDefault("NextProducerId", "-1")
+		}
+		if m.NextProducerEpoch != -1 {
+			return e.NotInVersionWithDefault("NextProducerEpoch", "-1")
+		}
+		b = codec.AppendClassicLen(b, codec.NullableLen(m.TransactionPartitions))
+		if e.Failed() {
+			return b
+		}
 		for j, list := 0, m.TransactionPartitions; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
@@ -219,28 +223,38 @@ func (m *TransactionLogValue) encode(e *codec.Encoder, b []byte, version int16) 
 				return e.InElement(b, "TransactionPartitions", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.TransactionPartitions; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.CompactStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
-			b = codec.AppendCompactInt32s(b, elem.PartitionIds)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "TransactionPartitions", j)
-			}
+		b = codec.Extend(b, 16)
+		p = b[len(b)-16:]
+		binary.BigEndian.PutUint64(p, uint64(m.TransactionLastUpdateTimestampMs))
+		binary.BigEndian.PutUint64(p[8:], uint64(m.TransactionStartTimestampMs))
+		if m.ClientTransactionVersion != 0 {
+			return e.NotInVersion("ClientTransactionVersion")
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.Extend(b, 15)
+	p := b[len(b)-15:]
+	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
+	binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
+	binary.BigEndian.PutUint32(p[10:], uint32(m.TransactionTimeoutMs))
+	p[14] = byte(m.TransactionStatus)
+	b = codec.AppendCompactLen(b, codec.NullableLen(m.TransactionPartitions))
+	for j, list := 0, m.TransactionPartitions; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
+		b = codec.AppendCompactInt32s(b, elem.PartitionIds)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "TransactionPartitions", j)
 		}
 	}
 	b = codec.Extend(b, 16)
 	p = b[len(b)-16:]
 	binary.BigEndian.PutUint64(p, uint64(m.TransactionLastUpdateTimestampMs))
 	binary.BigEndian.PutUint64(p[8:], uint64(m.TransactionStartTimestampMs))
-	if version == 0 {
-		e.Absent(m.ClientTransactionVersion != 0, "ClientTransactionVersion")
-	}
-	if version == 0 {
-		e.NoTags(m.UnknownTags)
-		return b
-	}
 	if m.PreviousProducerId != -1 || m.NextProducerId != -1 || m.NextProducerEpoch != -1 || m.ClientTransactionVersion != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}

@@ -160,6 +160,51 @@ func TestRepeatedDecodeAllocations(t *testing.T) {
 	})
 }
 
+// In every API, decoding into a used message allocates only for strings that changed,
+// and those of a short message share one allocation.
+func TestRepeatedDecodeOfAllAPIs(t *testing.T) {
+	samples, err := workload.Samples()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, s := range samples {
+		if s.Elements > 1 {
+			continue
+		}
+		c, err := s.Case()
+		if err != nil {
+			t.Fatal(err)
+		}
+		other, err := c.OtherValues()
+		if err != nil {
+			t.Fatal(err)
+		}
+		atMost(t, c.String()+", same strings", 0, func() error { return c.Message.Decode(c.Wire, c.Version) })
+		inputs, turn := [2][]byte{c.Wire, other}, 0
+		atMost(t, c.String()+", other strings", 1, func() error {
+			turn++
+			return c.Message.Decode(inputs[turn%2], c.Version)
+		})
+	}
+}
+
+// The strings of a short message share one allocation even if they are in several tagged fields.
+func TestStringsInTaggedFieldsShareAnAllocation(t *testing.T) {
+	const version = 3
+	var inputs [2][]byte
+	for i, name := range []string{"group.version", "kraft.version"} {
+		m := kafka.NewApiVersionsResponse()
+		kwire.Add(&m.SupportedFeatures).Name = name
+		kwire.Add(&m.FinalizedFeatures).Name = name
+		inputs[i] = encode(t, m, version)
+	}
+	m, turn := kafka.NewApiVersionsResponse(), 0
+	atMost(t, "Decode into the same value", 1, func() error {
+		turn++
+		return m.Decode(inputs[turn%2], version)
+	})
+}
+
 // Decoding into a used message must also reuse the arrays and strings in tagged
 // fields.
 func TestRepeatedDecodeOfTaggedArrays(t *testing.T) {

@@ -101,21 +101,31 @@ func (m *FindCoordinatorRequest) DecodeWith(src []byte, version int16, flags kwi
 }
 
 func (m *FindCoordinatorRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 3)
+	if version <= 2 {
+		b = append(e.ClassicStringLen(b, len(m.Key), "Key"), m.Key...)
+		if version >= 1 {
+			b = append(b, byte(m.KeyType))
+		} else if m.KeyType != 0 {
+			return e.NotInVersion("KeyType")
+		}
+		if len(m.CoordinatorKeys) != 0 {
+			return e.NotInVersion("CoordinatorKeys")
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
 	if version <= 3 {
-		b = e.String(b, form, m.Key, "Key")
-	} else {
-		e.Absent(m.Key != "", "Key")
+		b = append(e.CompactStringLen(b, len(m.Key), "Key"), m.Key...)
+	} else if m.Key != "" {
+		return e.NotInVersion("Key")
 	}
-	if version >= 1 {
-		b = append(b, byte(m.KeyType))
-	} else {
-		e.Absent(m.KeyType != 0, "KeyType")
-	}
+	b = append(b, byte(m.KeyType))
 	if version >= 4 {
 		b = e.Strings(b, codec.Compact, m.CoordinatorKeys, "CoordinatorKeys")
-	} else {
-		e.Absent(len(m.CoordinatorKeys) != 0, "CoordinatorKeys")
+	} else if len(m.CoordinatorKeys) != 0 {
+		return e.NotInVersion("CoordinatorKeys")
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }

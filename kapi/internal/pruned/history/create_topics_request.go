@@ -182,6 +182,7 @@ func (m *CreateTopicsRequest) DecodeWith(src []byte, version int16, flags kwire.
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs createTopicsRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &createTopicsRequestInfo, version)
@@ -248,7 +249,7 @@ func (m *CreateTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) 
 func (m *CreateTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsRequestSlabs) int {
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]CreateTopicsRequestCreatableTopic, n)
+		m.Topics = codec.MakeOuter[CreateTopicsRequestCreatableTopic](n, &slabs.createTopicsRequestCreatableReplicaAssignmentList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

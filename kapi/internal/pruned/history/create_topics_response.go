@@ -114,6 +114,7 @@ func (m *CreateTopicsResponse) DecodeWith(src []byte, version int16, flags kwire
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &createTopicsResponseInfo, version)
 }

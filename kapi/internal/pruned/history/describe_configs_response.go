@@ -201,6 +201,7 @@ func (m *DescribeConfigsResponse) DecodeWith(src []byte, version int16, flags kw
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs describeConfigsResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeConfigsResponseInfo, version)
@@ -273,7 +274,7 @@ func (m *DescribeConfigsResponse) decode(d *codec.Decoder, b []byte, i int, vers
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 11, "Results")
 	if n > cap(m.Results) || m.Results == nil {
-		m.Results = make([]DescribeConfigsResponseResult, n)
+		m.Results = codec.MakeOuter[DescribeConfigsResponseResult](n, &slabs.describeConfigsResponseResourceResultList)
 	} else if n > len(m.Results) {
 		clear(m.Results[len(m.Results):n])
 	}

@@ -236,29 +236,16 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 }
 
 func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchRequestSlabs) int {
-	if len(b)-i < 12 {
-		return d.ShortRun(b, i, "ReplicaId:4 MaxWaitMs:4 MinBytes:4")
-	}
-	p := b[i : i+12]
-	m.ReplicaId = int32(binary.BigEndian.Uint32(p))
-	m.MaxWaitMs = int32(binary.BigEndian.Uint32(p[4:]))
-	m.MinBytes = int32(binary.BigEndian.Uint32(p[8:]))
-	i += 12
+	m.ReplicaId, i = d.Int32(b, i, "ReplicaId")
+	m.MaxWaitMs, i = d.Int32(b, i, "MaxWaitMs")
+	m.MinBytes, i = d.Int32(b, i, "MinBytes")
 	if version >= 3 {
-		if len(b)-i < 4 {
-			return d.ShortRun(b, i, "MaxBytes:4")
-		}
-		m.MaxBytes = int32(binary.BigEndian.Uint32(b[i:]))
-		i += 4
+		m.MaxBytes, i = d.Int32(b, i, "MaxBytes")
 	} else {
 		m.MaxBytes = 2147483647
 	}
 	if version >= 4 {
-		if len(b)-i < 1 {
-			return d.ShortRun(b, i, "IsolationLevel:1")
-		}
-		m.IsolationLevel = int8(b[i])
-		i++
+		m.IsolationLevel, i = d.Int8(b, i, "IsolationLevel")
 	} else {
 		m.IsolationLevel = 0
 	}

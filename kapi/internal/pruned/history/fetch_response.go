@@ -273,11 +273,7 @@ func (m *FetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte
 
 func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs) int {
 	if version >= 1 {
-		if len(b)-i < 4 {
-			return d.ShortRun(b, i, "ThrottleTimeMs:4")
-		}
-		m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
-		i += 4
+		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	} else {
 		m.ThrottleTimeMs = 0
 	}

@@ -103,23 +103,25 @@ func (m *FindCoordinatorRequest) DecodeWith(src []byte, version int16, flags kwi
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &findCoordinatorRequestInfo, version)
 }
 
 func (m *FindCoordinatorRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 3)
+	if version <= 2 {
+		b = append(e.ClassicStringLen(b, len(m.Key), "Key"), m.Key...)
+		if version >= 1 {
+			b = append(b, byte(m.KeyType))
+		}
+		return b
+	}
 	if version <= 3 {
-		b = e.String(b, form, m.Key, "Key")
+		b = append(e.CompactStringLen(b, len(m.Key), "Key"), m.Key...)
 	}
-	if version >= 1 {
-		b = append(b, byte(m.KeyType))
-	}
+	b = append(b, byte(m.KeyType))
 	if version >= 4 {
 		b = e.Strings(b, codec.Compact, m.CoordinatorKeys, "CoordinatorKeys")
-	}
-	if form == codec.Classic {
-		return b
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }

@@ -188,6 +188,7 @@ func (m *FindCoordinatorResponse) DecodeWith(src []byte, version int16, flags kw
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &findCoordinatorResponseInfo, version)
 }
@@ -208,19 +209,25 @@ func (m *FindCoordinatorResponseCoordinator) SetDefaults() {
 }
 
 func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 3)
-	if version >= 1 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	if version <= 2 {
+		if version >= 1 {
+			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		}
+		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		if version >= 1 {
+			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+		}
+		b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
+		b = append(e.ClassicStringLen(b, len(m.Host), "Host"), m.Host...)
+		b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
+		return b
 	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 	if version <= 3 {
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	}
-	if version >= 1 && version <= 3 {
-		b = e.NullString(b, form, m.ErrorMessage, "ErrorMessage")
-	}
-	if version <= 3 {
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 		b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
-		b = e.String(b, form, m.Host, "Host")
+		b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
 		b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
 	} else {
 		b = codec.AppendCompactLen(b, len(m.Coordinators))
@@ -242,9 +249,6 @@ func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int
 				return e.InElement(b, "Coordinators", j)
 			}
 		}
-	}
-	if form == codec.Classic {
-		return b
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }

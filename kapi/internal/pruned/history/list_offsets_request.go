@@ -163,6 +163,7 @@ func (m *ListOffsetsRequest) DecodeWith(src []byte, version int16, flags kwire.D
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs listOffsetsRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &listOffsetsRequestInfo, version)
@@ -218,8 +219,9 @@ func (m *ListOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version i
 		m.IsolationLevel = 0
 	}
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]ListOffsetsRequestTopic, n)
+		m.Topics = codec.MakeOuter[ListOffsetsRequestTopic](n, &slabs.listOffsetsRequestPartitionList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

@@ -155,6 +155,7 @@ func (m *ListOffsetsResponse) DecodeWith(src []byte, version int16, flags kwire.
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs listOffsetsResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &listOffsetsResponseInfo, version)
@@ -212,8 +213,9 @@ func (m *ListOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version 
 		m.ThrottleTimeMs = 0
 	}
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]ListOffsetsResponseTopicResponse, n)
+		m.Topics = codec.MakeOuter[ListOffsetsResponseTopicResponse](n, &slabs.listOffsetsResponsePartitionResponseList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}

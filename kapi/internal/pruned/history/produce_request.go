@@ -219,13 +219,8 @@ func (m *ProduceRequest) decode(d *codec.Decoder, b []byte, i int, version int16
 	} else {
 		m.TransactionalId = kwire.NullString{}
 	}
-	if i < 0 || len(b)-i < 6 {
-		return d.ShortRun(b, i, "Acks:2 TimeoutMs:4")
-	}
-	p := b[i : i+6]
-	m.Acks = int16(binary.BigEndian.Uint16(p))
-	m.TimeoutMs = int32(binary.BigEndian.Uint32(p[2:]))
-	i += 6
+	m.Acks, i = d.Int16(b, i, "Acks")
+	m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "TopicData")
 	d.ExpectTopics(n)
 	if n > cap(m.TopicData) || m.TopicData == nil {

@@ -221,11 +221,7 @@ func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int1
 		}
 	}
 	if version >= 1 {
-		if i < 0 || len(b)-i < 4 {
-			return d.ShortRun(b, i, "ThrottleTimeMs:4")
-		}
-		m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
-		i += 4
+		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	} else {
 		m.ThrottleTimeMs = 0
 	}

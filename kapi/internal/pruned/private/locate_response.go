@@ -117,6 +117,7 @@ func (m *LocateResponse) DecodeWith(src []byte, version int16, flags kwire.Decod
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &locateResponseInfo, version)
 }
@@ -131,8 +132,8 @@ func (m *LocateResponseNode) SetDefaults() { *m = LocateResponseNode{} }
 func (m *LocateResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version >= 1 {
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	} else {
-		e.Absent(m.ErrorCode != 0, "ErrorCode")
+	} else if m.ErrorCode != 0 {
+		return e.NotInVersion("ErrorCode")
 	}
 	if m.Leader == nil {
 		b = append(b, 0xff)

@@ -67,13 +67,14 @@ func (m *PutRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFla
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &putRequestInfo, version)
 }
 
 func (m *PutRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.Acks))
-	b = e.String(b, codec.Compact, m.Label, "Label")
+	b = append(e.CompactStringLen(b, len(m.Label), "Label"), m.Label...)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

@@ -60,12 +60,13 @@ func (m *PutResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFl
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &putResponseInfo, version)
 }
 
 func (m *PutResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = e.String(b, codec.Compact, m.Label, "Label")
+	b = append(e.CompactStringLen(b, len(m.Label), "Label"), m.Label...)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

@@ -166,6 +166,7 @@ func (m *AddPartitionsToTxnResponse) DecodeWith(src []byte, version int16, flags
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs addPartitionsToTxnResponseSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &addPartitionsToTxnResponseInfo, version)
@@ -210,7 +211,25 @@ type addPartitionsToTxnResponseSlabs struct {
 }
 
 func (m *AddPartitionsToTxnResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 3)
+	if version <= 2 {
+		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		if len(m.ResultsByTransaction) != 0 {
+			return e.NotInVersion("ResultsByTransaction")
+		}
+		b = codec.AppendClassicLen(b, len(m.ResultsByTopicV3AndBelow))
+		if e.Failed() {
+			return b
+		}
+		for j := range m.ResultsByTopicV3AndBelow {
+			if b = m.ResultsByTopicV3AndBelow[j].encodeClassic(e, b, version); e.Failed() {
+				return e.InElement(b, "ResultsByTopicV3AndBelow", j)
+			}
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 	if version >= 4 {
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
@@ -220,28 +239,24 @@ func (m *AddPartitionsToTxnResponse) encode(e *codec.Encoder, b []byte, version 
 				return e.InElement(b, "ResultsByTransaction", j)
 			}
 		}
-		e.Absent(len(m.ResultsByTopicV3AndBelow) != 0, "ResultsByTopicV3AndBelow")
+		if len(m.ResultsByTopicV3AndBelow) != 0 {
+			return e.NotInVersion("ResultsByTopicV3AndBelow")
+		}
 	} else {
-		e.Absent(len(m.ResultsByTransaction) != 0, "ResultsByTransaction")
-		b = codec.AppendLen(b, form, len(m.ResultsByTopicV3AndBelow))
+		if len(m.ResultsByTransaction) != 0 {
+			return e.NotInVersion("ResultsByTransaction")
+		}
+		b = codec.AppendCompactLen(b, len(m.ResultsByTopicV3AndBelow))
 		if e.Failed() {
 			return b
 		}
-		if version <= 2 {
-			for j := range m.ResultsByTopicV3AndBelow {
-				if b = m.ResultsByTopicV3AndBelow[j].encodeClassic(e, b, version); e.Failed() {
-					return e.InElement(b, "ResultsByTopicV3AndBelow", j)
-				}
-			}
-		} else {
-			for j := range m.ResultsByTopicV3AndBelow {
-				if b = m.ResultsByTopicV3AndBelow[j].encodeFlexible(e, b, version); e.Failed() {
-					return e.InElement(b, "ResultsByTopicV3AndBelow", j)
-				}
+		for j := range m.ResultsByTopicV3AndBelow {
+			if b = m.ResultsByTopicV3AndBelow[j].encodeFlexible(e, b, version); e.Failed() {
+				return e.InElement(b, "ResultsByTopicV3AndBelow", j)
 			}
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *AddPartitionsToTxnResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnResponseSlabs) int {
@@ -252,7 +267,7 @@ func (m *AddPartitionsToTxnResponse) decode(d *codec.Decoder, b []byte, i int, v
 		m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 		n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "ResultsByTransaction")
 		if n > cap(m.ResultsByTransaction) || m.ResultsByTransaction == nil {
-			m.ResultsByTransaction = make([]AddPartitionsToTxnResponseResult, n)
+			m.ResultsByTransaction = codec.MakeOuter[AddPartitionsToTxnResponseResult](n, &slabs.addPartitionsToTxnResponseTopicResultList)
 		} else if n > len(m.ResultsByTransaction) {
 			clear(m.ResultsByTransaction[len(m.ResultsByTransaction):n])
 		}
@@ -267,8 +282,9 @@ func (m *AddPartitionsToTxnResponse) decode(d *codec.Decoder, b []byte, i int, v
 		m.ErrorCode = 0
 		m.ResultsByTransaction = nil
 		n, i = d.ArrayLen(b, i, form, 3, "ResultsByTopicV3AndBelow")
+		d.ExpectTopics(n)
 		if n > cap(m.ResultsByTopicV3AndBelow) || m.ResultsByTopicV3AndBelow == nil {
-			m.ResultsByTopicV3AndBelow = make([]AddPartitionsToTxnResponseTopicResult, n)
+			m.ResultsByTopicV3AndBelow = codec.MakeOuter[AddPartitionsToTxnResponseTopicResult](n, &slabs.addPartitionsToTxnResponsePartitionResultList)
 		} else if n > len(m.ResultsByTopicV3AndBelow) {
 			clear(m.ResultsByTopicV3AndBelow[len(m.ResultsByTopicV3AndBelow):n])
 		}
@@ -338,7 +354,9 @@ func (m *AddPartitionsToTxnResponseTopicResult) encodeClassic(e *codec.Encoder, 
 			return e.InElement(e.NotFlexible(), "ResultsByPartition", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

@@ -187,6 +187,7 @@ func (m *CreateTopicsRequest) DecodeWith(src []byte, version int16, flags kwire.
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs createTopicsRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &createTopicsRequestInfo, version)
@@ -237,33 +238,40 @@ type createTopicsRequestSlabs struct {
 }
 
 func (m *CreateTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 5)
-	b = codec.AppendLen(b, form, len(m.Topics))
 	if version <= 4 {
+		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		for j := range m.Topics {
-			if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
+		b = codec.Extend(b, 5)
+		p := b[len(b)-5:]
+		binary.BigEndian.PutUint32(p, uint32(m.TimeoutMs))
+		p[4] = codec.BoolByte(m.ValidateOnly)
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.AppendCompactLen(b, len(m.Topics))
+	for j := range m.Topics {
+		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
 		}
 	}
 	b = codec.Extend(b, 5)
 	p := b[len(b)-5:]
 	binary.BigEndian.PutUint32(p, uint32(m.TimeoutMs))
 	p[4] = codec.BoolByte(m.ValidateOnly)
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *CreateTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsRequestSlabs) int {
 	form := codec.FormOf(version >= 5)
 	n, i := d.ArrayLen(b, i, form, 10, "Topics")
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]CreateTopicsRequestCreatableTopic, n)
+		m.Topics = codec.MakeOuter[CreateTopicsRequestCreatableTopic](n, &slabs.createTopicsRequestCreatableReplicaAssignmentList)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n])
 	}
@@ -316,7 +324,9 @@ func (m *CreateTopicsRequestCreatableTopic) encodeClassic(e *codec.Encoder, b []
 			return e.InElement(b, "Configs", j)
 		}
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 

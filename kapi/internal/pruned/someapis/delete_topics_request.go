@@ -116,6 +116,7 @@ func (m *DeleteTopicsRequest) DecodeWith(src []byte, version int16, flags kwire.
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &deleteTopicsRequestInfo, version)
 }
@@ -132,7 +133,17 @@ func (m *DeleteTopicsRequestDeleteTopicState) SetDefaults() {
 }
 
 func (m *DeleteTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 4)
+	if version <= 3 {
+		if len(m.Topics) != 0 {
+			return e.NotInVersion("Topics")
+		}
+		b = e.Strings(b, codec.Classic, m.TopicNames, "TopicNames")
+		b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
 	if version >= 6 {
 		b = codec.AppendCompactLen(b, len(m.Topics))
 		for j, list := 0, m.Topics; j < len(list); j++ {
@@ -145,11 +156,13 @@ func (m *DeleteTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) 
 			}
 		}
 	} else {
-		e.Absent(len(m.Topics) != 0, "Topics")
-		b = e.Strings(b, form, m.TopicNames, "TopicNames")
+		if len(m.Topics) != 0 {
+			return e.NotInVersion("Topics")
+		}
+		b = e.Strings(b, codec.Compact, m.TopicNames, "TopicNames")
 	}
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DeleteTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {

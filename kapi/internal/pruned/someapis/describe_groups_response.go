@@ -235,25 +235,29 @@ type describeGroupsResponseSlabs struct {
 }
 
 func (m *DescribeGroupsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 5)
-	if version >= 1 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	}
-	b = codec.AppendLen(b, form, len(m.Groups))
 	if version <= 4 {
+		if version >= 1 {
+			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		}
+		b = codec.AppendClassicLen(b, len(m.Groups))
 		for j := range m.Groups {
 			if b = m.Groups[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Groups", j)
 			}
 		}
-	} else {
-		for j := range m.Groups {
-			if b = m.Groups[j].encodeFlexible(e, b, version); e.Failed() {
-				return e.InElement(b, "Groups", j)
-			}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendCompactLen(b, len(m.Groups))
+	for j := range m.Groups {
+		if b = m.Groups[j].encodeFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Groups", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *DescribeGroupsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeGroupsResponseSlabs) int {
@@ -265,7 +269,7 @@ func (m *DescribeGroupsResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	}
 	n, i := d.ArrayLen(b, i, form, 12, "Groups")
 	if n > cap(m.Groups) || m.Groups == nil {
-		m.Groups = make([]DescribeGroupsResponseDescribedGroup, n)
+		m.Groups = codec.MakeOuter[DescribeGroupsResponseDescribedGroup](n, &slabs.describeGroupsResponseDescribedGroupMemberList)
 	} else if n > len(m.Groups) {
 		clear(m.Groups[len(m.Groups):n])
 	}
@@ -288,7 +292,9 @@ func (m *DescribeGroupsResponse) decode(d *codec.Decoder, b []byte, i int, versi
 
 func (m *DescribeGroupsResponseDescribedGroup) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	e.Absent(m.ErrorMessage.Valid, "ErrorMessage")
+	if m.ErrorMessage.Valid {
+		return e.NotInVersion("ErrorMessage")
+	}
 	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.ClassicStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)
 	b = append(e.ClassicStringLen(b, len(m.ProtocolType), "ProtocolType"), m.ProtocolType...)
@@ -318,10 +324,12 @@ func (m *DescribeGroupsResponseDescribedGroup) encodeClassic(e *codec.Encoder, b
 	}
 	if version >= 3 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.AuthorizedOperations))
-	} else {
-		e.AbsentWithDefault(m.AuthorizedOperations != -2147483648, "AuthorizedOperations", "-2147483648")
+	} else if m.AuthorizedOperations != -2147483648 {
+		return e.NotInVersionWithDefault("AuthorizedOperations", "-2147483648")
 	}
-	e.NoTags(m.UnknownTags)
+	if !m.UnknownTags.IsEmpty() {
+		return e.NotFlexible()
+	}
 	return b
 }
 
@@ -375,8 +383,8 @@ func (m *DescribeGroupsResponseDescribedGroup) encodeFlexible(e *codec.Encoder, 
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	if version >= 6 {
 		b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
-	} else {
-		e.Absent(m.ErrorMessage.Valid, "ErrorMessage")
+	} else if m.ErrorMessage.Valid {
+		return e.NotInVersion("ErrorMessage")
 	}
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.CompactStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)

@@ -594,51 +594,16 @@ func (m *FetchResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []
 }
 
 func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs) int {
-	var n int
-	if version <= 11 {
-		if len(b)-i < 4 {
-			return d.ShortRun(b, i, "ThrottleTimeMs:4")
-		}
-		m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(b[i:]))
-		i += 4
-		if version >= 7 {
-			if len(b)-i < 6 {
-				return d.ShortRun(b, i, "ErrorCode:2 SessionId:4")
-			}
-			p := b[i : i+6]
-			m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p))
-			m.SessionId = int32(binary.BigEndian.Uint32(p[2:]))
-			i += 6
-		} else {
-			m.ErrorCode = 0
-			m.SessionId = 0
-		}
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 2, "Responses")
-		d.ExpectTopics(n)
-		if n > cap(m.Responses) || m.Responses == nil {
-			m.Responses = codec.MakeOuter[FetchResponseFetchableTopicResponse](n, &slabs.fetchResponsePartitionDataList)
-		} else if n > len(m.Responses) {
-			clear(m.Responses[len(m.Responses):n])
-		}
-		m.Responses = m.Responses[:n]
-		for j := range m.Responses {
-			if i = m.Responses[j].decodeClassic(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
-				return d.InElement(i, "Responses", j)
-			}
-		}
-		m.NodeEndpoints = nil
-		m.UnknownTags = kwire.Tags{}
-		return i
+	form := codec.FormOf(version >= 12)
+	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+	if version >= 7 {
+		m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
+		m.SessionId, i = d.Int32(b, i, "SessionId")
+	} else {
+		m.ErrorCode = 0
+		m.SessionId = 0
 	}
-	if len(b)-i < 10 {
-		return d.ShortRun(b, i, "ThrottleTimeMs:4 ErrorCode:2 SessionId:4")
-	}
-	p := b[i : i+10]
-	m.ThrottleTimeMs = int32(binary.BigEndian.Uint32(p))
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
-	m.SessionId = int32(binary.BigEndian.Uint32(p[6:]))
-	i += 10
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 2, "Responses")
+	n, i := d.ArrayLen(b, i, form, 2, "Responses")
 	d.ExpectTopics(n)
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = codec.MakeOuter[FetchResponseFetchableTopicResponse](n, &slabs.fetchResponsePartitionDataList)
@@ -646,10 +611,25 @@ func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16,
 		clear(m.Responses[len(m.Responses):n])
 	}
 	m.Responses = m.Responses[:n]
-	for j := range m.Responses {
-		if i = m.Responses[j].decodeFlexible(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
-			return d.InElement(i, "Responses", j)
+	if version <= 11 {
+		for j := range m.Responses {
+			if i = m.Responses[j].decodeClassic(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
+				return d.InElement(i, "Responses", j)
+			}
 		}
+	} else {
+		for j := range m.Responses {
+			if i = m.Responses[j].decodeFlexible(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
+				return d.InElement(i, "Responses", j)
+			}
+		}
+	}
+	if version <= 11 {
+		m.NodeEndpoints = nil
+	}
+	if version <= 11 {
+		m.UnknownTags = kwire.Tags{}
+		return i
 	}
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.NodeEndpoints = nil

@@ -187,6 +187,7 @@ func (m *FindCoordinatorResponse) DecodeWith(src []byte, version int16, flags kw
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &findCoordinatorResponseInfo, version)
 }
@@ -207,27 +208,48 @@ func (m *FindCoordinatorResponseCoordinator) SetDefaults() {
 }
 
 func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 3)
-	if version >= 1 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	if version <= 2 {
+		if version >= 1 {
+			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		}
+		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		if version >= 1 {
+			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+		}
+		b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
+		b = append(e.ClassicStringLen(b, len(m.Host), "Host"), m.Host...)
+		b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
+		if len(m.Coordinators) != 0 {
+			return e.NotInVersion("Coordinators")
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
 	}
+	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 	if version <= 3 {
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
-	} else {
-		e.Absent(m.ErrorCode != 0, "ErrorCode")
-	}
-	if version >= 1 && version <= 3 {
-		b = e.NullString(b, form, m.ErrorMessage, "ErrorMessage")
-	}
-	if version <= 3 {
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 		b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
-		b = e.String(b, form, m.Host, "Host")
+		b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
 		b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
-		e.Absent(len(m.Coordinators) != 0, "Coordinators")
+		if len(m.Coordinators) != 0 {
+			return e.NotInVersion("Coordinators")
+		}
 	} else {
-		e.Absent(m.NodeId != 0, "NodeId")
-		e.Absent(m.Host != "", "Host")
-		e.Absent(m.Port != 0, "Port")
+		if m.ErrorCode != 0 {
+			return e.NotInVersion("ErrorCode")
+		}
+		if m.NodeId != 0 {
+			return e.NotInVersion("NodeId")
+		}
+		if m.Host != "" {
+			return e.NotInVersion("Host")
+		}
+		if m.Port != 0 {
+			return e.NotInVersion("Port")
+		}
 		b = codec.AppendCompactLen(b, len(m.Coordinators))
 		if e.Failed() {
 			return b
@@ -248,7 +270,7 @@ func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int
 			}
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *FindCoordinatorResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {

@@ -200,32 +200,27 @@ func NewJoinGroupResponseMember() *JoinGroupResponseMember { return new(JoinGrou
 func (m *JoinGroupResponseMember) SetDefaults() { *m = JoinGroupResponseMember{} }
 
 func (m *JoinGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 6)
-	if version >= 2 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
-	}
-	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
-	binary.BigEndian.PutUint32(p[2:], uint32(m.GenerationId))
-	if version >= 7 {
-		b = e.NullString(b, codec.Compact, m.ProtocolType, "ProtocolType")
-		b = e.NullString(b, codec.Compact, m.ProtocolName, "ProtocolName")
-	} else {
-		b = e.ValidString(b, form, m.ProtocolName, "ProtocolName")
-	}
-	b = e.String(b, form, m.Leader, "Leader")
-	if version >= 9 {
-		b = append(b, codec.BoolByte(m.SkipAssignment))
-	} else {
-		e.Absent(m.SkipAssignment, "SkipAssignment")
-	}
-	b = e.String(b, form, m.MemberId, "MemberId")
-	b = codec.AppendLen(b, form, len(m.Members))
-	if e.Failed() {
-		return b
-	}
 	if version <= 5 {
+		if version >= 2 {
+			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		}
+		b = codec.Extend(b, 6)
+		p := b[len(b)-6:]
+		binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
+		binary.BigEndian.PutUint32(p[2:], uint32(m.GenerationId))
+		if !m.ProtocolName.Valid {
+			return e.NotNullable("ProtocolName")
+		}
+		b = append(e.ClassicStringLen(b, len(m.ProtocolName.Value), "ProtocolName"), m.ProtocolName.Value...)
+		b = append(e.ClassicStringLen(b, len(m.Leader), "Leader"), m.Leader...)
+		if m.SkipAssignment {
+			return e.NotInVersion("SkipAssignment")
+		}
+		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+		b = codec.AppendClassicLen(b, len(m.Members))
+		if e.Failed() {
+			return b
+		}
 		for j, list := 0, m.Members; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
@@ -241,20 +236,48 @@ func (m *JoinGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []
 				return e.InElement(b, "Members", j)
 			}
 		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = codec.Extend(b, 10)
+	p := b[len(b)-10:]
+	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
+	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	binary.BigEndian.PutUint32(p[6:], uint32(m.GenerationId))
+	if version >= 7 {
+		b = e.CompactNullString(b, m.ProtocolType, "ProtocolType")
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ProtocolName), "ProtocolName"), m.ProtocolName)
 	} else {
-		for j, list := 0, m.Members; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
-			b = e.CompactNullString(b, elem.GroupInstanceId, "GroupInstanceId")
-			b = codec.AppendCompactLen(b, len(elem.Metadata))
-			b = e.Content(b, elem.Metadata)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Members", j)
-			}
+		if !m.ProtocolName.Valid {
+			return e.NotNullable("ProtocolName")
+		}
+		b = append(e.CompactStringLen(b, len(m.ProtocolName.Value), "ProtocolName"), m.ProtocolName.Value...)
+	}
+	b = append(e.CompactStringLen(b, len(m.Leader), "Leader"), m.Leader...)
+	if version >= 9 {
+		b = append(b, codec.BoolByte(m.SkipAssignment))
+	} else if m.SkipAssignment {
+		return e.NotInVersion("SkipAssignment")
+	}
+	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+	b = codec.AppendCompactLen(b, len(m.Members))
+	if e.Failed() {
+		return b
+	}
+	for j, list := 0, m.Members; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
+		b = e.CompactNullString(b, elem.GroupInstanceId, "GroupInstanceId")
+		b = codec.AppendCompactLen(b, len(elem.Metadata))
+		b = e.Content(b, elem.Metadata)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Members", j)
 		}
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *JoinGroupResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {

@@ -92,6 +92,7 @@ func (m *FindCoordinatorRequest) DecodeWith(src []byte, version int16, flags kwi
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &findCoordinatorRequestInfo, version)
 }

@@ -129,6 +129,7 @@ func (m *FindCoordinatorResponse) DecodeWith(src []byte, version int16, flags kw
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &findCoordinatorResponseInfo, version)
 }

@@ -131,6 +131,7 @@ func (m *OffsetFetchRequest) DecodeWith(src []byte, version int16, flags kwire.D
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectShort(src)
 	var slabs offsetFetchRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetFetchRequestInfo, version)
@@ -149,14 +150,13 @@ type offsetFetchRequestSlabs struct {
 }
 
 func (m *OffsetFetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	form := codec.FormOf(version >= 6)
-	b = e.String(b, form, m.GroupId, "GroupId")
-	e.Null(version <= 1 && m.Topics == nil, "Topics")
-	b = codec.AppendLen(b, form, codec.NullableLen(m.Topics))
-	if e.Failed() {
-		return b
-	}
 	if version <= 5 {
+		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+		e.Null(version <= 1 && m.Topics == nil, "Topics")
+		b = codec.AppendClassicLen(b, codec.NullableLen(m.Topics))
+		if e.Failed() {
+			return b
+		}
 		for j, list := 0, m.Topics; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
@@ -168,23 +168,34 @@ func (m *OffsetFetchRequest) encode(e *codec.Encoder, b []byte, version int16) [
 				return e.InElement(b, "Topics", j)
 			}
 		}
-	} else {
-		for j, list := 0, m.Topics; j < len(list); j++ {
-			elem := &list[j]
-			b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
-			b = codec.AppendCompactInt32s(b, elem.PartitionIndexes)
-			b = e.UnknownTags(b, elem.UnknownTags)
-			if e.Failed() {
-				return e.InElement(b, "Topics", j)
-			}
+		if m.RequireStable {
+			return e.NotInVersion("RequireStable")
+		}
+		if !m.UnknownTags.IsEmpty() {
+			return e.NotFlexible()
+		}
+		return b
+	}
+	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+	b = codec.AppendCompactLen(b, codec.NullableLen(m.Topics))
+	if e.Failed() {
+		return b
+	}
+	for j, list := 0, m.Topics; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
+		b = codec.AppendCompactInt32s(b, elem.PartitionIndexes)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
+			return e.InElement(b, "Topics", j)
 		}
 	}
 	if version >= 7 {
 		b = append(b, codec.BoolByte(m.RequireStable))
-	} else {
-		e.Absent(m.RequireStable, "RequireStable")
+	} else if m.RequireStable {
+		return e.NotInVersion("RequireStable")
 	}
-	return e.Tags(b, form, m.UnknownTags)
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchRequestSlabs) int {
