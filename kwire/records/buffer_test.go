@@ -105,6 +105,34 @@ func TestBufferSharesNoMemory(t *testing.T) {
 	}
 }
 
+func TestAlternatingHeaderKeys(t *testing.T) {
+	options := &Options{Buffer: new(Buffer)} // shared, so it starts with the keys of the previous case
+	for _, test := range []struct {
+		keys, perRecord int
+		mayAllocate     bool
+	}{{2, 1, false}, {40, 3, true}, {16, 1, false}, {16, 3, false}, {5, 16, false}, {17, 1, true}, {3, 2, false}} {
+		recs := make([]Record, 100)
+		for i := range recs {
+			for j := range test.perRecord {
+				key := fmt.Sprintf("key %d of %d", (i+j)%test.keys, test.keys)
+				recs[i].Headers = append(recs[i].Headers, Header{Key: key})
+			}
+		}
+		batch := buildWith(t, None, recs)
+		n := testing.AllocsPerRun(3, func() {
+			for rec, err := range Iterate(batch, options) {
+				want := recs[rec.Offset].Headers
+				if err != nil || !slices.EqualFunc(rec.Headers, want, func(a, b Header) bool { return a.Key == b.Key }) {
+					t.Fatalf("%+v: record %d has the wrong header keys, error %v", test, rec.Offset, err)
+				}
+			}
+		})
+		if n > 0 && !test.mayAllocate {
+			t.Errorf("%+v: %v allocations", test, n)
+		}
+	}
+}
+
 func TestReusingDoesNotAllocate(t *testing.T) {
 	if alloc.Race {
 		t.Skip("the race detector makes pools drop items")

@@ -6,13 +6,16 @@ import (
 	"github.com/klauspost/compress/zstd"
 )
 
-// repairZstd rewrites the frames in src so that the library reads what Java's streaming
-// decoder reads. That decoder has these quirks:
+// repairZstd rewrites the frames in src so that the library reads them despite these faults:
 //
-//   - After one complete frame, the data may end anywhere.
-//   - A frame that fits into its buffer may declare any window size.
-//   - An empty block may have any type, and if it is the last one, the content size is
-//     not verified.
+//   - After one complete frame, the data ends early or is not a frame.
+//   - A frame declares a window that is too large.
+//   - An empty block has the wrong type.
+//   - The content size is wrong, and the last block is empty.
+//
+// Java's streaming decoder tolerates only some cases of each. It rejects text after a frame,
+// an empty block of the reserved type, and a window of 1 GiB without a content size, for
+// example, which the repair accepts too. Strict reading, as in CheckProduce, never repairs.
 //
 // repairZstd returns nil if the first frame is incomplete.
 func repairZstd(src []byte) []byte {
