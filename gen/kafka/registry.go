@@ -421,195 +421,195 @@ func (k Key) String() string {
 func NewRequest(key Key) (kwire.Message, error) {
 	var m kwire.Message
 	switch key {
-	case 0:
+	case KeyProduce:
 		m = new(ProduceRequest)
-	case 1:
+	case KeyFetch:
 		m = new(FetchRequest)
-	case 2:
+	case KeyListOffsets:
 		m = new(ListOffsetsRequest)
-	case 3:
+	case KeyMetadata:
 		m = new(MetadataRequest)
-	case 4:
+	case KeyLeaderAndIsr:
 		return nil, codec.NoVersionLeft("LeaderAndIsrRequest", 4)
-	case 5:
+	case KeyStopReplica:
 		return nil, codec.NoVersionLeft("StopReplicaRequest", 5)
-	case 6:
+	case KeyUpdateMetadata:
 		return nil, codec.NoVersionLeft("UpdateMetadataRequest", 6)
-	case 7:
+	case KeyControlledShutdown:
 		return nil, codec.NoVersionLeft("ControlledShutdownRequest", 7)
-	case 8:
+	case KeyOffsetCommit:
 		m = new(OffsetCommitRequest)
-	case 9:
+	case KeyOffsetFetch:
 		m = new(OffsetFetchRequest)
-	case 10:
+	case KeyFindCoordinator:
 		m = new(FindCoordinatorRequest)
-	case 11:
+	case KeyJoinGroup:
 		m = new(JoinGroupRequest)
-	case 12:
+	case KeyHeartbeat:
 		m = new(HeartbeatRequest)
-	case 13:
+	case KeyLeaveGroup:
 		m = new(LeaveGroupRequest)
-	case 14:
+	case KeySyncGroup:
 		m = new(SyncGroupRequest)
-	case 15:
+	case KeyDescribeGroups:
 		m = new(DescribeGroupsRequest)
-	case 16:
+	case KeyListGroups:
 		m = new(ListGroupsRequest)
-	case 17:
+	case KeySaslHandshake:
 		m = new(SaslHandshakeRequest)
-	case 18:
+	case KeyApiVersions:
 		m = new(ApiVersionsRequest)
-	case 19:
+	case KeyCreateTopics:
 		m = new(CreateTopicsRequest)
-	case 20:
+	case KeyDeleteTopics:
 		m = new(DeleteTopicsRequest)
-	case 21:
+	case KeyDeleteRecords:
 		m = new(DeleteRecordsRequest)
-	case 22:
+	case KeyInitProducerId:
 		m = new(InitProducerIdRequest)
-	case 23:
+	case KeyOffsetForLeaderEpoch:
 		m = new(OffsetForLeaderEpochRequest)
-	case 24:
+	case KeyAddPartitionsToTxn:
 		m = new(AddPartitionsToTxnRequest)
-	case 25:
+	case KeyAddOffsetsToTxn:
 		m = new(AddOffsetsToTxnRequest)
-	case 26:
+	case KeyEndTxn:
 		m = new(EndTxnRequest)
-	case 27:
+	case KeyWriteTxnMarkers:
 		m = new(WriteTxnMarkersRequest)
-	case 28:
+	case KeyTxnOffsetCommit:
 		m = new(TxnOffsetCommitRequest)
-	case 29:
+	case KeyDescribeAcls:
 		m = new(DescribeAclsRequest)
-	case 30:
+	case KeyCreateAcls:
 		m = new(CreateAclsRequest)
-	case 31:
+	case KeyDeleteAcls:
 		m = new(DeleteAclsRequest)
-	case 32:
+	case KeyDescribeConfigs:
 		m = new(DescribeConfigsRequest)
-	case 33:
+	case KeyAlterConfigs:
 		m = new(AlterConfigsRequest)
-	case 34:
+	case KeyAlterReplicaLogDirs:
 		m = new(AlterReplicaLogDirsRequest)
-	case 35:
+	case KeyDescribeLogDirs:
 		m = new(DescribeLogDirsRequest)
-	case 36:
+	case KeySaslAuthenticate:
 		m = new(SaslAuthenticateRequest)
-	case 37:
+	case KeyCreatePartitions:
 		m = new(CreatePartitionsRequest)
-	case 38:
+	case KeyCreateDelegationToken:
 		m = new(CreateDelegationTokenRequest)
-	case 39:
+	case KeyRenewDelegationToken:
 		m = new(RenewDelegationTokenRequest)
-	case 40:
+	case KeyExpireDelegationToken:
 		m = new(ExpireDelegationTokenRequest)
-	case 41:
+	case KeyDescribeDelegationToken:
 		m = new(DescribeDelegationTokenRequest)
-	case 42:
+	case KeyDeleteGroups:
 		m = new(DeleteGroupsRequest)
-	case 43:
+	case KeyElectLeaders:
 		m = new(ElectLeadersRequest)
-	case 44:
+	case KeyIncrementalAlterConfigs:
 		m = new(IncrementalAlterConfigsRequest)
-	case 45:
+	case KeyAlterPartitionReassignments:
 		m = new(AlterPartitionReassignmentsRequest)
-	case 46:
+	case KeyListPartitionReassignments:
 		m = new(ListPartitionReassignmentsRequest)
-	case 47:
+	case KeyOffsetDelete:
 		m = new(OffsetDeleteRequest)
-	case 48:
+	case KeyDescribeClientQuotas:
 		m = new(DescribeClientQuotasRequest)
-	case 49:
+	case KeyAlterClientQuotas:
 		m = new(AlterClientQuotasRequest)
-	case 50:
+	case KeyDescribeUserScramCredentials:
 		m = new(DescribeUserScramCredentialsRequest)
-	case 51:
+	case KeyAlterUserScramCredentials:
 		m = new(AlterUserScramCredentialsRequest)
-	case 52:
+	case KeyVote:
 		m = new(VoteRequest)
-	case 53:
+	case KeyBeginQuorumEpoch:
 		m = new(BeginQuorumEpochRequest)
-	case 54:
+	case KeyEndQuorumEpoch:
 		m = new(EndQuorumEpochRequest)
-	case 55:
+	case KeyDescribeQuorum:
 		m = new(DescribeQuorumRequest)
-	case 56:
+	case KeyAlterPartition:
 		m = new(AlterPartitionRequest)
-	case 57:
+	case KeyUpdateFeatures:
 		m = new(UpdateFeaturesRequest)
-	case 58:
+	case KeyEnvelope:
 		m = new(EnvelopeRequest)
-	case 59:
+	case KeyFetchSnapshot:
 		m = new(FetchSnapshotRequest)
-	case 60:
+	case KeyDescribeCluster:
 		m = new(DescribeClusterRequest)
-	case 61:
+	case KeyDescribeProducers:
 		m = new(DescribeProducersRequest)
-	case 62:
+	case KeyBrokerRegistration:
 		m = new(BrokerRegistrationRequest)
-	case 63:
+	case KeyBrokerHeartbeat:
 		m = new(BrokerHeartbeatRequest)
-	case 64:
+	case KeyUnregisterBroker:
 		m = new(UnregisterBrokerRequest)
-	case 65:
+	case KeyDescribeTransactions:
 		m = new(DescribeTransactionsRequest)
-	case 66:
+	case KeyListTransactions:
 		m = new(ListTransactionsRequest)
-	case 67:
+	case KeyAllocateProducerIds:
 		m = new(AllocateProducerIdsRequest)
-	case 68:
+	case KeyConsumerGroupHeartbeat:
 		m = new(ConsumerGroupHeartbeatRequest)
-	case 69:
+	case KeyConsumerGroupDescribe:
 		m = new(ConsumerGroupDescribeRequest)
-	case 70:
+	case KeyControllerRegistration:
 		m = new(ControllerRegistrationRequest)
-	case 71:
+	case KeyGetTelemetrySubscriptions:
 		m = new(GetTelemetrySubscriptionsRequest)
-	case 72:
+	case KeyPushTelemetry:
 		m = new(PushTelemetryRequest)
-	case 73:
+	case KeyAssignReplicasToDirs:
 		m = new(AssignReplicasToDirsRequest)
-	case 74:
+	case KeyListConfigResources:
 		m = new(ListConfigResourcesRequest)
-	case 75:
+	case KeyDescribeTopicPartitions:
 		m = new(DescribeTopicPartitionsRequest)
-	case 76:
+	case KeyShareGroupHeartbeat:
 		m = new(ShareGroupHeartbeatRequest)
-	case 77:
+	case KeyShareGroupDescribe:
 		m = new(ShareGroupDescribeRequest)
-	case 78:
+	case KeyShareFetch:
 		m = new(ShareFetchRequest)
-	case 79:
+	case KeyShareAcknowledge:
 		m = new(ShareAcknowledgeRequest)
-	case 80:
+	case KeyAddRaftVoter:
 		m = new(AddRaftVoterRequest)
-	case 81:
+	case KeyRemoveRaftVoter:
 		m = new(RemoveRaftVoterRequest)
-	case 82:
+	case KeyUpdateRaftVoter:
 		m = new(UpdateRaftVoterRequest)
-	case 83:
+	case KeyInitializeShareGroupState:
 		m = new(InitializeShareGroupStateRequest)
-	case 84:
+	case KeyReadShareGroupState:
 		m = new(ReadShareGroupStateRequest)
-	case 85:
+	case KeyWriteShareGroupState:
 		m = new(WriteShareGroupStateRequest)
-	case 86:
+	case KeyDeleteShareGroupState:
 		m = new(DeleteShareGroupStateRequest)
-	case 87:
+	case KeyReadShareGroupStateSummary:
 		m = new(ReadShareGroupStateSummaryRequest)
-	case 88:
+	case KeyStreamsGroupHeartbeat:
 		m = new(StreamsGroupHeartbeatRequest)
-	case 89:
+	case KeyStreamsGroupDescribe:
 		m = new(StreamsGroupDescribeRequest)
-	case 90:
+	case KeyDescribeShareGroupOffsets:
 		m = new(DescribeShareGroupOffsetsRequest)
-	case 91:
+	case KeyAlterShareGroupOffsets:
 		m = new(AlterShareGroupOffsetsRequest)
-	case 92:
+	case KeyDeleteShareGroupOffsets:
 		m = new(DeleteShareGroupOffsetsRequest)
-	case 93:
+	case KeyStreamsGroupTopologyDescriptionUpdate:
 		m = new(StreamsGroupTopologyDescriptionUpdateRequest)
-	case 94:
+	case KeyUnregisterController:
 		m = new(UnregisterControllerRequest)
 	default:
 		return nil, codec.UnknownKey("request", int16(key))
@@ -624,195 +624,195 @@ func NewRequest(key Key) (kwire.Message, error) {
 func NewResponse(key Key) (kwire.Message, error) {
 	var m kwire.Message
 	switch key {
-	case 0:
+	case KeyProduce:
 		m = new(ProduceResponse)
-	case 1:
+	case KeyFetch:
 		m = new(FetchResponse)
-	case 2:
+	case KeyListOffsets:
 		m = new(ListOffsetsResponse)
-	case 3:
+	case KeyMetadata:
 		m = new(MetadataResponse)
-	case 4:
+	case KeyLeaderAndIsr:
 		return nil, codec.NoVersionLeft("LeaderAndIsrResponse", 4)
-	case 5:
+	case KeyStopReplica:
 		return nil, codec.NoVersionLeft("StopReplicaResponse", 5)
-	case 6:
+	case KeyUpdateMetadata:
 		return nil, codec.NoVersionLeft("UpdateMetadataResponse", 6)
-	case 7:
+	case KeyControlledShutdown:
 		return nil, codec.NoVersionLeft("ControlledShutdownResponse", 7)
-	case 8:
+	case KeyOffsetCommit:
 		m = new(OffsetCommitResponse)
-	case 9:
+	case KeyOffsetFetch:
 		m = new(OffsetFetchResponse)
-	case 10:
+	case KeyFindCoordinator:
 		m = new(FindCoordinatorResponse)
-	case 11:
+	case KeyJoinGroup:
 		m = new(JoinGroupResponse)
-	case 12:
+	case KeyHeartbeat:
 		m = new(HeartbeatResponse)
-	case 13:
+	case KeyLeaveGroup:
 		m = new(LeaveGroupResponse)
-	case 14:
+	case KeySyncGroup:
 		m = new(SyncGroupResponse)
-	case 15:
+	case KeyDescribeGroups:
 		m = new(DescribeGroupsResponse)
-	case 16:
+	case KeyListGroups:
 		m = new(ListGroupsResponse)
-	case 17:
+	case KeySaslHandshake:
 		m = new(SaslHandshakeResponse)
-	case 18:
+	case KeyApiVersions:
 		m = new(ApiVersionsResponse)
-	case 19:
+	case KeyCreateTopics:
 		m = new(CreateTopicsResponse)
-	case 20:
+	case KeyDeleteTopics:
 		m = new(DeleteTopicsResponse)
-	case 21:
+	case KeyDeleteRecords:
 		m = new(DeleteRecordsResponse)
-	case 22:
+	case KeyInitProducerId:
 		m = new(InitProducerIdResponse)
-	case 23:
+	case KeyOffsetForLeaderEpoch:
 		m = new(OffsetForLeaderEpochResponse)
-	case 24:
+	case KeyAddPartitionsToTxn:
 		m = new(AddPartitionsToTxnResponse)
-	case 25:
+	case KeyAddOffsetsToTxn:
 		m = new(AddOffsetsToTxnResponse)
-	case 26:
+	case KeyEndTxn:
 		m = new(EndTxnResponse)
-	case 27:
+	case KeyWriteTxnMarkers:
 		m = new(WriteTxnMarkersResponse)
-	case 28:
+	case KeyTxnOffsetCommit:
 		m = new(TxnOffsetCommitResponse)
-	case 29:
+	case KeyDescribeAcls:
 		m = new(DescribeAclsResponse)
-	case 30:
+	case KeyCreateAcls:
 		m = new(CreateAclsResponse)
-	case 31:
+	case KeyDeleteAcls:
 		m = new(DeleteAclsResponse)
-	case 32:
+	case KeyDescribeConfigs:
 		m = new(DescribeConfigsResponse)
-	case 33:
+	case KeyAlterConfigs:
 		m = new(AlterConfigsResponse)
-	case 34:
+	case KeyAlterReplicaLogDirs:
 		m = new(AlterReplicaLogDirsResponse)
-	case 35:
+	case KeyDescribeLogDirs:
 		m = new(DescribeLogDirsResponse)
-	case 36:
+	case KeySaslAuthenticate:
 		m = new(SaslAuthenticateResponse)
-	case 37:
+	case KeyCreatePartitions:
 		m = new(CreatePartitionsResponse)
-	case 38:
+	case KeyCreateDelegationToken:
 		m = new(CreateDelegationTokenResponse)
-	case 39:
+	case KeyRenewDelegationToken:
 		m = new(RenewDelegationTokenResponse)
-	case 40:
+	case KeyExpireDelegationToken:
 		m = new(ExpireDelegationTokenResponse)
-	case 41:
+	case KeyDescribeDelegationToken:
 		m = new(DescribeDelegationTokenResponse)
-	case 42:
+	case KeyDeleteGroups:
 		m = new(DeleteGroupsResponse)
-	case 43:
+	case KeyElectLeaders:
 		m = new(ElectLeadersResponse)
-	case 44:
+	case KeyIncrementalAlterConfigs:
 		m = new(IncrementalAlterConfigsResponse)
-	case 45:
+	case KeyAlterPartitionReassignments:
 		m = new(AlterPartitionReassignmentsResponse)
-	case 46:
+	case KeyListPartitionReassignments:
 		m = new(ListPartitionReassignmentsResponse)
-	case 47:
+	case KeyOffsetDelete:
 		m = new(OffsetDeleteResponse)
-	case 48:
+	case KeyDescribeClientQuotas:
 		m = new(DescribeClientQuotasResponse)
-	case 49:
+	case KeyAlterClientQuotas:
 		m = new(AlterClientQuotasResponse)
-	case 50:
+	case KeyDescribeUserScramCredentials:
 		m = new(DescribeUserScramCredentialsResponse)
-	case 51:
+	case KeyAlterUserScramCredentials:
 		m = new(AlterUserScramCredentialsResponse)
-	case 52:
+	case KeyVote:
 		m = new(VoteResponse)
-	case 53:
+	case KeyBeginQuorumEpoch:
 		m = new(BeginQuorumEpochResponse)
-	case 54:
+	case KeyEndQuorumEpoch:
 		m = new(EndQuorumEpochResponse)
-	case 55:
+	case KeyDescribeQuorum:
 		m = new(DescribeQuorumResponse)
-	case 56:
+	case KeyAlterPartition:
 		m = new(AlterPartitionResponse)
-	case 57:
+	case KeyUpdateFeatures:
 		m = new(UpdateFeaturesResponse)
-	case 58:
+	case KeyEnvelope:
 		m = new(EnvelopeResponse)
-	case 59:
+	case KeyFetchSnapshot:
 		m = new(FetchSnapshotResponse)
-	case 60:
+	case KeyDescribeCluster:
 		m = new(DescribeClusterResponse)
-	case 61:
+	case KeyDescribeProducers:
 		m = new(DescribeProducersResponse)
-	case 62:
+	case KeyBrokerRegistration:
 		m = new(BrokerRegistrationResponse)
-	case 63:
+	case KeyBrokerHeartbeat:
 		m = new(BrokerHeartbeatResponse)
-	case 64:
+	case KeyUnregisterBroker:
 		m = new(UnregisterBrokerResponse)
-	case 65:
+	case KeyDescribeTransactions:
 		m = new(DescribeTransactionsResponse)
-	case 66:
+	case KeyListTransactions:
 		m = new(ListTransactionsResponse)
-	case 67:
+	case KeyAllocateProducerIds:
 		m = new(AllocateProducerIdsResponse)
-	case 68:
+	case KeyConsumerGroupHeartbeat:
 		m = new(ConsumerGroupHeartbeatResponse)
-	case 69:
+	case KeyConsumerGroupDescribe:
 		m = new(ConsumerGroupDescribeResponse)
-	case 70:
+	case KeyControllerRegistration:
 		m = new(ControllerRegistrationResponse)
-	case 71:
+	case KeyGetTelemetrySubscriptions:
 		m = new(GetTelemetrySubscriptionsResponse)
-	case 72:
+	case KeyPushTelemetry:
 		m = new(PushTelemetryResponse)
-	case 73:
+	case KeyAssignReplicasToDirs:
 		m = new(AssignReplicasToDirsResponse)
-	case 74:
+	case KeyListConfigResources:
 		m = new(ListConfigResourcesResponse)
-	case 75:
+	case KeyDescribeTopicPartitions:
 		m = new(DescribeTopicPartitionsResponse)
-	case 76:
+	case KeyShareGroupHeartbeat:
 		m = new(ShareGroupHeartbeatResponse)
-	case 77:
+	case KeyShareGroupDescribe:
 		m = new(ShareGroupDescribeResponse)
-	case 78:
+	case KeyShareFetch:
 		m = new(ShareFetchResponse)
-	case 79:
+	case KeyShareAcknowledge:
 		m = new(ShareAcknowledgeResponse)
-	case 80:
+	case KeyAddRaftVoter:
 		m = new(AddRaftVoterResponse)
-	case 81:
+	case KeyRemoveRaftVoter:
 		m = new(RemoveRaftVoterResponse)
-	case 82:
+	case KeyUpdateRaftVoter:
 		m = new(UpdateRaftVoterResponse)
-	case 83:
+	case KeyInitializeShareGroupState:
 		m = new(InitializeShareGroupStateResponse)
-	case 84:
+	case KeyReadShareGroupState:
 		m = new(ReadShareGroupStateResponse)
-	case 85:
+	case KeyWriteShareGroupState:
 		m = new(WriteShareGroupStateResponse)
-	case 86:
+	case KeyDeleteShareGroupState:
 		m = new(DeleteShareGroupStateResponse)
-	case 87:
+	case KeyReadShareGroupStateSummary:
 		m = new(ReadShareGroupStateSummaryResponse)
-	case 88:
+	case KeyStreamsGroupHeartbeat:
 		m = new(StreamsGroupHeartbeatResponse)
-	case 89:
+	case KeyStreamsGroupDescribe:
 		m = new(StreamsGroupDescribeResponse)
-	case 90:
+	case KeyDescribeShareGroupOffsets:
 		m = new(DescribeShareGroupOffsetsResponse)
-	case 91:
+	case KeyAlterShareGroupOffsets:
 		m = new(AlterShareGroupOffsetsResponse)
-	case 92:
+	case KeyDeleteShareGroupOffsets:
 		m = new(DeleteShareGroupOffsetsResponse)
-	case 93:
+	case KeyStreamsGroupTopologyDescriptionUpdate:
 		m = new(StreamsGroupTopologyDescriptionUpdateResponse)
-	case 94:
+	case KeyUnregisterController:
 		m = new(UnregisterControllerResponse)
 	default:
 		return nil, codec.UnknownKey("response", int16(key))
@@ -1308,35 +1308,42 @@ func SplitRequest(frame []byte) (header *RequestHeader, body []byte, err error) 
 	if err != nil {
 		return nil, nil, err
 	}
-	var info kwire.Info
+	// Classic versions have header v1, and flexible ones v2.
+	flexibleFrom := func(first int16) int16 {
+		if version < first {
+			return 1
+		}
+		return 2
+	}
+	var headerVersion int16
 	switch key {
 	case 0, 3:
-		info.HeaderVersions = "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 9
+		headerVersion = flexibleFrom(9)
 	case 1:
-		info.HeaderVersions = "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 12
+		headerVersion = flexibleFrom(12)
 	case 2, 9, 11:
-		info.HeaderVersions = "\x01\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 6
+		headerVersion = flexibleFrom(6)
 	case 8:
-		info.HeaderVersions = "\x01\x01\x01\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 8
+		headerVersion = flexibleFrom(8)
 	case 10, 16, 18, 24, 25, 26, 28:
-		info.HeaderVersions = "\x01\x01\x01\x02" // header v1, then v2 from version 3
+		headerVersion = flexibleFrom(3)
 	case 12, 13, 14, 20, 23, 32:
-		info.HeaderVersions = "\x01\x01\x01\x01\x02" // header v1, then v2 from version 4
+		headerVersion = flexibleFrom(4)
 	case 15, 19:
-		info.HeaderVersions = "\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 5
+		headerVersion = flexibleFrom(5)
 	case 17, 47:
-		info.HeaderVersions = "\x01" // header v1
+		headerVersion = 1
 	case 21, 22, 29, 30, 31, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43:
-		info.HeaderVersions = "\x01\x01\x02" // header v1, then v2 from version 2
+		headerVersion = flexibleFrom(2)
 	case 27, 44, 48, 49, 53, 54:
-		info.HeaderVersions = "\x01\x02" // header v1, then v2 from version 1
+		headerVersion = flexibleFrom(1)
 	case 45, 46, 50, 51, 52, 55, 56, 57, 58, 59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90, 91, 92, 93, 94:
-		info.HeaderVersions = "\x02" // header v2
+		headerVersion = 2
 	default:
 		return nil, nil, codec.FrameError(frame, codec.UnknownKey("request", key))
 	}
 	header = new(RequestHeader)
-	n, err := header.DecodePrefix(frame, info.HeaderVersion(version), 0)
+	n, err := header.DecodePrefix(frame, headerVersion, 0)
 	if err != nil {
 		return nil, nil, codec.FrameError(frame, err)
 	}
@@ -1603,13 +1610,13 @@ func DecodeRequestWith(frame []byte, flags kwire.DecodeFlags) (*RequestHeader, k
 	header := new(RequestHeader)
 	n, err := header.DecodePrefix(frame, requestHeaderVersion(key, version), flags)
 	if err != nil {
-		return nil, nil, err
+		return nil, nil, codec.FrameError(frame, err)
 	}
 	body, err := NewRequest(Key(key))
 	if err != nil {
-		return header, nil, err
+		return header, nil, codec.FrameError(frame, err)
 	}
-	return header, body, body.DecodeWith(frame[n:], version, flags)
+	return header, body, codec.FrameError(frame, body.DecodeWith(frame[n:], version, flags))
 }
 
 // DecodeResponseWith is like [DecodeResponse] but takes flags, which apply to
@@ -1621,7 +1628,7 @@ func DecodeResponseWith(frame []byte, body kwire.Message, version int16, flags k
 	header := new(ResponseHeader)
 	n, err := header.DecodePrefix(frame, body.Info().HeaderVersion(version), flags)
 	if err != nil {
-		return nil, err
+		return nil, codec.FrameError(frame, err)
 	}
-	return header, body.DecodeWith(frame[n:], version, flags)
+	return header, codec.FrameError(frame, body.DecodeWith(frame[n:], version, flags))
 }

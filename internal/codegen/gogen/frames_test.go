@@ -94,6 +94,42 @@ func TestTypesOfKeys(t *testing.T) {
 	}
 }
 
+func TestConstructorsUseConstants(t *testing.T) {
+	text := registryOf(t, txtar.Parse([]byte(fmt.Sprintf(frameSchemas, "1-2", "0-1")+`-- LoneResponse.json --
+{ "apiKey": 901, "type": "response", "name": "LoneResponse", "validVersions": "0", "flexibleVersions": "0+", "fields": [] }
+-- NoteRecord.json --
+{ "apiKey": 900, "type": "metadata", "name": "NoteRecord", "validVersions": "0", "flexibleVersions": "0+", "fields": [] }
+`)))
+	for message, key := range map[string]string{"PingRequest": "KeyPing", "PingResponse": "KeyPing", "LoneResponse": "901", "NoteRecord": "900"} {
+		if want := fmt.Sprintf("case %s:\n\t\tm = new(%s)", key, message); !strings.Contains(text, want) {
+			t.Errorf("registry.go does not have %q", want)
+		}
+	}
+}
+
+// A package explains why it has no functions for frames, but only if it has requests.
+func TestMissingFramesAreExplained(t *testing.T) {
+	for without, want := range map[string]bool{"Header": true, "ResponseHeader": true, "Ping": false, "nothing": false} {
+		archive := txtar.Parse(fmt.Appendf(nil, frameSchemas, "1-2", "0-1"))
+		archive.Files = slices.DeleteFunc(archive.Files, func(f txtar.File) bool { return strings.Contains(f.Name, without) })
+		if got := strings.Contains(registryOf(t, archive), "embedded:headers"); got != want {
+			t.Errorf("without %s: mentions embedded:headers = %v, want %v", without, got, want)
+		}
+	}
+}
+
+func TestHeaderCaseAsNumber(t *testing.T) {
+	for versions, want := range map[string]struct{ only, firstFlexible int }{
+		"\x01": {1, 0}, "\x02": {2, 0}, "\x00": {0, 0}, "\x01\x02": {-1, 1}, "\x01\x01\x01\x02": {-1, 3},
+		"\x00\x01\x01\x02": {-1, 0}, "\x01\x02\x03": {-1, 0}, "\x01\x03": {-1, 0},
+	} {
+		c := headerCase{HeaderVersions: versions}
+		if c.OnlyHeader() != want.only || c.FirstFlexible() != want.firstFlexible {
+			t.Errorf("%q: only header %d, first flexible version %d; want %v", versions, c.OnlyHeader(), c.FirstFlexible(), want)
+		}
+	}
+}
+
 func registryOf(t *testing.T, archive *txtar.Archive) string {
 	t.Helper()
 	for _, f := range generate(t, buildSet(t, archive), BothSides) {

@@ -65,17 +65,17 @@ func (k Key) String() string {
 func NewRequest(key Key) (kwire.Message, error) {
 	var m kwire.Message
 	switch key {
-	case 0:
+	case KeyProduce:
 		m = new(ProduceRequest)
-	case 1:
+	case KeyFetch:
 		m = new(FetchRequest)
-	case 2:
+	case KeyListOffsets:
 		m = new(ListOffsetsRequest)
-	case 10:
+	case KeyFindCoordinator:
 		m = new(FindCoordinatorRequest)
-	case 19:
+	case KeyCreateTopics:
 		m = new(CreateTopicsRequest)
-	case 32:
+	case KeyDescribeConfigs:
 		m = new(DescribeConfigsRequest)
 	default:
 		return nil, codec.UnknownKey("request", int16(key))
@@ -90,17 +90,17 @@ func NewRequest(key Key) (kwire.Message, error) {
 func NewResponse(key Key) (kwire.Message, error) {
 	var m kwire.Message
 	switch key {
-	case 0:
+	case KeyProduce:
 		m = new(ProduceResponse)
-	case 1:
+	case KeyFetch:
 		m = new(FetchResponse)
-	case 2:
+	case KeyListOffsets:
 		m = new(ListOffsetsResponse)
-	case 10:
+	case KeyFindCoordinator:
 		m = new(FindCoordinatorResponse)
-	case 19:
+	case KeyCreateTopics:
 		m = new(CreateTopicsResponse)
-	case 32:
+	case KeyDescribeConfigs:
 		m = new(DescribeConfigsResponse)
 	default:
 		return nil, codec.UnknownKey("response", int16(key))
@@ -234,35 +234,42 @@ func SplitRequest(frame []byte) (header *RequestHeader, body []byte, err error) 
 	if err != nil {
 		return nil, nil, err
 	}
-	var info kwire.Info
+	// Classic versions have header v1, and flexible ones v2.
+	flexibleFrom := func(first int16) int16 {
+		if version < first {
+			return 1
+		}
+		return 2
+	}
+	var headerVersion int16
 	switch key {
 	case 0, 3:
-		info.HeaderVersions = "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 9
+		headerVersion = flexibleFrom(9)
 	case 1:
-		info.HeaderVersions = "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 12
+		headerVersion = flexibleFrom(12)
 	case 2, 9, 11:
-		info.HeaderVersions = "\x01\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 6
+		headerVersion = flexibleFrom(6)
 	case 8:
-		info.HeaderVersions = "\x01\x01\x01\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 8
+		headerVersion = flexibleFrom(8)
 	case 10, 16, 18, 24, 25, 26, 28:
-		info.HeaderVersions = "\x01\x01\x01\x02" // header v1, then v2 from version 3
+		headerVersion = flexibleFrom(3)
 	case 12, 13, 14, 20, 23, 32:
-		info.HeaderVersions = "\x01\x01\x01\x01\x02" // header v1, then v2 from version 4
+		headerVersion = flexibleFrom(4)
 	case 15, 19:
-		info.HeaderVersions = "\x01\x01\x01\x01\x01\x02" // header v1, then v2 from version 5
+		headerVersion = flexibleFrom(5)
 	case 17, 47:
-		info.HeaderVersions = "\x01" // header v1
+		headerVersion = 1
 	case 21, 22, 29, 30, 31, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43:
-		info.HeaderVersions = "\x01\x01\x02" // header v1, then v2 from version 2
+		headerVersion = flexibleFrom(2)
 	case 27, 44, 48, 49, 53, 54:
-		info.HeaderVersions = "\x01\x02" // header v1, then v2 from version 1
+		headerVersion = flexibleFrom(1)
 	case 45, 46, 50, 51, 52, 55, 56, 57, 58, 59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90, 91, 92, 93, 94:
-		info.HeaderVersions = "\x02" // header v2
+		headerVersion = 2
 	default:
 		return nil, nil, codec.FrameError(frame, codec.UnknownKey("request", key))
 	}
 	header = new(RequestHeader)
-	n, err := header.DecodePrefix(frame, info.HeaderVersion(version), 0)
+	n, err := header.DecodePrefix(frame, headerVersion, 0)
 	if err != nil {
 		return nil, nil, codec.FrameError(frame, err)
 	}
@@ -359,13 +366,13 @@ func DecodeRequestWith(frame []byte, flags kwire.DecodeFlags) (*RequestHeader, k
 	header := new(RequestHeader)
 	n, err := header.DecodePrefix(frame, requestHeaderVersion(key, version), flags)
 	if err != nil {
-		return nil, nil, err
+		return nil, nil, codec.FrameError(frame, err)
 	}
 	body, err := NewRequest(Key(key))
 	if err != nil {
-		return header, nil, err
+		return header, nil, codec.FrameError(frame, err)
 	}
-	return header, body, body.DecodeWith(frame[n:], version, flags)
+	return header, body, codec.FrameError(frame, body.DecodeWith(frame[n:], version, flags))
 }
 
 // DecodeResponseWith is like [DecodeResponse] but takes flags, which apply to
@@ -377,7 +384,7 @@ func DecodeResponseWith(frame []byte, body kwire.Message, version int16, flags k
 	header := new(ResponseHeader)
 	n, err := header.DecodePrefix(frame, body.Info().HeaderVersion(version), flags)
 	if err != nil {
-		return nil, err
+		return nil, codec.FrameError(frame, err)
 	}
-	return header, body.DecodeWith(frame[n:], version, flags)
+	return header, codec.FrameError(frame, body.DecodeWith(frame[n:], version, flags))
 }

@@ -49,9 +49,9 @@ func (k Key) String() string {
 func NewRequest(key Key) (kwire.Message, error) {
 	var m kwire.Message
 	switch key {
-	case 0:
+	case KeyPut:
 		m = new(PutRequest)
-	case 1:
+	case KeyLocate:
 		m = new(LocateRequest)
 	default:
 		return nil, codec.UnknownKey("request", int16(key))
@@ -66,9 +66,9 @@ func NewRequest(key Key) (kwire.Message, error) {
 func NewResponse(key Key) (kwire.Message, error) {
 	var m kwire.Message
 	switch key {
-	case 0:
+	case KeyPut:
 		m = new(PutResponse)
-	case 1:
+	case KeyLocate:
 		m = new(LocateResponse)
 	default:
 		return nil, codec.UnknownKey("response", int16(key))
@@ -186,17 +186,17 @@ func SplitRequest(frame []byte) (header *RequestHeader, body []byte, err error) 
 	if err != nil {
 		return nil, nil, err
 	}
-	var info kwire.Info
+	var headerVersion int16
 	switch key {
 	case 0:
-		info.HeaderVersions = "\x02\x02\x03" // header v2, then v3 from version 2
+		headerVersion = kwire.Info{HeaderVersions: "\x02\x02\x03"}.HeaderVersion(version) // header v2, then v3 from version 2
 	case 1:
-		info.HeaderVersions = "\x02" // header v2
+		headerVersion = 2
 	default:
 		return nil, nil, codec.FrameError(frame, codec.UnknownKey("request", key))
 	}
 	header = new(RequestHeader)
-	n, err := header.DecodePrefix(frame, info.HeaderVersion(version), 0)
+	n, err := header.DecodePrefix(frame, headerVersion, 0)
 	if err != nil {
 		return nil, nil, codec.FrameError(frame, err)
 	}
@@ -285,13 +285,13 @@ func DecodeRequestWith(frame []byte, flags kwire.DecodeFlags) (*RequestHeader, k
 	header := new(RequestHeader)
 	n, err := header.DecodePrefix(frame, requestHeaderVersion(key, version), flags)
 	if err != nil {
-		return nil, nil, err
+		return nil, nil, codec.FrameError(frame, err)
 	}
 	body, err := NewRequest(Key(key))
 	if err != nil {
-		return header, nil, err
+		return header, nil, codec.FrameError(frame, err)
 	}
-	return header, body, body.DecodeWith(frame[n:], version, flags)
+	return header, body, codec.FrameError(frame, body.DecodeWith(frame[n:], version, flags))
 }
 
 // DecodeResponseWith is like [DecodeResponse] but takes flags, which apply to
@@ -303,7 +303,7 @@ func DecodeResponseWith(frame []byte, body kwire.Message, version int16, flags k
 	header := new(ResponseHeader)
 	n, err := header.DecodePrefix(frame, body.Info().HeaderVersion(version), flags)
 	if err != nil {
-		return nil, err
+		return nil, codec.FrameError(frame, err)
 	}
-	return header, body.DecodeWith(frame[n:], version, flags)
+	return header, codec.FrameError(frame, body.DecodeWith(frame[n:], version, flags))
 }
