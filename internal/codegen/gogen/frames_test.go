@@ -130,6 +130,19 @@ func TestHeaderCaseAsNumber(t *testing.T) {
 	}
 }
 
+// Three header versions do not fit into one number, so SplitRequest falls back to a table.
+func TestSplitRequestWithThreeHeaders(t *testing.T) {
+	schemas := strings.NewReplacer("Ping", "ControlledShutdown", "900", "7", `"0-1", "flexibleVersions": "1+", "fields": []`, `"0-3", "flexibleVersions": "3+", "fields": []`).
+		Replace(fmt.Sprintf(frameSchemas, "0-2", "0-1"))
+	text := registryOf(t, txtar.Parse([]byte(schemas)))
+	if !strings.Contains(text, `kwire.Info{HeaderVersions: "\x00\x01\x01\x02"}.HeaderVersion(version)`) {
+		t.Errorf("no table of header versions in:\n%s", text)
+	}
+	if strings.Contains(text, "flexibleFrom") {
+		t.Error("SplitRequest declares flexibleFrom without using it")
+	}
+}
+
 func registryOf(t *testing.T, archive *txtar.Archive) string {
 	t.Helper()
 	for _, f := range generate(t, buildSet(t, archive), BothSides) {
