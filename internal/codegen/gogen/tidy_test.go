@@ -1,17 +1,13 @@
 package gogen
 
-import (
-	"go/format"
-	"testing"
-)
+import "testing"
 
 func TestJoinElseIf(t *testing.T) {
-	formatted := func(source []byte) string {
-		text, err := format.Source(source)
+	text := func(f File, err error) string {
 		if err != nil {
-			t.Fatalf("%v in\n%s", err, source)
+			t.Fatal(err)
 		}
-		return string(text)
+		return string(f.Content)
 	}
 	function := func(rest string) []byte {
 		return []byte("package p\nfunc f() {\nif a {\n} else " + rest + "\ng()\n}\n")
@@ -26,7 +22,7 @@ func TestJoinElseIf(t *testing.T) {
 		if want == "" {
 			want = source
 		}
-		if got := formatted(joinElseIf(function(source))); got != formatted(function(want)) {
+		if got := text(tidy("", function(source), "")); got != text(formatSource("", function(want))) {
 			t.Errorf("else %q became\n%s", source, got)
 		}
 	}
