@@ -8,25 +8,23 @@ package cases
 
 import (
 	"bytes"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
-	"regexp"
-	"strconv"
 	"strings"
 
 	"golang.org/x/tools/txtar"
+
+	"github.com/kgen-go/kgen/internal/suites/vectors"
 )
 
 // Case is the content of an archive.
 type Case struct {
 	ID      string // the name of the archive without its extension
 	Schemas Schemas
-	Vectors []Vector
+	Vectors []vectors.Vector
 	Facts   Facts
 }
 
@@ -44,34 +42,6 @@ func (s Schemas) Write(dir string) error {
 		}
 	}
 	return nil
-}
-
-// Vector is a value and its bytes, or one of them and the expected error.
-type Vector struct {
-	// Message is the name of the message. It is optional if the case has only
-	// one schema.
-	Message string `json:"message,omitempty"`
-	Do      string `json:"do"` // "encode", "decode" or "both"
-	Version int16  `json:"version"`
-	// Value is in the notation of value.FromPartialJSON.
-	Value json.RawMessage `json:"value,omitempty"`
-	Hex   *string         `json:"hex,omitempty"`
-	// Error is the class of the expected error, and Mentions has parts of its
-	// text.
-	Error    string   `json:"error,omitempty"`
-	Mentions []string `json:"mentions,omitempty"`
-	Lenient  bool     `json:"lenient,omitempty"` // selects lenient decoding
-	// EncodeAgain is the result of encoding the decoded value, if it differs
-	// from Hex.
-	EncodeAgain *string `json:"encode_again,omitempty"`
-	Note        string  `json:"note,omitempty"` // an explanation
-	// A long vector has rules instead of Value and Hex. ValueRule sets a field,
-	// as in `note = "x" repeated 3`. The bytes are HexPrefix, followed by those
-	// of HexThen, as in "78 repeated 3".
-	ValueRule  string `json:"value_rule,omitempty"`
-	HexPrefix  string `json:"hex_prefix,omitempty"`
-	HexThen    string `json:"hex_then,omitempty"`
-	TotalBytes int    `json:"total_bytes,omitempty"`
 }
 
 // Load reads the archives in a directory, sorted by name.
@@ -102,7 +72,7 @@ func Load(dir string) ([]Case, error) {
 // behavior, and can contain these files:
 //
 //   - schemas, named NAME.json
-//   - vectors.jsonl, with a [Vector] on each line
+//   - vectors.jsonl, with a [vectors.Vector] on each line; its message is optional if there is only one schema
 //   - facts.json, with [Facts]
 //
 // Anything else is an error, because it would not be checked.
@@ -116,7 +86,7 @@ func Parse(id string, archive []byte) (Case, error) {
 		var err error
 		switch {
 		case f.Name == "vectors.jsonl":
-			c.Vectors, err = parseVectors(f.Data)
+			c.Vectors, err = vectors.Parse(bytes.NewReader(f.Data))
 		case f.Name == "facts.json":
 			err = strict(json.NewDecoder(bytes.NewReader(f.Data)), &c.Facts)
 		case strings.HasSuffix(f.Name, ".json"):
@@ -129,7 +99,7 @@ func Parse(id string, archive []byte) (Case, error) {
 		}
 	}
 	for i := range c.Vectors {
-		if err := c.Vectors[i].complete(c.Schemas); err != nil {
+		if err := c.complete(&c.Vectors[i]); err != nil {
 			return c, fmt.Errorf("vector %d: %w", i+1, err)
 		}
 	}
@@ -142,57 +112,20 @@ func strict(d *json.Decoder, into any) error {
 	return d.Decode(into)
 }
 
-func parseVectors(lines []byte) ([]Vector, error) {
-	var list []Vector
-	d := json.NewDecoder(bytes.NewReader(lines))
-	for {
-		var v Vector
-		if err := strict(d, &v); errors.Is(err, io.EOF) {
-			return list, nil
-		} else if err != nil {
-			return nil, fmt.Errorf("vector %d: %w", len(list)+1, err)
-		}
-		list = append(list, v)
-	}
-}
-
 // Package returns the name of the package that is generated for the case.
 func (c *Case) Package() string {
 	return strings.NewReplacer("-", "", "_", "").Replace(c.ID)
 }
 
-var (
-	valueRule = regexp.MustCompile(`^(\w+) = "(\w)" repeated (\d+)$`)
-	hexRule   = regexp.MustCompile(`^([0-9a-f]{2}) repeated (\d+)$`)
-)
-
-// complete sets the message of the vector if it is omitted, and evaluates the
-// rules of a long vector.
-func (v *Vector) complete(schemas Schemas) error {
-	if v.Message == "" && len(schemas) == 1 {
-		for name := range schemas {
+// complete sets the message of v if it is omitted and the case has only one schema.
+func (c *Case) complete(v *vectors.Vector) error {
+	if v.Message == "" && len(c.Schemas) == 1 {
+		for name := range c.Schemas {
 			v.Message = strings.TrimSuffix(name, ".json")
 		}
 	}
-	if _, found := schemas[v.Message+".json"]; !found {
+	if _, found := c.Schemas[v.Message+".json"]; !found {
 		return fmt.Errorf("missing schema for message %q", v.Message)
 	}
-	if v.ValueRule == "" {
-		return nil
-	}
-	value, then := valueRule.FindStringSubmatch(v.ValueRule), hexRule.FindStringSubmatch(v.HexThen)
-	if value == nil || then == nil {
-		return fmt.Errorf("invalid rule %q or %q", v.ValueRule, v.HexThen)
-	}
-	repeat := func(s, times string) string {
-		n, _ := strconv.Atoi(times) // digits only
-		return strings.Repeat(s, n)
-	}
-	v.Value = fmt.Appendf(nil, `{%q: %q}`, value[1], repeat(value[2], value[3]))
-	all := v.HexPrefix + repeat(then[1], then[2])
-	if b, err := hex.DecodeString(all); err != nil || len(b) != v.TotalBytes {
-		return fmt.Errorf("got %d bytes, %v, want %d", len(b), err, v.TotalBytes)
-	}
-	v.Hex = &all
 	return nil
 }

@@ -87,7 +87,7 @@ type Frame struct {
 // facts checks the facts about generated code.
 func (r *runner) facts(f *Facts) {
 	if f.NewValue != nil {
-		for name, m := range r.models {
+		for name, m := range r.checker.Models {
 			r.checks++
 			want, err := value.FromPartialJSON(m, f.NewValue)
 			if err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/model/value"
+	"github.com/kgen-go/kgen/internal/suites/vectors"
 	"github.com/kgen-go/kgen/internal/testing/messages"
 	"github.com/kgen-go/kgen/internal/testing/values"
 	"github.com/kgen-go/kgen/kwire"
@@ -64,7 +65,7 @@ func (f *facts) frame(want Frame) {
 		err = headerErr
 	}
 	if want.Error != "" {
-		if wrong := checkError(err, want.Error, nil); wrong != "" {
+		if wrong := vectors.CheckError(err, want.Error, nil); wrong != "" {
 			f.Errorf("%s: %s", want.Hex, wrong)
 		}
 		return

@@ -7,39 +7,40 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kgen-go/kgen/internal/suites/vectors"
 	"github.com/kgen-go/kgen/internal/testing/generated"
 	"github.com/kgen-go/kgen/internal/testing/messages"
 )
 
 // The runner must detect wrong vectors, and find no problems with correct ones.
 func TestVectorFinds(t *testing.T) {
-	const value = `"value": {"groupId": "g", "generationId": 1, "memberId": "m"}`
+	const value = `"json": {"groupId": "g", "generationId": 1, "memberId": "m"}`
 	for _, test := range []struct {
 		vector, problem string // the problem is empty for correct vectors
 	}{
-		{`{"do": "both", "version": 4, ` + value + `, "hex": "026700000001026d0000"}`, ""},
-		{`{"do": "both", "version": 4, ` + value + `, "hex": "026700000002026d0000"}`, "encoding returns 10 bytes, want 10; byte 5 is 01, want 02"},
-		{`{"do": "both", "version": 4, ` + value + `, "hex": "026700000002026d0000"}`, "decoding: GenerationId: got 2, want 1"},
+		{`{"version": 4, ` + value + `, "hex": "026700000001026d0000"}`, ""},
+		{`{"version": 4, ` + value + `, "hex": "026700000002026d0000"}`, "encoding returns 10 bytes, want 10; byte 5 is 01, want 02"},
+		{`{"version": 4, ` + value + `, "hex": "026700000002026d0000"}`, "decoding: GenerationId: got 2, want 1"},
 		{`{"do": "decode", "version": 4, ` + value + `, "hex": "026700000001026d00010900"}`, "UnknownTags: got "},
-		{`{"do": "decode", "version": 4, ` + value + `, "hex": "82006700000001026d0000"}`, "encoding again returns 026700000001026d0000"},
-		{`{"do": "decode", "version": 4, ` + value + `, "hex": "82006700000001026d0000", "encode_again": "026700000001026d0000"}`, ""},
+		{`{"do": "decode", "version": 4, ` + value + `, "hex": "82006700000001026d0000"}`, "after decoding: encoding returns 10 bytes, want 11"},
+		{`{"do": "decode", "version": 4, ` + value + `, "hex": "82006700000001026d0000", "encodeAgain": "026700000001026d0000"}`, ""},
 		{`{"do": "decode", "version": 4, "hex": "0267", "error": "short-buffer", "mentions": ["GenerationId", "byte 2"]}`, ""},
 		{`{"do": "decode", "version": 4, "hex": "0267", "error": "short-buffer", "mentions": ["MemberId"]}`, `does not contain "MemberId"`},
 		{`{"do": "decode", "version": 4, "hex": "0267", "error": "bad-length"}`, "want bad-length"},
 		{`{"do": "decode", "version": 4, "hex": "0267", "error": "other"}`, `unknown error class "other"`},
 		{`{"do": "decode", "version": 4, "hex": "026700000001026d0000", "error": "short-buffer"}`, "error <nil>, want short-buffer"},
 		{`{"do": "decode", "version": 4, ` + value + `, "hex": "026700000001026d000001"}`, "decoding: HeartbeatRequest v4: at byte 10: 1 byte after the end"},
-		{`{"do": "decode", "version": 4, "lenient": true, ` + value + `, "hex": "026700000001026d000001", "encode_again": "026700000001026d0000"}`, ""},
-		{`{"do": "encode", "version": 5, "value": {}, "error": "unsupported-version", "mentions": ["5"]}`, ""},
-		{`{"do": "encode", "version": 4, "value": {"other": 1}, "hex": ""}`, "other: HeartbeatRequest does not have this field"},
+		{`{"do": "decode", "version": 4, "lenient": true, ` + value + `, "hex": "026700000001026d000001", "encodeAgain": "026700000001026d0000"}`, ""},
+		{`{"do": "encode", "version": 5, "json": {}, "error": "unsupported-version", "mentions": ["5"]}`, ""},
+		{`{"do": "encode", "version": 4, "json": {"other": 1}, "hex": ""}`, "other: HeartbeatRequest does not have this field"},
 		{`{"do": "read", "version": 4}`, `invalid do: "read"`},
-		{`{"do": "both", "version": 4, ` + value + `}`, `missing value or bytes for do: "both"`},
-		{`{"do": "encode", "version": 4}`, `missing value or bytes for do: "encode"`},
-		{`{"do": "decode", "version": 4, "hex": "026700000001026d0000"}`, "missing value to compare with"},
-		{`{"do": "decode", "version": 4, "hex": "0", ` + value + `}`, "odd length hex string"},
-		{`{"message": "Heartbeat", "do": "decode", "version": 4}`, `unknown message "Heartbeat"`},
+		{`{"version": 4, ` + value + `}`, "missing hex"},
+		{`{"version": 4, "hex": "0267", "error": "short-buffer"}`, "need do"},
+		{`{"do": "encode", "version": 4}`, "missing json"},
+		{`{"do": "decode", "version": 4, "hex": "026700000001026d0000"}`, "missing json"},
+		{`{"message": "Heartbeat", "do": "decode", "version": 4}`, "no such message"},
 	} {
-		var v Vector
+		var v vectors.Vector
 		if err := json.Unmarshal([]byte(test.vector), &v); err != nil {
 			t.Fatal(err)
 		}
@@ -47,7 +48,7 @@ func TestVectorFinds(t *testing.T) {
 			v.Message = "HeartbeatRequest"
 		}
 		r := newRunner(messages.Package("kafka"))
-		r.run(&Case{Vectors: []Vector{v}})
+		r.run(&Case{Vectors: []vectors.Vector{v}})
 		problems := strings.Join(r.problems, "\n")
 		if !strings.Contains(problems, test.problem) || (test.problem == "") != (problems == "") {
 			t.Errorf("%s\nproblems: %q, want %q", test.vector, problems, test.problem)
@@ -109,7 +110,7 @@ const archive = `The correct behavior.
 -- Box.json --
 {"type": "data", "name": "Box"}
 -- vectors.jsonl --
-{"do": "both", "version": 0, "value_rule": "note = \"x\" repeated 3", "hex_prefix": "04", "hex_then": "78 repeated 3", "total_bytes": 4}
+{"version": 0, "json": {"note": "xxx"}, "hex": "04787878"}
 -- facts.json --
 {"uuid_text": {"a": "b"}}
 `
@@ -121,8 +122,8 @@ func TestParse(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if v := c.Vectors[0]; v.Message != "Box" || string(v.Value) != `{"note": "xxx"}` || *v.Hex != "04787878" {
-		t.Errorf("the vector is %+v with %s", v, *v.Hex)
+	if v := c.Vectors[0]; v.Message != "Box" || string(v.JSON) != `{"note": "xxx"}` || string(v.Hex) != "\x04xxx" {
+		t.Errorf("the vector is %+v", v)
 	}
 	if c.Package() != "abc" || len(c.Schemas) != 1 || c.Facts.UUIDText["a"] != "b" {
 		t.Errorf("got %+v", c)
@@ -131,10 +132,9 @@ func TestParse(t *testing.T) {
 		{"The correct behavior.\n", "", "missing comment"},
 		{"-- facts.json --", "-- fact.txt --", "fact.txt: want NAME.json"},
 		{`"uuid_text"`, `"uuid_texts"`, `facts.json: json: unknown field "uuid_texts"`},
-		{`"total_bytes"`, `"total"`, `vectors.jsonl: vector 1: json: unknown field "total"`},
-		{`"total_bytes": 4`, `"total_bytes": 5`, "vector 1: got 4 bytes, <nil>, want 5"},
-		{"78 repeated 3", "78 twice", "invalid rule"},
-		{`"do": "both"`, `"message": "Lid", "do": "both"`, `missing schema for message "Lid"`},
+		{`"hex"`, `"bytes"`, `vectors.jsonl: vector 1: json: unknown field "bytes"`},
+		{"04787878", "0", "odd length hex string"},
+		{`"version"`, `"message": "Lid", "version"`, `missing schema for message "Lid"`},
 	} {
 		changed := strings.Replace(archive, change.old, change.new, 1)
 		if _, err := Parse("x", []byte(changed)); err == nil || !strings.Contains(err.Error(), change.want) {

@@ -110,7 +110,7 @@ func nullAt(i int) error { return &kwire.Error{Offset: i, Err: kwire.ErrNullNotA
 // attack must detect decoders that accept invalid input, panic or allocate too
 // much, and find no problems with the generated decoder.
 func TestAttackFinds(t *testing.T) {
-	m := newChecker(t).models["HeartbeatRequest"]
+	m := newChecker(t).Models["HeartbeatRequest"]
 	v := parseVector(t, good)
 	h := &hostile{pkg: messages.Package("kafka")}
 	if problems := h.attack(v, m); len(problems) > 0 || h.inputs < 100 {
@@ -171,7 +171,7 @@ func TestPrefixes(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got, length := prefixes(c.models[test.message], test.version, body)
+		got, length := prefixes(c.Models[test.message], test.version, body)
 		if diff := cmp.Diff(test.want, got, cmp.AllowUnexported(prefix{})); diff != "" || length != len(body) {
 			t.Errorf("%s: got length %d, want %d; prefixes (-want +got):\n%s", test.message, length, len(body), diff)
 		}

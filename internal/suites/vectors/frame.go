@@ -57,7 +57,7 @@ func (c *Checker) frame(m kwire.Message, v *Vector, want *value.Struct) {
 // header checks the header of a frame. Its correlation ID must be 0 and its
 // client ID empty.
 func (c *Checker) header(header kwire.Message, body kwire.Info, version int16) {
-	s := value.New(c.models[header.Info().Name].Body)
+	s := value.New(c.Models[header.Info().Name].Body)
 	for i, f := range s.Type.Fields {
 		switch f.Name {
 		case "RequestApiKey":
