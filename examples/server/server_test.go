@@ -27,7 +27,7 @@ func serve(t *testing.T) (addr string) {
 }
 
 // TestNewerClient: a request for versions in an unknown version must get a response in
-// version 0 (KIP-511).
+// version 0 (KIP-511). It must advertise Produce from version 0.
 func TestNewerClient(t *testing.T) {
 	conn, err := net.Dial("tcp", serve(t))
 	if err != nil {
@@ -50,6 +50,9 @@ func TestNewerClient(t *testing.T) {
 	}
 	if header.CorrelationId != 7 || resp.ErrorCode != kerror.UnsupportedVersion || len(resp.ApiKeys) == 0 {
 		t.Errorf("got %+v, %+v", header, resp)
+	}
+	if produce := resp.FindApiKey(int16(kafka.KeyProduce)); produce == nil || produce.MinVersion != 0 {
+		t.Errorf("Produce is advertised as %+v, want it from version 0", produce)
 	}
 }
 
