@@ -1,5 +1,5 @@
 // Package guideserver_test runs franz-go, sarama and librdkafka against the standalone
-// broker in docs/replacing.md.
+// broker in docs/porting-server.md.
 //
 // Each client reads a topic while it is empty, produces to it and reads the records back.
 // It then fetches beyond the end, and produces as "guest", whose requests the broker
@@ -40,31 +40,30 @@ func testLibrdkafka(t *testing.T, addr string) {
 }
 
 var (
-	setupScript = regexp.MustCompile("(?s)\n## Servers\n.*?```sh\n(.*?)```")
-	brokerFile  = regexp.MustCompile("(?s)```go\n(// (broker/\\w+\\.go)\n.*?)```")
+	initCommand  = regexp.MustCompile(`(?s)\nbin/kgen (init .*?)\ncd `)
+	printedGoGet = regexp.MustCompile(`(?m)^\tgo get .*$`)
+	brokerFile   = regexp.MustCompile("(?s)```go\n(// (broker/\\w+\\.go)\n.*?)```")
 )
 
 // buildBroker follows the guide in a new module, and returns the path of the program.
 func buildBroker(t *testing.T) string {
 	const root = "../.."
-	text, err := os.ReadFile(root + "/docs/replacing.md")
+	text, err := os.ReadFile(root + "/docs/porting-server.md")
 	check(t, err)
 	page := strings.ReplaceAll(string(text), "\r\n", "\n")
-	setup := setupScript.FindStringSubmatch(page)
+	setup := initCommand.FindStringSubmatch(page)
 	if setup == nil {
-		t.Fatal("the guide has no commands for servers")
+		t.Fatal("the guide does not run kgen init")
 	}
 	module := t.TempDir()
 	check(t, os.Mkdir(filepath.Join(module, "broker"), 0o755))
 	for _, file := range brokerFile.FindAllStringSubmatch(page, -1) {
-		if !strings.HasSuffix(file[2], "_test.go") {
-			check(t, os.WriteFile(filepath.Join(module, file[2]), []byte(file[1]), 0o644))
-		}
+		check(t, os.WriteFile(filepath.Join(module, file[2]), []byte(file[1]), 0o644))
 	}
 	run(t, root, "go", "build", "-o", filepath.Join(module, "kgen.exe"), "./cmd/kgen")
 	run(t, module, "go", "mod", "init", "example.com/app")
-	// In the guide, an earlier section has created the launcher.
-	run(t, module, "sh", "-euc", strings.ReplaceAll(setup[1], "go run ./internal/kgen/_run", "./kgen.exe"))
+	printed := run(t, module, "sh", "-euc", "./kgen.exe "+strings.ReplaceAll(setup[1], "../app/", ""))
+	run(t, module, "sh", "-euc", printedGoGet.FindString(printed))
 	run(t, module, "go", "build", "-o", "broker.exe", "./broker")
 	if deps := run(t, module, "go", "list", "-deps", "./broker"); strings.Contains(deps, "kgen-go") {
 		t.Errorf("the broker imports kgen:\n%s", deps)

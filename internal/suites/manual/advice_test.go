@@ -1,0 +1,81 @@
+package manual
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"golang.org/x/tools/txtar"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+)
+
+// A reader whose go.mod has a later version would be downgraded. kgen prints a command that has only what is missing.
+func TestPagesDoNotGetFixedVersions(t *testing.T) {
+	fixedVersion := regexp.MustCompile(`go get .*@v?\d.*`)
+	for _, page := range pages(t) {
+		if command := fixedVersion.FindString(readPage(t, page)); command != "" {
+			t.Errorf("%s: %q can lower a version", page, command)
+		}
+	}
+}
+
+func TestReadmeUsesNoStructLiteral(t *testing.T) {
+	if literal := regexp.MustCompile(`kafka\.\w+\{.*`).FindString(readPage(t, readme)); literal != "" {
+		t.Errorf("the README has %q, which ignores the schema's defaults", literal)
+	}
+}
+
+func TestChecklistForServers(t *testing.T) {
+	_, checklist, _ := strings.Cut(collapseSpace(readPage(t, docs+"server.md")), "## Without kapi")
+	contains(t, "the checklist", checklist, "Produce from version 0", "in version 0 with `UNSUPPORTED_VERSION`", "alias the frame")
+}
+
+func TestPortingGuideQuotesDefaults(t *testing.T) {
+	var (
+		join     kafka.JoinGroupRequest
+		metadata kafka.MetadataRequest
+	)
+	if err := join.Decode(make([]byte, 14), 0); err != nil {
+		t.Fatal(err)
+	}
+	if err := metadata.Decode(make([]byte, 4), 0); err != nil {
+		t.Fatal(err)
+	}
+	contains(t, "porting-server.md", collapseSpace(readPage(t, docs+"porting-server.md")),
+		fmt.Sprintf("`RebalanceTimeoutMs` is %d", join.RebalanceTimeoutMs),
+		fmt.Sprintf("`AllowAutoTopicCreation` is %t", metadata.AllowAutoTopicCreation),
+		fmt.Sprintf("`MaxBytes` is %d", kafka.NewFetchRequest().MaxBytes),
+		fmt.Sprintf("`ControllerId` starts at %d", kafka.NewMetadataResponse().ControllerId),
+	)
+}
+
+// TestConvertToStandalone follows the recipe in replacing.md.
+func TestConvertToStandalone(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs the go command")
+	}
+	if _, err := exec.LookPath("sh"); err != nil {
+		t.Skip("NO sh: the recipe was not tested")
+	}
+	t.Parallel()
+	r := newReader(t, newFixtures(t), "replacing.md")
+	r.prepare("")
+	archive, err := txtar.ParseFile("testdata/convert.txtar")
+	r.check(err)
+	r.runArchive(archive)
+
+	r.run(blockWith(t, r.page, "init internal/tmp"))
+	r.run(`sed s,github.com/kgen-go/kgen,example.com/app/internal/kgen, app.go >edited && mv edited app.go`)
+	r.check(os.WriteFile(filepath.Join(r.module, "wire", "doc.go"), []byte("package wire\n\n"+blockWith(t, r.page, "_run -standalone")), 0o644))
+	r.run("export GOPROXY=off\n" + blockWith(t, r.page, "-droptool"))
+
+	r.run("go vet ./...\n" + launcher + " -check ./...\ncat go.mod")
+	if strings.Contains(r.stdout, "kgen") {
+		t.Errorf("go.mod still mentions kgen:\n%s", r.stdout)
+	}
+}
