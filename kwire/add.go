@@ -9,7 +9,16 @@ package kwire
 //	kwire.Add(&topic.Partitions).FetchOffset = 42
 //
 // The pointer is valid until the next Add or append to the same slice, which may move
-// the elements. Finish one element before you add the next.
+// the elements, so that a later write is lost. Finish one element before you add the
+// next, or keep indexes instead of pointers. For example, to group partitions by topic:
+//
+//	i, ok := index[name] // a map[string]int
+//	if !ok {
+//		i = len(req.Topics)
+//		index[name] = i
+//		kwire.Add(&req.Topics).Topic = name
+//	}
+//	kwire.Add(&req.Topics[i].Partitions).Partition = partition
 func Add[S ~[]E, E any](list *S) *E {
 	var zero E
 	*list = append(*list, zero)

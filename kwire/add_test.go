@@ -19,6 +19,32 @@ func ExampleAdd() {
 	// Output: 42 -1
 }
 
+func ExampleAdd_groupByTopic() {
+	assigned := []struct {
+		topic     string
+		partition int32
+	}{{"orders", 0}, {"payments", 0}, {"orders", 1}}
+
+	req := kafka.NewFetchRequest()
+	index := map[string]int{}
+	for _, a := range assigned {
+		i, ok := index[a.topic]
+		if !ok {
+			i = len(req.Topics)
+			index[a.topic] = i
+			kwire.Add(&req.Topics).Topic = a.topic
+		}
+		kwire.Add(&req.Topics[i].Partitions).Partition = a.partition
+	}
+
+	for _, topic := range req.Topics {
+		fmt.Println(topic.Topic, len(topic.Partitions))
+	}
+	// Output:
+	// orders 2
+	// payments 1
+}
+
 func TestAddWithoutSetDefaults(t *testing.T) {
 	type element struct{ n int }
 	list := []element{{1}, {2}}[:1]

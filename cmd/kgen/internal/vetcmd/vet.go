@@ -42,8 +42,12 @@ line or on the line above. Separate several rules with commas.
 
 	// kgen:allow version the peer must reject this
 
+The -fix flag never sets a node ID such as ControllerId to -1, because a server may
+mean node 0. That diagnostic remains until you set the field.
+
 The exit code is 1 if any diagnostics remain, and 2 if the packages cannot be loaded
-or do not type-check, as when go generate has not run yet.
+or do not type-check, as when go generate has not run yet, or when they use
+language features that are newer than the Go that built kgen.
 `,
 	Options: func() base.Options { return &options{} },
 }

@@ -72,3 +72,9 @@ func findThenSet(req *kafka.CreatePartitionsRequest) {
 func addThenOverwrite(req *kafka.CreatePartitionsRequest, complete kafka.CreatePartitionsRequestTopic) {
 	*kwire.Add(&req.Topics) = complete
 }
+
+func addThenLoseDefaults(topic *kafka.ListOffsetsRequestTopic) {
+	*kwire.Add(&topic.Partitions) = partition{}             // want CurrentLeaderEpoch: -1 [default] fix
+	*kwire.Add(&topic.Partitions) = partition{Timestamp: 1} // want CurrentLeaderEpoch: -1
+	*kwire.Add(&topic.Partitions) = *kafka.NewListOffsetsRequestPartition()
+}

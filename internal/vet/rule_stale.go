@@ -1,0 +1,158 @@
+package vet
+
+import (
+	"go/ast"
+	"go/types"
+	"slices"
+	"strings"
+)
+
+// checkStale reports the first write through the result of add, a call of kwire.Add, that
+// follows another addition to the list. Order matters, so it reads the syntax, not the flow graph.
+func (c *checker) checkStale(add *ast.CallExpr, list ast.Expr) {
+	pointer := c.assignedTo(add)
+	if !c.isLocal(pointer) || c.isPartOf(pointer, list) {
+		return
+	}
+	var growths []ast.Expr
+	for _, e := range expressions(c.block(add)) {
+		switch {
+		case e.Pos() < add.End():
+		case c.grows(e, list):
+			growths = append(growths, e)
+		case is[*ast.Ident](e) && c.changes(e, pointer), c.changes(e, list):
+			return
+		case c.isSame(e, pointer) && c.isWrittenThrough(e):
+			if i := slices.IndexFunc(growths, func(g ast.Expr) bool { return c.precedes(g, e) }); i >= 0 && !c.mayReserve(list) {
+				c.report(e, ruleStale, nil, "%s is stale because line %d adds to %s, so this write can be lost; finish one element before you add the next, or use an index",
+					types.ExprString(pointer), c.position(growths[i].Pos()).Line, types.ExprString(list))
+				return
+			}
+		}
+	}
+}
+
+// checkStaleInMap reports the first write in the loop around add through a result that an
+// earlier iteration may have stored in a map.
+func (c *checker) checkStaleInMap(add *ast.CallExpr, list ast.Expr) {
+	store, loop := c.assignedTo(add), expressions(c.enclosing(add, isLoop))
+	for _, e := range loop {
+		if is[*ast.Ident](e) && c.isSame(e, c.assignedTo(add)) && c.precedes(add, e) && c.mapOf(c.assignedTo(e)) != nil {
+			store = c.assignedTo(e)
+		}
+	}
+	pointers := c.mapOf(store)
+	startsOver := func(e ast.Expr) bool {
+		refreshes := is[*ast.UnaryExpr](e) && c.isSame(c.mapOf(c.assignedTo(e)), pointers) // m[key] = &list[i]
+		return refreshes || c.changes(e, pointers) || (c.changes(e, list) && !c.grows(e, list))
+	}
+	if pointers == nil || slices.ContainsFunc(loop, startsOver) || c.mayReserve(list) {
+		return
+	}
+	for _, e := range loop {
+		wasJustStored := c.isSame(e, store) && c.precedes(store, e)
+		if !c.isSame(c.mapOf(e), pointers) || wasJustStored {
+			continue
+		}
+		if write := c.writeThrough(e, loop); write != nil {
+			c.report(write, ruleStale, nil, "the pointers in %s become stale as the loop adds to %s, so this write can be lost; store indexes in the map instead",
+				types.ExprString(pointers), types.ExprString(list))
+			return
+		}
+	}
+}
+
+// writeThrough returns the first write in body through value or the variable that receives it.
+func (c *checker) writeThrough(value ast.Expr, body []ast.Expr) ast.Expr {
+	if c.isWrittenThrough(value) {
+		return value
+	}
+	var reassignments []ast.Expr
+	for _, e := range body {
+		switch {
+		case e.Pos() < value.End() || !c.isSame(e, c.assignedTo(value)):
+		case c.isAssigned(e):
+			reassignments = append(reassignments, e)
+		case c.isWrittenThrough(e) && !slices.ContainsFunc(reassignments, func(r ast.Expr) bool { return c.precedes(r, e) }):
+			return e
+		}
+	}
+	return nil
+}
+
+// isWrittenThrough reports whether the program assigns or adds to a part of the struct that
+// pointer points to. "p.Partitions[0].Index = 1" does not count, because a stale copy of the
+// struct still shares that slice.
+func (c *checker) isWrittenThrough(pointer ast.Expr) bool {
+	part, _ := c.parent(pointer).(ast.Expr)
+	for is[*ast.SelectorExpr](part) || is[*ast.StarExpr](part) {
+		if c.isModified(part) || c.isAddedTo(part) {
+			return true
+		}
+		if !is[*types.Struct](underlying(c.info.TypeOf(part))) {
+			break
+		}
+		part, _ = c.parent(part).(ast.Expr)
+	}
+	return false
+}
+
+// isAddedTo reports whether list is the operand in kwire.Add(&list).
+func (c *checker) isAddedTo(list ast.Expr) bool {
+	call, ok := c.parent(c.parent(list)).(*ast.CallExpr)
+	return ok && ast.Unparen(c.listAddedTo(call)) == list
+}
+
+// grows reports whether e is kwire.Add(&list) or the left side of "list = append(list, x)".
+func (c *checker) grows(e, list ast.Expr) bool {
+	if call, ok := c.assignedValue(e).(*ast.CallExpr); ok && c.builtin(call) == "append" {
+		return c.isSame(e, list) && c.isSame(call.Args[0], list)
+	}
+	return c.isSame(c.listAddedTo(e), list)
+}
+
+// changes reports whether e is declared or modified, and target depends on it, as
+// req.Topics[i].Partitions does on req and i.
+func (c *checker) changes(e, target ast.Expr) bool {
+	name, _ := e.(*ast.Ident)
+	return (c.info.Defs[name] != nil || c.isModified(e)) && c.isPartOf(e, target)
+}
+
+// mayReserve reports whether the function may give list spare capacity on purpose. It does
+// if it assigns the list from make, slices.Grow or a slice expression. Any other assignment
+// counts too, except of nil, a literal or an append to the list, and so does "reserve(&list)".
+func (c *checker) mayReserve(list ast.Expr) bool {
+	for n := range ast.Preorder(c.declaration(list)) {
+		e, _ := n.(ast.Expr)
+		isSameField := c.field(e) != nil && c.field(e) == c.field(list) // includes the key in a literal
+		if !isSameField && !c.isSame(e, list) {
+			continue
+		}
+		value := c.assignedValue(e)
+		isAssigned := value != nil && !c.info.Types[value].IsNil() && !is[*ast.CompositeLit](value) && !c.grows(e, e)
+		if isAssigned || (is[*ast.UnaryExpr](c.parent(e)) && !c.isAddedTo(e)) {
+			return true
+		}
+	}
+	return false
+}
+
+// mapOf returns m if e is m[key] and m is a map, or nil.
+func (c *checker) mapOf(e ast.Expr) ast.Expr {
+	if index, ok := e.(*ast.IndexExpr); ok && is[*types.Map](underlying(c.info.TypeOf(index.X))) {
+		return index.X
+	}
+	return nil
+}
+
+// isSame reports whether a and b name the same variable, field or element. It does not
+// distinguish p from *p, so that kwire.Add(p) matches append(*p, x).
+func (c *checker) isSame(a, b ast.Expr) bool {
+	text := func(e ast.Expr) string { return strings.TrimPrefix(types.ExprString(e), "*") }
+	root := func(e ast.Expr) types.Object { return c.object(first[*ast.Ident](e)) }
+	return a != nil && b != nil && root(a) == root(b) && text(a) == text(b) && first[*ast.CallExpr](a) == nil
+}
+
+func (c *checker) isPartOf(part, whole ast.Expr) bool {
+	return slices.ContainsFunc(expressions(whole), func(e ast.Expr) bool { return c.isSame(part, e) })
+}

@@ -1,0 +1,102 @@
+package rules
+
+import (
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kreflect"
+)
+
+type (
+	leader   = kafka.MetadataResponsePartition
+	endTxn   = kafka.EndTxnResponse
+	txnStore interface{ load(*endTxn) }
+)
+
+func newLeader(id int32) leader {
+	var p leader // want LeaderEpoch: -1
+	p.PartitionIndex = id
+	return p
+}
+
+func newOfflineLeader() *leader {
+	p := &leader{} // want LeaderEpoch: -1
+	p.ErrorCode = 5
+	return p
+}
+
+func storedByIndex(topic *kafka.MetadataResponseTopic) {
+	topic.Partitions = make([]leader, 3)
+	topic.Partitions[0] = newLeader(0)
+	topic.Partitions[1] = newLeader(1)
+	offline := newOfflineLeader()
+	topic.Partitions[2] = *offline
+}
+
+func orElse(p, fallback leader) leader {
+	if p.ErrorCode != 0 {
+		return fallback
+	}
+	return p
+}
+
+func replacedByOwnResult(fallback leader) {
+	var p leader
+	p.ErrorCode = 5
+	p = orElse(p, fallback)
+}
+
+func tryCommit(*endTxn) bool { return false }
+
+func lostAfterHelper(reply func(*endTxn)) {
+	resp := &endTxn{} // want omits the defaults ProducerId: -1, ProducerEpoch: -1 [default] fix
+	if !tryCommit(resp) {
+		resp.ErrorCode = 15
+	}
+	reply(resp)
+}
+
+func restore(store txnStore, resp *endTxn) { store.load(resp) }
+
+func helperMayDecode(store txnStore) {
+	resp := &endTxn{}
+	restore(store, resp)
+	resp.ErrorCode = 15
+}
+
+func outlined(req *kafka.MetadataRequest) {
+	var resp kafka.MetadataResponse
+	kreflect.OutlineAll(&resp, req)
+	resp.ThrottleTimeMs = 1
+	send(&resp)
+}
+
+func namesNodeZero() {
+	send(&kafka.MetadataResponse{ClusterAuthorizedOperations: 0})                         // want MetadataResponse.ControllerId is never set, so it names node 0; set it to a node's ID, or to the default -1 for none [default] no fix
+	send(&kafka.DescribeClusterResponse{ClusterAuthorizedOperations: 0, EndpointType: 1}) // want names node 0
+	_ = kafka.FetchResponseLeaderIdAndEpoch{LeaderEpoch: 1}                               // want names node 0
+	_ = kafka.ProduceResponseLeaderIdAndEpoch{LeaderEpoch: 1}                             // want names node 0
+	_ = kafka.UpdateRaftVoterResponseCurrentLeader{LeaderEpoch: 1}                        // want names node 0
+}
+
+func addSlot(topic *kafka.MetadataResponseTopic) {
+	topic.Partitions = append(topic.Partitions, leader{})
+}
+
+func slotIsReplaced(topic *kafka.MetadataResponseTopic, known leader) {
+	addSlot(topic)
+	var slot *leader
+	slot = &topic.Partitions[0]
+	*slot = known
+}
+
+func describe(isInternal bool) (*kafka.MetadataResponseTopic, error) {
+	var topic kafka.MetadataResponseTopic // want TopicAuthorizedOperations
+	topic.IsInternal = isInternal
+	return &topic, nil
+}
+
+func appendedOrStoredByIndex(resp *kafka.MetadataResponse) {
+	added, _ := describe(true)
+	resp.Topics = append(resp.Topics, *added)
+	stored, _ := describe(false)
+	resp.Topics[0] = *stored
+}
