@@ -1,6 +1,6 @@
-// Package fakebroker_test runs franz-go and sarama with the fake broker in
-// examples/fakebroker, also through the proxy in examples/proxy. The clients
-// produce, consume and commit offsets.
+// Package fakebroker_test runs franz-go, sarama and kafka-go with the fake broker in
+// examples/fakebroker, also through proxies. The clients produce, consume and
+// commit offsets.
 package fakebroker_test
 
 import (
