@@ -10,11 +10,11 @@ import (
 // makeDir creates and returns the directory to write to. That is dir, unless a check has
 // started this process and dir is outside its sandbox.
 func makeDir(dir string) (string, error) {
-	box := sandbox.Current()
-	if box == "" {
+	sandboxDir := sandbox.Current()
+	if sandboxDir == "" {
 		return dir, os.MkdirAll(dir, 0o755)
 	}
-	target, err := box.Redirect(filepath.Clean(dir)) // as filepath.Join will see it
+	target, err := sandboxDir.Redirect(filepath.Clean(dir)) // as filepath.Join will see it
 	if err != nil {
 		return "", err
 	}
