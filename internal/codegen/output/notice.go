@@ -13,31 +13,49 @@ import (
 )
 
 // Below returns content below a notice, such as a license, as a comment in the language of
-// the named file. The notice is plain text or Go comments. A Go file keeps those as they are,
-// except that it turns all directives but build constraints into text.
+// the named file. The notice is plain text or Go comments, which a Go file keeps as they are,
+// except that directives other than build constraints become text.
 func Below(notice, name string, content []byte) []byte {
 	notice = strings.TrimSpace(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(notice))
-	groups := parseComments(notice)
+	formatted, groups := parseComments(notice)
 	switch ext := filepath.Ext(name); {
 	case groups == nil && ext == ".go":
 		notice = disarm(comments[ext].wrap(notice))
 	case groups == nil:
 		notice = comments[ext].wrap(notice)
 	case ext == ".go":
-		notice = goComments(notice, groups)
+		notice = disarm(formatted)
 	default:
 		notice = comments[ext].wrap(plainText(groups))
 	}
 	return append([]byte(notice+"\n"), content...)
 }
 
-// directive matches a line that the go command, the compiler or kgen would act on. Go generate does
-// so even inside a block comment. Directives for other tools, such as //nolint, are what users want here.
-var directive = regexp.MustCompile(`(?m)^[ \t]*//(go:|line |kgen:generate)`)
+// directive matches a comment that the go command, the compiler or kgen would act on. Go generate
+// does so even inside a block comment. Directives for other tools, such as //nolint, are welcome.
+var directive = regexp.MustCompile(`(^|\*/)(\s*)(//(go:|line |kgen:generate))`)
 
-// disarm changes Go comments so that they have no effect. Vet objects to +build anywhere in a line.
-func disarm(text string) string {
-	return strings.NewReplacer("+build", "+ build", "/*line ", "/* line ").Replace(directive.ReplaceAllString(text, "// $0"))
+// disarm changes Go comments so that only their build constraints have an effect.
+func disarm(text string) (disarmed string) {
+	inBlock := false
+	for line := range strings.Lines(text) {
+		if inBlock || !isConstraint(line) { // vet objects to +build anywhere else
+			line = strings.NewReplacer("+build", "+ build", "/*line ", "/* line ").Replace(directive.ReplaceAllString(line, "$1$2// $3"))
+		}
+		inBlock, _ = comments[".go"].scanLine(line, inBlock)
+		disarmed += line
+	}
+	return disarmed
+}
+
+func isConstraint(line string) bool {
+	return constraint.IsGoBuild(line) || constraint.IsPlusBuild(line)
+}
+
+// WithoutConstraints removes the build constraints from a Go file that [Below] has returned.
+func WithoutConstraints(source []byte) ([]byte, error) {
+	lines := slices.DeleteFunc(strings.SplitAfter(string(source), "\n"), isConstraint)
+	return format.Source([]byte(strings.Join(lines, "")))
 }
 
 // wrap turns each line of text into a comment.
@@ -52,39 +70,20 @@ func (c comment) wrap(text string) string {
 	return out.String()
 }
 
-// clause makes comments a Go file.
-const clause = "\npackage p\n"
-
-// parseComments returns the comments in text. There are none unless text consists only of Go comments.
-func parseComments(text string) []*ast.CommentGroup {
-	file, err := parser.ParseFile(token.NewFileSet(), "", text+"\n"+clause, parser.ParseComments)
+// parseComments returns text as gofmt formats it, and its comments. There are none
+// unless text consists only of Go comments.
+func parseComments(text string) (formatted string, groups []*ast.CommentGroup) {
+	const clause = "\npackage p\n"
+	fset := token.NewFileSet()
+	file, err := parser.ParseFile(fset, "", text+"\n"+clause, parser.ParseComments)
 	if err != nil {
-		return nil
+		return "", nil
 	}
-	return file.Comments
-}
-
-// goComments formats text, which has the given comments, and disarms all but its build constraints.
-func goComments(text string, groups []*ast.CommentGroup) string {
-	for _, group := range slices.Backward(groups) {
-		for _, c := range slices.Backward(group.List) {
-			if start := int(c.Pos()) - 1; !isConstraint(c.Text) { // positions start at 1
-				text = text[:start] + disarm(c.Text) + text[start+len(c.Text):]
-			}
-		}
+	var out strings.Builder
+	if err := format.Node(&out, fset, file); err != nil {
+		return "", nil
 	}
-	formatted, _ := format.Source([]byte(text + "\n" + clause)) // it still has only comments
-	return strings.TrimSuffix(string(formatted), clause)
-}
-
-func isConstraint(line string) bool {
-	return constraint.IsGoBuild(line) || constraint.IsPlusBuild(line)
-}
-
-// WithoutConstraints removes the build constraints from a Go file that [Below] has returned.
-func WithoutConstraints(source []byte) ([]byte, error) {
-	lines := slices.DeleteFunc(strings.SplitAfter(string(source), "\n"), isConstraint)
-	return format.Source([]byte(strings.Join(lines, "")))
+	return strings.TrimSuffix(out.String(), clause), file.Comments
 }
 
 // leadingStar matches the decoration of a line in a block comment.

@@ -7,13 +7,12 @@ package gofile
 import (
 	"bytes"
 	"errors"
+	"go/ast"
 	"go/build"
-	"go/parser"
-	"go/token"
+	"go/build/constraint"
 	"io"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 )
 
 // IsSource reports whether the go command treats a file of this name as Go source.
@@ -26,7 +25,7 @@ func IsTest(name string) bool { return strings.HasSuffix(name, "_test.go") }
 
 // HasPlatformSuffix reports whether the name of a source file limits it to some platforms, as wire_js.go does.
 func HasPlatformSuffix(name string) bool {
-	matches, _ := match(name, []byte("package p"))
+	matches, _ := match(build.Context{}, name, []byte("package p"))
 	return !matches
 }
 
@@ -35,21 +34,28 @@ func Collide(a, b string) bool {
 	return a != b && strings.EqualFold(a, b) && IsSource(a) && IsSource(b)
 }
 
-// Check returns an error if the go command rejects a source file in every build, because of
-// its name or of the comments above its package clause.
+// Check returns an error if the go command rejects a source file because of its name or its build constraint.
 func Check(name string, content []byte) error {
-	if first := rune(name[0]); first < utf8.RuneSelf && !unicode.IsLetter(first) && !unicode.IsDigit(first) {
+	if first := rune(name[0]); first <= unicode.MaxASCII && !unicode.IsLetter(first) && !unicode.IsDigit(first) {
 		return errors.New("the name must begin with a letter or a digit")
 	}
-	if _, err := parser.ParseFile(token.NewFileSet(), name, content, parser.PackageClauseOnly); err != nil {
-		return err
-	}
-	_, err := match(name, content)
+	_, err := match(build.Context{UseAllFiles: true}, name, content)
 	return err
 }
 
-// match reports whether a build without a platform or tags includes the file.
-func match(name string, content []byte) (bool, error) {
-	open := func(string) (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(content)), nil }
-	return (&build.Context{OpenFile: open}).MatchFile("", name)
+func match(ctxt build.Context, name string, content []byte) (bool, error) {
+	ctxt.OpenFile = func(string) (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(content)), nil }
+	return ctxt.MatchFile("", name)
+}
+
+// Constraint returns the build constraint of a file that was parsed with comments, or nil.
+func Constraint(f *ast.File) constraint.Expr {
+	for _, group := range f.Comments {
+		for _, comment := range group.List {
+			if expr, err := constraint.Parse(comment.Text); err == nil && comment.Pos() < f.Package {
+				return expr
+			}
+		}
+	}
+	return nil
 }

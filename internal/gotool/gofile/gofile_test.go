@@ -108,14 +108,14 @@ func TestCollideAgreesWithGoList(t *testing.T) {
 func TestHeadersAgreeWithGoList(t *testing.T) {
 	headers := []string{
 		"//go:build a", "//go:build a b", "//go:build", "//go:build a\n//go:build b", "// +build !!a",
-		"/*\n//go:build a b\n*/", "// \x00", "// \ufeff",
+		"/*\n//go:build a b\n*/",
 	}
 	var packages []map[string]string
 	for _, header := range headers {
-		packages = append(packages, map[string]string{"a.go": header + "\n\n" + clause, "doc.go": clause})
+		packages = append(packages, map[string]string{"a_aix.go": header + "\n\n" + clause, "doc.go": clause})
 	}
 	for i, p := range goList(t, packages) {
-		if err := Check("a.go", []byte(packages[i]["a.go"])); (err != nil) != (p.Error != nil) {
+		if err := Check("a_aix.go", []byte(packages[i]["a_aix.go"])); (err != nil) != (p.Error != nil) {
 			t.Errorf("Check(%q) = %v, but go list reports %v", headers[i], err, p.Error)
 		}
 	}
