@@ -312,7 +312,7 @@ func TestUnansweredCoordinatorRefreshIsRepeated(t *testing.T) {
 		sim.elect(2)
 		c := sim.connect("memory:0")
 		mustCall(t, c, callMetadata)
-		mustCall(t, c, callHeartbeat)
+		wantAtMost(t, "stale offsets", sim.staleOffsets(c), 0)
 		sim.fence(2)
 		sim.elect(1)
 		mustCall(t, c, callMetadata)
