@@ -74,7 +74,7 @@ func (m *ShareGroupStatePartitionMetadataKey) DecodeWith(src []byte, version int
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
-	d.ExpectShort(src)
+	d.ExpectTopics(1) // the only string gets its own allocation
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &shareGroupStatePartitionMetadataKeyInfo, version)
 }

@@ -210,6 +210,7 @@ func (m *ShareGroupStatePartitionMetadataValue) decode(d *codec.Decoder, b []byt
 		}
 	}
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "DeletingTopics")
+	d.ExpectTopics(n)
 	if n > cap(m.DeletingTopics) || m.DeletingTopics == nil {
 		m.DeletingTopics = make([]ShareGroupStatePartitionMetadataValueTopicInfo, n)
 	}

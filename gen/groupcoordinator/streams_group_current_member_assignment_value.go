@@ -288,6 +288,7 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 		}
 	}
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasksPendingRevocation")
+	d.ExpectTopics(n)
 	if n > cap(m.WarmupTasksPendingRevocation) || m.WarmupTasksPendingRevocation == nil {
 		m.WarmupTasksPendingRevocation = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
 	} else if n > len(m.WarmupTasksPendingRevocation) {

@@ -175,6 +175,7 @@ func (m *StreamsGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []b
 		}
 	}
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks")
+	d.ExpectTopics(n)
 	if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
 		m.WarmupTasks = make([]StreamsGroupTargetAssignmentMemberValueTaskIds, n)
 	} else if n > len(m.WarmupTasks) {

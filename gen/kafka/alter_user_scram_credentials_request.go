@@ -222,6 +222,7 @@ func (m *AlterUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte, i 
 		}
 	}
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "Upsertions")
+	d.ExpectTopics(n)
 	if n > cap(m.Upsertions) || m.Upsertions == nil {
 		m.Upsertions = make([]AlterUserScramCredentialsRequestScramCredentialUpsertion, n)
 	}

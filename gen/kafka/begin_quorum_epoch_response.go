@@ -293,6 +293,7 @@ func (m *BeginQuorumEpochResponse) decodeTags(d *codec.Decoder, b []byte, i int,
 		case 0:
 			found[0], i = true, t.Start
 			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints")
+			d.ExpectTopics(n)
 			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
 				m.NodeEndpoints = make([]BeginQuorumEpochResponseNodeEndpoint, n)
 			}

@@ -148,6 +148,7 @@ func (m *ConsumerProtocolAssignment) encode(e *codec.Encoder, b []byte, version 
 
 func (m *ConsumerProtocolAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerProtocolAssignmentSlabs) int {
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "AssignedPartitions")
+	d.ExpectTopics(n)
 	if n > cap(m.AssignedPartitions) || m.AssignedPartitions == nil {
 		m.AssignedPartitions = make([]ConsumerProtocolAssignmentTopicPartition, n)
 	} else if n > len(m.AssignedPartitions) {

@@ -231,6 +231,7 @@ func (m *ControllerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int
 		}
 	}
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features")
+	d.ExpectTopics(n)
 	if n > cap(m.Features) || m.Features == nil {
 		m.Features = make([]ControllerRegistrationRequestFeature, n)
 	}

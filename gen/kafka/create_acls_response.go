@@ -166,6 +166,7 @@ func (m *CreateAclsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	n, i := d.ArrayLen(b, i, form, 4, "Results")
+	d.ExpectTopics(n)
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = make([]CreateAclsResponseAclCreationResult, n)
 	}

@@ -106,7 +106,7 @@ func (m *DeleteShareGroupStateRequest) DecodeWith(src []byte, version int16, fla
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
-	d.ExpectShort(src)
+	d.ExpectTopics(1) // the only string gets its own allocation
 	var slabs deleteShareGroupStateRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &deleteShareGroupStateRequestInfo, version)

@@ -170,6 +170,7 @@ func (m *DeleteTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version 
 	var n int
 	if version >= 6 {
 		n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = make([]DeleteTopicsRequestDeleteTopicState, n)
 		}

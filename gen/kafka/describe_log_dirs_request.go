@@ -171,6 +171,7 @@ func (m *DescribeLogDirsRequest) encode(e *codec.Encoder, b []byte, version int1
 func (m *DescribeLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
 	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "Topics")
+	d.ExpectTopics(n)
 	if n < 0 {
 		m.Topics = nil
 	} else {

@@ -126,6 +126,7 @@ func (m *DescribeProducersRequest) encode(e *codec.Encoder, b []byte, version in
 
 func (m *DescribeProducersRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersRequestSlabs) int {
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]DescribeProducersRequestTopicRequest, n)
 	} else if n > len(m.Topics) {

@@ -132,6 +132,7 @@ func (m *DescribeUserScramCredentialsRequest) encode(e *codec.Encoder, b []byte,
 
 func (m *DescribeUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 2, "Users")
+	d.ExpectTopics(n)
 	if n < 0 {
 		m.Users = nil
 	} else {

@@ -198,6 +198,7 @@ func (m *ElectLeadersRequest) decode(d *codec.Decoder, b []byte, i int, version 
 		m.ElectionType = 0
 	}
 	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "TopicPartitions")
+	d.ExpectTopics(n)
 	if n < 0 {
 		m.TopicPartitions = nil
 	} else {

@@ -145,7 +145,7 @@ func (m *InitProducerIdRequest) DecodeWith(src []byte, version int16, flags kwir
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
-	d.ExpectShort(src)
+	d.ExpectTopics(1) // the only string gets its own allocation
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &initProducerIdRequestInfo, version)
 }

@@ -120,7 +120,7 @@ func (m *InitializeShareGroupStateRequest) DecodeWith(src []byte, version int16,
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
-	d.ExpectShort(src)
+	d.ExpectTopics(1) // the only string gets its own allocation
 	var slabs initializeShareGroupStateRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &initializeShareGroupStateRequestInfo, version)

@@ -250,6 +250,7 @@ func (m *MetadataRequest) encode(e *codec.Encoder, b []byte, version int16) []by
 func (m *MetadataRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 9)
 	n, i := d.ArrayLen(b, i, form|codec.Nullable, 2, "Topics")
+	d.ExpectTopics(n)
 	if n < 0 && version == 0 {
 		return d.NullAt(i, codec.NullWidth(form), "Topics")
 	}

@@ -111,7 +111,7 @@ func (m *ReadShareGroupStateRequest) DecodeWith(src []byte, version int16, flags
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
-	d.ExpectShort(src)
+	d.ExpectTopics(1) // the only string gets its own allocation
 	var slabs readShareGroupStateRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &readShareGroupStateRequestInfo, version)

@@ -115,7 +115,7 @@ func (m *ReadShareGroupStateSummaryRequest) DecodeWith(src []byte, version int16
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
-	d.ExpectShort(src)
+	d.ExpectTopics(1) // the only string gets its own allocation
 	var slabs readShareGroupStateSummaryRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &readShareGroupStateSummaryRequestInfo, version)

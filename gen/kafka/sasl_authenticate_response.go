@@ -120,6 +120,7 @@ func (m *SaslAuthenticateResponse) DecodeWith(src []byte, version int16, flags k
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectTopics(1) // the only string gets its own allocation
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &saslAuthenticateResponseInfo, version)
 }

@@ -678,6 +678,7 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 		}
 	}
 	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 14, "TaskEndOffsets")
+	d.ExpectTopics(n)
 	if n < 0 {
 		m.TaskEndOffsets = nil
 	} else {

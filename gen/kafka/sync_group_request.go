@@ -230,6 +230,7 @@ func (m *SyncGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 		m.ProtocolName = kwire.NullString{}
 	}
 	n, i := d.ArrayLen(b, i, form, 3, "Assignments")
+	d.ExpectTopics(n)
 	if n > cap(m.Assignments) || m.Assignments == nil {
 		m.Assignments = make([]SyncGroupRequestAssignment, n)
 	}

@@ -165,7 +165,7 @@ func (m *WriteShareGroupStateRequest) DecodeWith(src []byte, version int16, flag
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
-	d.ExpectShort(src)
+	d.ExpectTopics(1) // the only string gets its own allocation
 	var slabs writeShareGroupStateRequestSlabs
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &writeShareGroupStateRequestInfo, version)

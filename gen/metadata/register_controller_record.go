@@ -229,6 +229,7 @@ func (m *RegisterControllerRecord) decode(d *codec.Decoder, b []byte, i int, ver
 		}
 	}
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features")
+	d.ExpectTopics(n)
 	if n > cap(m.Features) || m.Features == nil {
 		m.Features = make([]RegisterControllerRecordControllerFeature, n)
 	}

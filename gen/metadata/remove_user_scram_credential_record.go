@@ -74,7 +74,7 @@ func (m *RemoveUserScramCredentialRecord) DecodeWith(src []byte, version int16, 
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
-	d.ExpectShort(src)
+	d.ExpectTopics(1) // the only string gets its own allocation
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &removeUserScramCredentialRecordInfo, version)
 }

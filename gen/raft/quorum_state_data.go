@@ -146,7 +146,7 @@ func (m *QuorumStateData) DecodeWith(src []byte, version int16, flags kwire.Deco
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
-	d.ExpectShort(src)
+	d.ExpectTopics(1) // the only string gets its own allocation
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &quorumStateDataInfo, version)
 }

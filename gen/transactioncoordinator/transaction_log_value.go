@@ -312,6 +312,7 @@ func (m *TransactionLogValue) decode(d *codec.Decoder, b []byte, i int, version 
 		m.NextProducerEpoch = -1
 	}
 	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "TransactionPartitions")
+	d.ExpectTopics(n)
 	if n < 0 {
 		m.TransactionPartitions = nil
 	} else {

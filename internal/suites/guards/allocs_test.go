@@ -148,6 +148,23 @@ func TestSmallDecodeAllocations(t *testing.T) {
 	})
 }
 
+// The client ID is the only string of a header, so the body behind it must not affect its allocation.
+func TestHeaderAllocatesOnlyItsClientID(t *testing.T) {
+	frame, err := kafka.AppendRequest(nil, 1, "client", &kafka.SaslAuthenticateRequest{AuthBytes: make([]byte, 1000)}, 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var header kafka.RequestHeader
+	used := memoryOf(func() error {
+		header.SetDefaults()
+		_, err := header.DecodePrefix(frame[4:], 1, 0)
+		return err
+	})
+	if header.ClientId.Value != "client" || used > 16 {
+		t.Errorf("decoding the client ID %q allocates %d bytes, limit 16", header.ClientId.Value, used)
+	}
+}
+
 func TestRepeatedDecodeAllocations(t *testing.T) {
 	forEachCase(t, func(t *testing.T, c workload.Case) {
 		m := c.New()

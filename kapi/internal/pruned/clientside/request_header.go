@@ -100,6 +100,7 @@ func (m *RequestHeader) DecodeWith(src []byte, version int16, flags kwire.Decode
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectTopics(1) // the only string gets its own allocation
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &requestHeaderInfo, version)
 }
@@ -112,6 +113,7 @@ func (m *RequestHeader) DecodePrefix(src []byte, version int16, flags kwire.Deco
 	}
 	var d codec.Decoder
 	d.Begin(src, flags)
+	d.ExpectTopics(1) // the only string gets its own allocation
 	i := m.decode(&d, src, 0, version)
 	return d.EndPrefix(i, &requestHeaderInfo, version)
 }

@@ -184,6 +184,7 @@ func (m *LocateResponse) decode(d *codec.Decoder, b []byte, i int, version int16
 		}
 	}
 	n, i = d.CompactArrayLen(b, i, codec.Compact, 12, "Observers")
+	d.ExpectTopics(n)
 	if n > cap(m.Observers) || m.Observers == nil {
 		m.Observers = make([]LocateResponseNode, n)
 	}

@@ -299,6 +299,7 @@ func (m *AddPartitionsToTxnRequest) decode(d *codec.Decoder, b []byte, i int, ve
 		m.V3AndBelowProducerId, i = d.Int64(b, i, "V3AndBelowProducerId")
 		m.V3AndBelowProducerEpoch, i = d.Int16(b, i, "V3AndBelowProducerEpoch")
 		n, i = d.ArrayLen(b, i, form, 3, "V3AndBelowTopics")
+		d.ExpectTopics(n)
 		if n > cap(m.V3AndBelowTopics) || m.V3AndBelowTopics == nil {
 			m.V3AndBelowTopics = make([]AddPartitionsToTxnRequestTopic, n)
 		} else if n > len(m.V3AndBelowTopics) {

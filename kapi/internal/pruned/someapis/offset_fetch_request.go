@@ -333,6 +333,7 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 	if version <= 7 {
 		i = d.String(b, i, form, &m.GroupId, "GroupId")
 		n, i = d.ArrayLen(b, i, form|codec.Nullable, 3, "Topics")
+		d.ExpectTopics(n)
 		if n < 0 && version <= 1 {
 			return d.NullAt(i, codec.NullWidth(form), "Topics")
 		}
