@@ -130,16 +130,23 @@ func TestHeaderCaseAsNumber(t *testing.T) {
 	}
 }
 
-// Three header versions do not fit into one number, so SplitRequest falls back to a table.
-func TestSplitRequestWithThreeHeaders(t *testing.T) {
-	schemas := strings.NewReplacer("Ping", "ControlledShutdown", "900", "7", `"0-1", "flexibleVersions": "1+", "fields": []`, `"0-3", "flexibleVersions": "3+", "fields": []`).
-		Replace(fmt.Sprintf(frameSchemas, "0-2", "0-1"))
-	text := registryOf(t, txtar.Parse([]byte(schemas)))
-	if !strings.Contains(text, `kwire.Info{HeaderVersions: "\x00\x01\x01\x02"}.HeaderVersion(version)`) {
-		t.Errorf("no table of header versions in:\n%s", text)
-	}
-	if strings.Contains(text, "flexibleFrom") {
-		t.Error("SplitRequest declares flexibleFrom without using it")
+// SplitRequest needs a table only for three header versions, and declares nothing that it does not use.
+func TestSplitRequestForEachKindOfHeader(t *testing.T) {
+	for _, test := range []struct{ api, key, flexible, peek, header string }{
+		{"Ping", "900", "3+", "key, version, err", "flexibleFrom(3)"},
+		{"Ping", "900", "0+", "key, _, err", "2"},
+		{"Ping", "900", "none", "key, _, err", "1"},
+		{"ControlledShutdown", "7", "3+", "key, version, err", `kwire.Info{HeaderVersions: "\x00\x01\x01\x02"}.HeaderVersion(version)`},
+	} {
+		schemas := strings.NewReplacer("Ping", test.api, "900", test.key,
+			`"0-1", "flexibleVersions": "1+", "fields": []`, `"0-3", "flexibleVersions": "`+test.flexible+`", "fields": []`,
+		).Replace(fmt.Sprintf(frameSchemas, "0-2", "0-1"))
+		_, code, _ := strings.Cut(registryOf(t, txtar.Parse([]byte(schemas))), "func SplitRequest(")
+		code, _, _ = strings.Cut(code, "\n}\n")
+		if !strings.Contains(code, test.peek+" :=") || !strings.Contains(code, "headerVersion = "+test.header) ||
+			strings.Contains(code, "flexibleFrom :=") != strings.Contains(code, "flexibleFrom(") {
+			t.Errorf("%+v: got\n%s", test, code)
+		}
 	}
 }
 
