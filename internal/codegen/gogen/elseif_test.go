@@ -1,13 +1,17 @@
 package gogen
 
-import "testing"
+import (
+	"go/format"
+	"testing"
+)
 
 func TestJoinElseIf(t *testing.T) {
-	text := func(f File, err error) string {
+	formatted := func(source []byte) string {
+		text, err := format.Source(source)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("%v in\n%s", err, source)
 		}
-		return string(f.Content)
+		return string(text)
 	}
 	function := func(rest string) []byte {
 		return []byte("package p\nfunc f() {\nif a {\n} else " + rest + "\ng()\n}\n")
@@ -22,7 +26,7 @@ func TestJoinElseIf(t *testing.T) {
 		if want == "" {
 			want = source
 		}
-		if got := text(tidy("", function(source), "")); got != text(formatSource("", function(want))) {
+		if got := formatted(joinElseIf(function(source))); got != formatted(function(want)) {
 			t.Errorf("else %q became\n%s", source, got)
 		}
 	}
