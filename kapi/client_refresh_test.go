@@ -419,3 +419,53 @@ func TestLookupPrefersHealthyBrokerToMutedConnection(t *testing.T) {
 		wantError(t, within(5*time.Second, c, callMetadata), nil)
 	})
 }
+
+// After a long pause or a change of brokers, no call of a burst goes to a host that has vanished.
+func TestSuspectRouteIsNotShared(t *testing.T) {
+	for name, meanwhile := range map[string]func(*testing.T, *kapi.Cluster){
+		"pause":       func(*testing.T, *kapi.Cluster) { time.Sleep(time.Hour) },
+		"new brokers": func(t *testing.T, c *kapi.Cluster) { mustCall(t, c, callMetadata) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			simulate(t, 3, func(t *testing.T, sim *simulation) {
+				sim.elect(2)
+				c := sim.connect("memory:0")
+				mustCall(t, c, callProduce)
+				sim.fence(2)
+				sim.freeze(2)
+				sim.elect(1)
+				meanwhile(t, c)
+				wantAtMost(t, "failed calls", burst(20, 10*time.Second, c, callProduce), 0)
+			})
+		})
+	}
+}
+
+func TestOutrankedRefreshAfterPauseIsNotRepeated(t *testing.T) {
+	simulate(t, 3, func(t *testing.T, sim *simulation) {
+		c := sim.connect("memory:0")
+		mustCall(t, c, callFetch)
+		sim.update(func() { sim.state.epoch-- })
+		time.Sleep(time.Hour)
+		for range 100 {
+			within(time.Second, c, callProduce)
+		}
+		wantAtMost(t, "lookups", sim.count(kafka.KeyMetadata), 2)
+	})
+}
+
+// A cluster that is restored from a backup has the same topic ID, but a lower epoch.
+func TestLowerEpochReplacesStuckLeader(t *testing.T) {
+	simulate(t, 3, func(t *testing.T, sim *simulation) {
+		sim.update(func() { sim.state.leader, sim.state.epoch = 2, 9 })
+		c := sim.connect("memory:0")
+		mustCall(t, c, callProduce)
+		sim.update(func() { sim.state.leader, sim.state.epoch, sim.brokers[2].stuck = 1, 3, true })
+		start := time.Now() // on the fake clock
+		for within(2*time.Second, c, callProduce) != nil {
+			if time.Since(start) > routeAge+time.Minute {
+				t.Fatal("calls still go to the former leader")
+			}
+		}
+	})
+}
