@@ -31,16 +31,23 @@ func Below(notice, name string, content []byte) []byte {
 	return append([]byte(notice+"\n"), content...)
 }
 
-// directive matches a comment that the go command, the compiler or kgen would act on. Go generate
+// directive matches a comment that the go command, the compiler, vet or kgen would act on. Go generate
 // does so even inside a block comment. Directives for other tools, such as //nolint, are welcome.
-var directive = regexp.MustCompile(`(^|\*/)(\s*)(//(go:|line |kgen:generate))`)
+var directive = regexp.MustCompile(`(^|\*/)(\s*)(//(go:|line .*:|kgen:generate|\s*\+build\s))`)
+
+// blockLine matches the other form of a line directive, as in /*line a.go:1*/.
+var blockLine = regexp.MustCompile(`/\*(line [^*]*:)`)
 
 // disarm changes Go comments so that only their build constraints have an effect.
 func disarm(text string) (disarmed string) {
-	inBlock := false
+	inBlock, afterBlock := false, false
 	for line := range strings.Lines(text) {
-		if inBlock || !isConstraint(line) { // vet objects to +build anywhere else
-			line = strings.NewReplacer("+build", "+ build", "/*line ", "/* line ").Replace(directive.ReplaceAllString(line, "$1$2// $3"))
+		afterBlock = afterBlock || strings.HasPrefix(strings.TrimSpace(line), "/*")
+		if inBlock || !isConstraint(line) {
+			line = blockLine.ReplaceAllString(directive.ReplaceAllString(line, "$1$2// $3"), "/* $1")
+		}
+		if !afterBlock && !isConstraint(line) { // vet objects to any +build here, even in an email address
+			line = strings.ReplaceAll(line, "+build", "+ build")
 		}
 		inBlock, _ = comments[".go"].scanLine(line, inBlock)
 		disarmed += line

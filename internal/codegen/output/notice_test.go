@@ -26,3 +26,17 @@ func FuzzBelow(f *testing.F) {
 		}
 	})
 }
+
+// Text that only resembles a directive stays as it is.
+func TestBelowKeepsHarmlessText(t *testing.T) {
+	for _, license := range []string{
+		"/*\n * Contact oss+build@example.com about v1.2.0+build.5.\n */",
+		"/* Ours */\n// Contact oss+build@example.com.",
+		"//Copyright us\n//line by line, this is ours",
+		"/*line by line*/",
+	} {
+		if got := string(Below(license, "a.go", nil)); strings.TrimSpace(got) != license {
+			t.Errorf("Below(%q) = %q, want it unchanged", license, got)
+		}
+	}
+}
