@@ -47,8 +47,7 @@ var (
 // startsWrapper reports whether a shell script starts a program in one of the ways of MayWrapKgen.
 func (t *Target) startsWrapper(script string) bool {
 	script = strings.NewReplacer("\\\n", " ", "\\\r\n", " ").Replace(script)
-	setsPath := t.setsPath
-	atProgram, afterAssignment := true, false
+	setsPath, atProgram, afterAssignment := t.setsPath, true, false
 	for _, token := range shellToken.FindAllString(script, -1) {
 		word := strings.Trim(token, `(){"'`)
 		switch {
