@@ -6,7 +6,7 @@ import (
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
-// Kgen reads with a records.Buffer, and KgenDefault without.
+// Kgen reads with a records.Buffer and reuses its response. KgenDefault reuses nothing.
 var (
 	Kgen = Client{
 		Name: "kgen",
@@ -25,6 +25,9 @@ var (
 func kgenConsume(w Workload, options *records.Options) func() (int, error) {
 	frame, resp := w.FetchFrame(FetchVersion), kafka.NewFetchResponse()
 	return func() (size int, err error) {
+		if options == nil {
+			resp = kafka.NewFetchResponse()
+		}
 		if _, err := kafka.DecodeResponse(frame, resp, FetchVersion); err != nil {
 			return 0, err
 		}

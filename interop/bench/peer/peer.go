@@ -42,6 +42,9 @@ type Peer struct {
 	Name string
 	// Load returns the operations of the library for a case.
 	Load func(c workload.Case) (Codec, error)
+	// LoadByKey is like Load for any request or response. It creates messages through the
+	// library's table of API keys, and sets only Encode, EncodeNew and Decode. It may be nil.
+	LoadByKey func(c workload.Case) (Codec, error)
 }
 
 // Sink stores decoded values, so that the compiler allocates them on the heap

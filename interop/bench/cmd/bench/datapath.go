@@ -49,13 +49,12 @@ func pathTable(op, headings string, cells func([]key) []any) string {
 	return t.String()
 }
 
+// consumeTable compares like with like: kgen has a Buffer only beside the clients that reuse memory too.
 func consumeTable(res results) string {
-	const headings = "consume | franz-go | franz-go with pools | sarama | lower bound | franz-go, kgen without a Buffer"
+	const headings = "consume | franz-go, both reuse | franz-go, neither reuses | sarama, neither reuses | lower bound"
 	return pathTable("Consume", headings, func(keys []key) []any {
-		return []any{
-			res.mean(keys, franzGo), res.mean(keys, franzGoPools), res.mean(keys, saramaClient), res.mean(keys, lowerBound),
-			res.mean(withCodec(keys, "kgen-default"), franzGo),
-		}
+		noReuse := withCodec(keys, "kgen-default")
+		return []any{res.mean(keys, franzGoPools), res.mean(noReuse, franzGo), res.mean(noReuse, saramaClient), res.mean(keys, lowerBound)}
 	})
 }
 
@@ -75,13 +74,15 @@ func checkTable(res results) string {
 
 // pathWorkloadsTable shows how the size of values and headers affect the means.
 func pathWorkloadsTable(res results) string {
-	t := newTable("batches | consume | with pools | produce | check | consume time | produce time")
+	t := newTable("batches | consume, both reuse | consume, neither reuses | produce | check | consume time | produce time")
 	for _, w := range datapath.Workloads(datapath.Codecs...) {
 		consume, produce := pathKey("Consume", w), pathKey("Produce", w)
 		perRecord := func(k key) string {
 			return duration(res.figures[k].ns / float64(datapath.Partitions*w.BatchLen()))
 		}
-		t.row(w, boldIfSlower(res.ratio(consume, franzGo)), boldIfSlower(res.ratio(consume, franzGoPools)),
+		noReuse := consume
+		noReuse.codec = "kgen-default"
+		t.row(w, boldIfSlower(res.ratio(consume, franzGoPools)), boldIfSlower(res.ratio(noReuse, franzGo)),
 			boldIfSlower(res.ratio(produce, fasterProducer)), boldIfSlower(res.ratio(pathKey("Check", w), franzGoPools)),
 			perRecord(consume), perRecord(produce))
 	}
@@ -131,6 +132,9 @@ func pathGoals(res results) []goal {
 		addTime("Produce", codec, "fastest peer", fasterProducer, 1)
 		size := res.relativeSize(pathKeys("Produce", codec))
 		goals = append(goals, newGoal(fmt.Sprintf("Produce, %v: size / smallest peer", codec), size, similarSize))
+	}
+	for _, op := range []string{"Consume", "Produce", "Check"} {
+		goals = append(goals, res.timeGoal(op+", all codecs: time / before", pathKeys(op, datapath.Codecs...), earlierKgen, 1.03))
 	}
 	return goals
 }

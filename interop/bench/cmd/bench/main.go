@@ -10,7 +10,7 @@
 //
 //	-quick    finishes within two minutes
 //	-publish  finishes within nine minutes and rewrites the tables in
-//	          docs/performance.md
+//	          docs/performance.md and bench/README.md
 //
 // The first run downloads codecs that interop/go.mod cannot provide; see
 // prepare.go.
@@ -60,11 +60,13 @@ type options struct {
 // These are the flags that -quick and -publish imply.
 var (
 	quickFlags   = []string{"-bench", mainBenchmarks, "-passes=100", "-benchtime=10ms", "-limit=110s"}
-	publishFlags = []string{"-bench", mainBenchmarks, "-passes=100", "-benchtime=25ms", "-limit=8m30s"}
+	publishFlags = []string{"-bench", mainBenchmarks + "|" + largeHeapBenchmarks, "-passes=100", "-benchtime=25ms", "-limit=8m30s"}
 )
 
-const mainBenchmarks = `^Benchmark(Consume|Produce|Check)$|` +
+const mainBenchmarks = `^Benchmark(Consume|Produce|Check|AllAPIs)$|` +
 	`^Benchmark(Decode(Reused|Resized)?|Encode(New)?|Find|Change)$/././=(kgen|kmsg|before|decode-again)`
+
+const largeHeapBenchmarks = `LargeHeap$/././=(kgen|kmsg|franz-go)`
 
 func parseFlags(args []string) (options, error) {
 	var o options
@@ -77,7 +79,7 @@ func parseFlags(args []string) (options, error) {
 	flags.StringVar(&o.from, "from", "", "report on a `file` written with -raw instead of running benchmarks")
 	flags.StringVar(&o.out, "out", "", "write the results to this `file` instead of bench/RESULTS.md")
 	flags.DurationVar(&o.limit, "limit", 0, "skip the passes that would end later than this after the start")
-	flags.BoolVar(&o.publish, "publish", false, "rewrite the tables in docs/performance.md, within nine minutes")
+	flags.BoolVar(&o.publish, "publish", false, "rewrite the tables in docs/performance.md and bench/README.md, within nine minutes")
 	quick := flags.Bool("quick", false, "measure the main operations within two minutes")
 	if err := flags.Parse(args); err != nil {
 		return o, err
@@ -126,7 +128,7 @@ func run(args []string, progress io.Writer) error {
 	}
 	fmt.Printf("\n%s\nAll results are in %s.\n", summary(results), o.out)
 	if o.publish {
-		return publish(filepath.Join(dir, "..", "docs", "performance.md"), results, about)
+		return publish(filepath.Join(dir, "..", "docs", "performance.md"), filepath.Join(dir, "bench", "README.md"), results, about)
 	}
 	return nil
 }

@@ -12,23 +12,30 @@ import (
 	"github.com/kgen-go/kgen/interop/bench/datapath"
 )
 
-// publish rewrites the measured parts of the performance page and keeps its prose.
-// Each part replaces the paragraph that starts with the same two words.
-func publish(path string, res results, a about) error {
+// publish rewrites the measured parts of the performance page, and of the page with every workload.
+func publish(performance, workloads string, res results, a about) error {
 	if err := checkComplete(res); err != nil {
-		return err
-	}
-	page, err := os.ReadFile(path)
-	if err != nil {
 		return err
 	}
 	conditions := fmt.Sprintf("Measured on %s with %s on %s; medians of %d passes of %v each.",
 		a.date.Format(time.DateOnly), a.goVersion, strings.TrimSpace(a.cpu), a.passes, a.benchtime)
+	err := rewrite(performance, conditions, consumeTable(res), produceTable(res), checkTable(res),
+		allAPIsTable(res, fasterKmsg), meansTable(res, fasterKmsg), largeHeapTable(res), fieldTable(res))
+	if err != nil {
+		return err
+	}
+	return rewrite(workloads, pathWorkloadsTable(res), smallTable(res), largeTable(res))
+}
+
+// rewrite keeps the prose of a page. Each part replaces the paragraph that starts with the
+// same two words.
+func rewrite(path string, parts ...string) error {
+	page, err := os.ReadFile(path)
+	if err != nil {
+		return err
+	}
 	paragraphs := strings.Split(strings.TrimSpace(strings.ReplaceAll(string(page), "\r\n", "\n")), "\n\n")
-	for _, part := range []string{
-		conditions, consumeTable(res), produceTable(res), checkTable(res), pathWorkloadsTable(res),
-		meansTable(res, fasterKmsg), smallTable(res), largeTable(res), fieldTable(res),
-	} {
+	for _, part := range parts {
 		start := strings.Join(strings.Fields(part)[:2], " ") + " "
 		i := slices.IndexFunc(paragraphs, func(p string) bool { return strings.HasPrefix(p, start) })
 		if i < 0 {
@@ -41,13 +48,18 @@ func publish(path string, res results, a about) error {
 
 // checkComplete returns an error if the page would lack one of its main figures.
 func checkComplete(res results) error {
-	bases := map[string]baseline{"Consume": franzGo, "Produce": fasterProducer, "Check": franzGoPools}
+	bases := map[string]baseline{"Consume": franzGo, "ConsumeLargeHeap": franzGo, "Produce": fasterProducer, "Check": franzGoPools}
 	for op, base := range bases {
 		if math.IsNaN(res.mean(pathKeys(op, datapath.Codecs...), base).value) {
 			return fmt.Errorf("cannot publish: %s was not measured for every workload", op)
 		}
 	}
-	for _, op := range mainOps {
+	for _, g := range sampleGroups {
+		if len(g.ratios(res, fasterKmsg)) == 0 {
+			return fmt.Errorf("cannot publish: %s was not measured", g.op)
+		}
+	}
+	for _, op := range slices.Concat(mainOps, largeHeapOps) {
 		if math.IsNaN(res.mean(allMessages.keys(op), fasterKmsg).value) {
 			return fmt.Errorf("cannot publish: %s was not measured for every workload", op)
 		}
@@ -58,7 +70,7 @@ func checkComplete(res results) error {
 // smallTable states differences in nanoseconds. The benchmark's own calls are a large
 // part of these times, and would distort a ratio.
 func smallTable(res results) string {
-	return casesTable(res, "small message", slices.Concat(smallHot.cases(), smallOther.cases()), func(k key) string {
+	return casesTable(res, "small message", small.cases(), func(k key) string {
 		difference := int(math.Round(res.figures[k].ns * (1 - 1/res.ratio(k, fasterKmsg))))
 		return boldUnless(difference <= 0, fmt.Sprintf("%+d ns", difference))
 	})

@@ -7,12 +7,16 @@ import (
 	"sync"
 
 	"github.com/kgen-go/kgen/internal/testing/workload"
+	"github.com/kgen-go/kgen/interop/bench/datapath"
 )
 
 // mainOps are the operations in the summary and on the performance page.
 var mainOps = []string{"Decode", "DecodeReused", "DecodeResized", "Encode", "EncodeNew"}
 
 const mainOpHeadings = "decode | decode reused | decode resized | encode | encode new"
+
+// largeHeapOps are the operations on messages that also run with a large live heap.
+var largeHeapOps = []string{"DecodeLargeHeap", "EncodeNewLargeHeap"}
 
 var allCases = sync.OnceValue(func() []workload.Case {
 	cases, err := workload.Cases()
@@ -31,27 +35,21 @@ type group struct {
 // tinyBytes is the size up to which a message is small, whatever its API.
 const tinyBytes = 50
 
-// isSmall reports whether the fixed costs per message dominate the time of c. The
-// workloads that are marked as small all belong to APIs that the generator treats as hot.
+// isSmall reports whether the fixed costs per message dominate the time of c.
 func isSmall(c workload.Case) bool { return c.Small || len(c.Wire) <= tinyBytes }
 
 var (
-	smallHot    = group{"small, hot APIs", func(c workload.Case) bool { return c.Small }}
-	smallOther  = group{"small, other APIs", func(c workload.Case) bool { return isSmall(c) && !c.Small }}
+	small       = group{"small", isSmall}
 	large       = group{"large", func(c workload.Case) bool { return !isSmall(c) }}
 	allMessages = group{"all", func(workload.Case) bool { return true }}
-	groups      = []group{
-		smallHot,
-		{"small, hot APIs, flexible versions", func(c workload.Case) bool { return c.Small && c.Flexible() }},
-		{"small, hot APIs, classic versions", func(c workload.Case) bool { return c.Small && !c.Flexible() }},
-		smallOther, large, allMessages,
-	}
+	groups      = []group{small, large, allMessages}
 )
 
 // No message of more than tinyBytes should take more than worstRatio of kmsg's time.
 const worstRatio = 1.05
 
 var (
+	currentKmsg = baseline{"kmsg"}
 	fasterKmsg  = baseline{"kmsg", "kmsg-1.14"}
 	earlierKgen = baseline{"before"}
 )
@@ -80,9 +78,9 @@ func (g group) workloads() int {
 func summary(res results) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "Time of the data path, relative to each column:\n\n%s\n%s\n%s\n", consumeTable(res), produceTable(res), checkTable(res))
-	fmt.Fprintf(&b, "Time of messages, relative to the faster kmsg:\n\n%s\n", meansTable(res, fasterKmsg))
+	fmt.Fprintf(&b, "Time of messages, relative to the faster kmsg:\n\n%s\n%s\n", allAPIsTable(res, fasterKmsg), meansTable(res, fasterKmsg))
 	if len(changesSince(res)) > 0 {
-		fmt.Fprintf(&b, "Time relative to the commit given with -before:\n\n%s\n", meansTable(res, earlierKgen))
+		fmt.Fprintf(&b, "Time relative to the commit given with -before:\n\n%s\n%s\n", allAPIsTable(res, earlierKgen), meansTable(res, earlierKgen))
 	}
 	fmt.Fprintf(&b, "%s\n", goalsTable(res))
 	for _, op := range mainOps {
@@ -104,6 +102,20 @@ func meansTable(res results, base baseline) string {
 		}
 		t.row(cells...)
 	}
+	return t.String()
+}
+
+// largeHeapTable shows how much of kgen's lead is left when collections are rare.
+func largeHeapTable(res results) string {
+	t := newTable("live heap | small | 256 MiB")
+	row := func(name, op string, base baseline, keys func(op string) []key) {
+		t.row(name, res.mean(keys(op), base), res.mean(keys(op+"LargeHeap"), base))
+	}
+	consume := func(op string) []key { return pathKeys(op, datapath.Codecs...) }
+	row("consume, both reuse", "Consume", franzGoPools, consume)
+	row("consume, neither reuses", "Consume", franzGo, func(op string) []key { return withCodec(consume(op), "kgen-default") })
+	row("decode, all workloads", "Decode", fasterKmsg, allMessages.keys)
+	row("encode new, all workloads", "EncodeNew", fasterKmsg, allMessages.keys)
 	return t.String()
 }
 
