@@ -10,6 +10,10 @@ import (
 // checkStale reports the first write through the result of add, a call of kwire.Add, that
 // follows another addition to the list. Order matters, so it reads the syntax, not the flow graph.
 func (c *checker) checkStale(add *ast.CallExpr, list ast.Expr) {
+	if c.constructed(add) == nil {
+		return // the user's own structs can embed pointers, which do not move
+	}
+	c.checkStaleInMap(add, list)
 	pointer := c.assignedTo(add)
 	if !c.isLocal(pointer) || c.isPartOf(pointer, list) {
 		return
@@ -23,7 +27,7 @@ func (c *checker) checkStale(add *ast.CallExpr, list ast.Expr) {
 		case is[*ast.Ident](e) && c.changes(e, pointer), c.changes(e, list):
 			return
 		case c.isSame(e, pointer) && c.isWrittenThrough(e):
-			if i := slices.IndexFunc(growths, func(g ast.Expr) bool { return c.precedes(g, e) }); i >= 0 && !c.mayReserve(list) {
+			if i := slices.IndexFunc(growths, func(g ast.Expr) bool { return c.precedes(g, e) }); i >= 0 && !c.mayReserve(list, e) {
 				c.report(e, ruleStale, nil, "%s is stale because line %d adds to %s, so this write can be lost; finish one element before you add the next, or use an index",
 					types.ExprString(pointer), c.position(growths[i].Pos()).Line, types.ExprString(list))
 				return
@@ -42,19 +46,20 @@ func (c *checker) checkStaleInMap(add *ast.CallExpr, list ast.Expr) {
 		}
 	}
 	pointers := c.mapOf(store)
+	changesKey := func(e ast.Expr) bool { return c.changes(e, store.(*ast.IndexExpr).Index) }
 	startsOver := func(e ast.Expr) bool {
-		refreshes := is[*ast.UnaryExpr](e) && c.isSame(c.mapOf(c.assignedTo(e)), pointers) // m[key] = &list[i]
+		refreshes := is[*ast.UnaryExpr](e) && types.Identical(c.info.TypeOf(e), c.info.TypeOf(add)) // &list[i]
 		return refreshes || c.changes(e, pointers) || (c.changes(e, list) && !c.grows(e, list))
 	}
-	if pointers == nil || slices.ContainsFunc(loop, startsOver) || c.mayReserve(list) {
+	if pointers == nil || !slices.ContainsFunc(loop, changesKey) || slices.ContainsFunc(loop, startsOver) {
 		return
 	}
 	for _, e := range loop {
-		wasJustStored := c.isSame(e, store) && c.precedes(store, e)
+		wasJustStored := c.precedes(store, e) && types.ExprString(e) == types.ExprString(store)
 		if !c.isSame(c.mapOf(e), pointers) || wasJustStored {
 			continue
 		}
-		if write := c.writeThrough(e, loop); write != nil {
+		if write := c.writeThrough(e, loop); write != nil && !c.mayReserve(list, write) {
 			c.report(write, ruleStale, nil, "the pointers in %s become stale as the loop adds to %s, so this write can be lost; store indexes in the map instead",
 				types.ExprString(pointers), types.ExprString(list))
 			return
@@ -86,7 +91,8 @@ func (c *checker) writeThrough(value ast.Expr, body []ast.Expr) ast.Expr {
 func (c *checker) isWrittenThrough(pointer ast.Expr) bool {
 	part, _ := c.parent(pointer).(ast.Expr)
 	for is[*ast.SelectorExpr](part) || is[*ast.StarExpr](part) {
-		if c.isModified(part) || c.isAddedTo(part) {
+		call, _ := c.parent(c.parent(part)).(ast.Expr)
+		if c.isModified(part) || ast.Unparen(c.listAddedTo(call)) == part {
 			return true
 		}
 		if !is[*types.Struct](underlying(c.info.TypeOf(part))) {
@@ -95,12 +101,6 @@ func (c *checker) isWrittenThrough(pointer ast.Expr) bool {
 		part, _ = c.parent(part).(ast.Expr)
 	}
 	return false
-}
-
-// isAddedTo reports whether list is the operand in kwire.Add(&list).
-func (c *checker) isAddedTo(list ast.Expr) bool {
-	call, ok := c.parent(c.parent(list)).(*ast.CallExpr)
-	return ok && ast.Unparen(c.listAddedTo(call)) == list
 }
 
 // grows reports whether e is kwire.Add(&list) or the left side of "list = append(list, x)".
@@ -118,23 +118,34 @@ func (c *checker) changes(e, target ast.Expr) bool {
 	return (c.info.Defs[name] != nil || c.isModified(e)) && c.isPartOf(e, target)
 }
 
-// mayReserve reports whether the function may give list spare capacity on purpose. It does
-// if it assigns the list from make, slices.Grow or a slice expression. Any other assignment
-// counts too, except of nil, a literal or an append to the list, and so does "reserve(&list)".
-func (c *checker) mayReserve(list ast.Expr) bool {
+// mayReserve reports whether the function may give list spare capacity on purpose. It does if
+// it makes, grows or reslices any slice of that type, since lists[i] can be lists[j], or assigns one
+// from anything but nil, a literal, an append or list. So does a helper that runs before write.
+func (c *checker) mayReserve(list, write ast.Expr) bool {
 	for n := range ast.Preorder(c.declaration(list)) {
 		e, _ := n.(ast.Expr)
-		isSameField := c.field(e) != nil && c.field(e) == c.field(list) // includes the key in a literal
-		if !isSameField && !c.isSame(e, list) {
-			continue
-		}
+		call, isCall := n.(*ast.CallExpr)
 		value := c.assignedValue(e)
-		isAssigned := value != nil && !c.info.Types[value].IsNil() && !is[*ast.CompositeLit](value) && !c.grows(e, e)
-		if isAssigned || (is[*ast.UnaryExpr](c.parent(e)) && !c.isAddedTo(e)) {
+		isAssigned := value != nil && !c.info.Types[value].IsNil() && !is[*ast.CompositeLit](value) && !c.grows(e, e) && !c.isSame(value, list)
+		mayHaveRoom := isAssigned || is[*ast.SliceExpr](e) || (isCall && c.builtin(call) != "append")
+		if (mayHaveRoom && types.Identical(indirect(c.info.TypeOf(e)), indirect(c.info.TypeOf(list)))) ||
+			(isCall && call.End() < write.Pos() && c.isHelperFor(call, list)) {
 			return true
 		}
 	}
 	return false
+}
+
+// isHelperFor reports whether call is not kgen's, and returns or receives list or what holds it,
+// as "req := newRequest(n)", reserve(&req) and b.reset() do.
+func (c *checker) isHelperFor(call *ast.CallExpr, list ast.Expr) bool {
+	operands := append([]ast.Expr{c.assignedTo(call)}, call.Args...)
+	if method, ok := call.Fun.(*ast.SelectorExpr); ok {
+		operands = append(operands, method.X)
+	}
+	fn, isFunc := c.callee(call).(*types.Func)
+	isHelper := c.builtin(call) == "" && !(isFunc && c.isKgenAPI(fn))
+	return isHelper && slices.ContainsFunc(operands, func(e ast.Expr) bool { return c.isPartOf(withoutAddress(e), list) })
 }
 
 // mapOf returns m if e is m[key] and m is a map, or nil.

@@ -1,6 +1,8 @@
 package rules
 
 import (
+	"encoding/json"
+
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kreflect"
 )
@@ -99,4 +101,34 @@ func appendedOrStoredByIndex(resp *kafka.MetadataResponse) {
 	resp.Topics = append(resp.Topics, *added)
 	stored, _ := describe(false)
 	resp.Topics[0] = *stored
+}
+
+type (
+	typedEnvelope struct{ Body *endTxn }
+	anyEnvelope   struct{ Body any }
+)
+
+func unwrapTyped(data []byte, resp *endTxn) { json.Unmarshal(data, &typedEnvelope{Body: resp}) }
+func unwrapAny(data []byte, body any)       { json.Unmarshal(data, &anyEnvelope{Body: body}) }
+
+func helperDecodesThroughEnvelope(data []byte, reply func(*endTxn)) {
+	typed, untyped := &endTxn{}, &endTxn{}
+	unwrapTyped(data, typed)
+	unwrapAny(data, untyped)
+	typed.ErrorCode, untyped.ErrorCode = 15, 15
+	reply(typed)
+	reply(untyped)
+}
+
+func pendingLeader(id int32) leader {
+	var p leader
+	p.PartitionIndex = id
+	return p
+}
+
+func placeholderIsReplaced(list []leader) {
+	list[0] = pendingLeader(0)
+	final := kafka.NewMetadataResponsePartition()
+	final.PartitionIndex = list[0].PartitionIndex
+	list[0] = *final
 }
