@@ -144,7 +144,8 @@ func (c *checker) isHelperFor(call *ast.CallExpr, list ast.Expr) bool {
 		operands = append(operands, method.X)
 	}
 	fn, isFunc := c.callee(call).(*types.Func)
-	isHelper := c.builtin(call) == "" && !(isFunc && c.isKgenAPI(fn))
+	onlyPrints := isFunc && fn.Pkg() != nil && slices.Contains([]string{"fmt", "log", "log/slog"}, fn.Pkg().Path())
+	isHelper := c.builtin(call) == "" && !onlyPrints && !(isFunc && c.isKgenAPI(fn))
 	return isHelper && slices.ContainsFunc(operands, func(e ast.Expr) bool { return c.isPartOf(withoutAddress(e), list) })
 }
 
