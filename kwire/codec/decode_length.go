@@ -56,10 +56,36 @@ func (d *Decoder) nullLen(n, i, next int) (int, int, *kwire.Error) {
 // short for all elements, this is an error. The result is -1 for null, which
 // the form must allow, and 0 if there is an error.
 func (d *Decoder) ArrayLen(b []byte, i int, form Form, size int, name string) (n, next int) {
-	if form&Compact != 0 {
-		return d.CompactArrayLen(b, i, form, size, name)
+	n, next = shortCount(b, i, form)
+	if n >= 0 && int64(n)*int64(size) <= int64(len(b)-next) {
+		return n, next
 	}
-	return d.ClassicArrayLen(b, i, form, size, name)
+	if n == -1 && form&Nullable != 0 {
+		return n, next
+	}
+	return d.arrayLen(b, i, form, size, name)
+}
+
+// unread is what shortCount returns instead of a count. It differs from -1, which is null.
+const unread = -2
+
+// shortCount reads the count of an array or of bytes, unless it is truncated or a multibyte varint.
+func shortCount(b []byte, i int, form Form) (n, next int) {
+	if form&Compact == 0 {
+		return classicCount(b, i)
+	}
+	if uint(i) < uint(len(b)) && b[i] < 0x80 {
+		return int(b[i]) - 1, i + 1
+	}
+	return unread, i
+}
+
+// classicCount is like shortCount for classic forms.
+func classicCount(b []byte, i int) (n, next int) {
+	if i >= 0 && i <= len(b)-4 {
+		return int(int32(binary.BigEndian.Uint32(b[i : i+4]))), i + 4
+	}
+	return unread, i
 }
 
 // CompactArrayLen is like ArrayLen for compact forms.
@@ -87,7 +113,7 @@ func (d *Decoder) ClassicArrayLen(b []byte, i int, form Form, size int, name str
 	return d.arrayLen(b, i, form, size, name)
 }
 
-// arrayLen handles the cases that CompactArrayLen and ClassicArrayLen do not:
+// arrayLen handles the cases that the exported methods do not:
 // long lengths, null and errors.
 func (d *Decoder) arrayLen(b []byte, i int, form Form, size int, name string) (n, next int) {
 	if i < 0 {
