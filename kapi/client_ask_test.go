@@ -10,7 +10,9 @@ import (
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kapi/internal/fixtures/someapis"
 	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
 )
 
 var create = &kafka.CreateTopicsRequest{TimeoutMs: 1000, Topics: []kafka.CreateTopicsRequestCreatableTopic{{Name: "a"}}}
@@ -151,5 +153,36 @@ func TestOffsetFetchLiteralSurvivesBrokerUpgrade(t *testing.T) {
 	}
 	if req.Topics != nil {
 		t.Error("Ask modified the request")
+	}
+}
+
+// Kafka honors the isolation level only for replica -1. The brokers respond with the replica
+// as the offset.
+func TestReadCommittedListOffsetsComesFromClient(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, req *kafka.ListOffsetsRequest, resp *kafka.ListOffsetsResponse) error {
+		resp.Topics[0].Partitions[0].Offset = int64(req.ReplicaId)
+		return nil
+	})
+	c := n.connect(t, 0)
+	type embedding struct{ *someapis.ListOffsetsRequest }
+	for _, test := range []struct {
+		isolation     int8
+		replica, sent int32
+	}{{1, 0, -1}, {1, -1, -1}, {1, -2, -2}, {1, 3, 3}, {0, 0, 0}} {
+		req := someapis.NewListOffsetsRequest()
+		req.IsolationLevel, req.ReplicaId = test.isolation, test.replica
+		topic := kwire.Add(&req.Topics)
+		topic.Name = "t"
+		for partition := range int32(2) { // for one leader, then for two
+			kwire.Add(&topic.Partitions).PartitionIndex = partition
+			for _, m := range []kapi.Request[*someapis.ListOffsetsResponse]{req, &embedding{req}} {
+				for _, p := range must(kapi.Ask(t.Context(), c, m)).Topics[0].Partitions {
+					if p.Offset != int64(test.sent) || req.ReplicaId != test.replica {
+						t.Errorf("%+v, %T: the broker got replica %d, and the request has %d", test, m, p.Offset, req.ReplicaId)
+					}
+				}
+			}
+		}
 	}
 }
