@@ -129,7 +129,8 @@ func SplitFrame(src []byte) (frame, rest []byte, err error) {
 }
 
 // ReadFrame reads a frame from r and returns its header and body, without the
-// size. It uses the memory of buf, or allocates more if buf is too small.
+// size. It uses the memory of buf, or allocates more if buf is too small: up to
+// 64 KiB at first, and the rest as the data arrives.
 //
 // If the frame has more than limit bytes, the error is [ErrBadLength]. At the
 // end of the stream it is [io.EOF], and if the stream ends inside a frame
@@ -148,7 +149,10 @@ func ReadFrame(r io.Reader, buf []byte, limit int) ([]byte, error) {
 	const step = 1 << 20
 	for len(buf) < n {
 		at := len(buf)
-		more := min(n-at, step)
+		more := min(n-at, step-at%step)
+		if at == 0 && more > max(step/16, cap(buf)) {
+			more /= 16 // a peer that stalls gets little memory, and the others pay for a short copy
+		}
 		buf = slices.Grow(buf, more)[:at+more]
 		if _, err := io.ReadFull(r, buf[at:]); err != nil {
 			if err == io.EOF {

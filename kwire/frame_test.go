@@ -189,15 +189,47 @@ func TestReadFrameGrows(t *testing.T) {
 
 	// The frame states a size of 1 GiB, but the stream ends early.
 	const stated = 1 << 30
-	for _, sent := range []int{0, 1, 1 << 20} {
+	for _, sent := range []int{0, 1, 64<<10 - 1, 64 << 10, 1 << 20} {
 		stream := append(hextest.Bytes(t, "40000000"), content[:sent]...)
 		allocated := alloc.Bytes(func() {
 			if _, err := kwire.ReadFrame(bytes.NewReader(stream), nil, stated); !errors.Is(err, io.ErrUnexpectedEOF) {
 				t.Errorf("got error %v, want %v", err, io.ErrUnexpectedEOF)
 			}
 		})
-		if int(allocated) > 3<<20+4*sent {
+		limit := 80<<10 + 17*sent // 64 KiB, and room for the error
+		if alloc.Race {
+			limit *= 2 // slices.Grow allocates twice
+		}
+		if int(allocated) > limit {
 			t.Errorf("allocated %d bytes for a frame of which only %d bytes arrived", allocated, sent)
+		}
+	}
+}
+
+type countingReader struct {
+	io.Reader
+	calls int
+}
+
+func (r *countingReader) Read(b []byte) (int, error) {
+	r.calls++
+	return r.Reader.Read(b)
+}
+
+// Only a large frame that does not fit into the buffer needs an extra call.
+func TestReadFrameCalls(t *testing.T) {
+	for _, c := range []struct{ size, capacity, calls int }{
+		{100, 0, 2}, {64 << 10, 0, 2}, {64<<10 + 1, 0, 3}, {1 << 20, 0, 3}, {1 << 20, 1<<20 - 1, 3}, {1 << 20, 1 << 20, 2},
+	} {
+		content := bytes.Repeat([]byte("0123456"), c.size)[:c.size]
+		var stream bytes.Buffer
+		if err := kwire.WriteFrame(&stream, content); err != nil {
+			t.Fatal(err)
+		}
+		r := &countingReader{Reader: &stream}
+		got, err := kwire.ReadFrame(r, make([]byte, 0, c.capacity), c.size)
+		if err != nil || !bytes.Equal(got, content) || r.calls != c.calls {
+			t.Errorf("%+v: got %d bytes in %d calls, %v", c, len(got), r.calls, err)
 		}
 	}
 }

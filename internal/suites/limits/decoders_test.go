@@ -77,9 +77,9 @@ var decoders = []decoder{
 		}, 0,
 	},
 	{
-		"`kwire.ReadFrame`", "a truncated frame of 2 GiB",
+		"`kwire.ReadFrame`", "a large frame that ends after 64 KiB",
 		func(testing.TB) []byte {
-			return append(binary.BigEndian.AppendUint32(nil, math.MaxInt32), make([]byte, megabyte)...)
+			return append(binary.BigEndian.AppendUint32(nil, math.MaxInt32), make([]byte, 64<<10)...)
 		},
 		func(b []byte) error {
 			_, err := kwire.ReadFrame(bytes.NewReader(b), nil, math.MaxInt32)
