@@ -65,6 +65,20 @@ func TestClientLinksOnlyItsMessages(t *testing.T) {
 	}
 }
 
+// kapi.Connect can use neither TLS nor SASL, so it must not link them.
+func TestConnectLinksNeitherTLSNorSASL(t *testing.T) {
+	if testing.Short() {
+		t.Skip("starts the go command")
+	}
+	binary := build(t, "cluster", "-ldflags=")
+	t.Logf("the program has %d bytes", len(binary))
+	for symbol, want := range map[string]bool{"kapi.(*session).": true, "crypto/tls.(*Conn).clientHandshake": false, "kapi.scram.": false} {
+		if got := bytes.Contains(binary, []byte(symbol)); got != want {
+			t.Errorf("the binary contains %s: %v, want %v", symbol, got, want)
+		}
+	}
+}
+
 // links reports whether the binary contains methods of the message. Their names
 // are there even without symbols, for stack traces.
 func links(binary []byte, message string) bool {
