@@ -86,14 +86,16 @@ func samples() (messages map[string]kwire.Message, values map[string]kwire.Messa
 	transaction := transactioncoordinator.NewTransactionLogValue()
 	transaction.ProducerId = 8
 	transaction.TransactionPartitions = []transactioncoordinator.TransactionLogValuePartitionsSchema{{Topic: "t", PartitionIds: []int32{2}}}
-	return map[string]kwire.Message{
-			"TopicRecord*":       &metadata.TopicRecord{Name: "orders", TopicId: kwire.UUID{7: 1, 15: 2}},
-			"OffsetCommitKey*":   &groupcoordinator.OffsetCommitKey{Group: "g", Topic: "t", Partition: 7},
-			"TransactionLogKey*": &transactioncoordinator.TransactionLogKey{TransactionalId: "tx"},
-		}, map[string]kwire.Message{
-			"OffsetCommitKey*":   offset,
-			"TransactionLogKey*": transaction,
-		}
+	messages = map[string]kwire.Message{
+		"TopicRecord*":       &metadata.TopicRecord{Name: "orders", TopicId: kwire.UUID{7: 1, 15: 2}},
+		"OffsetCommitKey*":   &groupcoordinator.OffsetCommitKey{Group: "g", Topic: "t", Partition: 7},
+		"TransactionLogKey*": &transactioncoordinator.TransactionLogKey{TransactionalId: "tx"},
+	}
+	values = map[string]kwire.Message{
+		"OffsetCommitKey*":   offset,
+		"TransactionLogKey*": transaction,
+	}
+	return messages, values
 }
 
 // sameMessage compares messages and treats nil and empty arrays as equal. An

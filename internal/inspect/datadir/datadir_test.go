@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"compress/gzip"
 	"encoding/hex"
+	"regexp"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -85,6 +86,9 @@ func TestRecognizeGzip(t *testing.T) {
 
 // TestLines: the entries must be listed as Kafka's documentation of its files
 // describes them.
+// jsonWording matches the explanation from package json, which depends on the version of Go.
+var jsonWording = regexp.MustCompile(`(invalid JSON): .+`)
+
 func TestLines(t *testing.T) {
 	for _, test := range []struct {
 		what            string
@@ -125,13 +129,16 @@ func TestLines(t *testing.T) {
 		{"quorum", datadir.QuorumState, "quorum-state", []byte(`{"leaderId":3,"currentVoters":[{"voterId":1}],"data_version":0}`),
 			[]string{"leaderId: 3", `currentVoters: [{"voterId":1}]`, "data_version: 0"}, nil},
 		{"no name", datadir.MetaProperties, "meta.properties", []byte("=1\n"), nil, []string{`line 1: "=1" is not a key-value pair`}},
-		{"wrong value", datadir.QuorumState, "quorum-state", []byte(`{"a":1,"b":x}`), []string{"a: 1"}, []string{"at byte 11: invalid JSON: invalid character 'x' looking for beginning of value"}},
-		{"wrong name", datadir.QuorumState, "quorum-state", []byte(`{7:1}`), nil, []string{"at byte 1: invalid JSON: invalid character '7'"}},
-		{"cut JSON", datadir.CleanShutdown, ".kafka_cleanshutdown", []byte(`{"version":0`), []string{"version: 0"}, []string{"at byte 12: invalid JSON: EOF"}},
+		{"wrong value", datadir.QuorumState, "quorum-state", []byte(`{"a":1,"b":x}`), []string{"a: 1"}, []string{"at byte 11: invalid JSON"}},
+		{"wrong value in a list", datadir.QuorumState, "quorum-state", []byte(`{"a":1,"b": [1,x]}`), []string{"a: 1"}, []string{"at byte 12: invalid JSON"}},
+		{"wrong name", datadir.QuorumState, "quorum-state", []byte(`{7:1}`), nil, []string{"at byte 1: invalid JSON"}},
+		{"cut JSON", datadir.CleanShutdown, ".kafka_cleanshutdown", []byte(`{"version":0`), []string{"version: 0"}, []string{"at byte 12: invalid JSON"}},
 		{"lock", datadir.Lock, ".lock", nil, nil, nil},
 	} {
 		var lines, problems []string
-		datadir.Lines(test.kind, test.name, test.data, func(text string) { lines = append(lines, text) }, func(text string) { problems = append(problems, text) })
+		addLine := func(text string) { lines = append(lines, text) }
+		addProblem := func(text string) { problems = append(problems, jsonWording.ReplaceAllString(text, "$1")) }
+		datadir.Lines(test.kind, test.name, test.data, addLine, addProblem)
 		if d := cmp.Diff(test.lines, lines); d != "" {
 			t.Errorf("%s (-want +got):\n%s", test.what, d)
 		}

@@ -42,18 +42,29 @@ func (l *listing) pairs() {
 func (l *listing) object() {
 	d := json.NewDecoder(bytes.NewReader(l.data))
 	d.Token() // the opening brace
-	for d.More() {
+	for {
+		offset := d.InputOffset()
 		name, err := d.Token()
-		var value json.RawMessage
-		if err == nil {
-			err = d.Decode(&value)
-		}
 		if err != nil {
-			break // Token returns this error again
+			l.invalidJSON(offset, err)
+			return
+		}
+		if name == json.Delim('}') {
+			return
+		}
+		offset = d.InputOffset()
+		var value json.RawMessage
+		if err := d.Decode(&value); err != nil {
+			l.invalidJSON(offset, err)
+			return
 		}
 		l.line("%s: %s", name, value)
 	}
-	if _, err := d.Token(); err != nil { // the closing brace
-		l.problem("at byte %d: invalid JSON: %v", d.InputOffset(), err)
-	}
+}
+
+// invalidJSON reports an error in the key or value that follows offset. After an error, the
+// offset of a json.Decoder depends on the version of Go.
+func (l *listing) invalidJSON(offset int64, err error) {
+	rest := bytes.TrimLeft(l.data[offset:], " \t\r\n,:")
+	l.problem("at byte %d: invalid JSON: %v", len(l.data)-len(rest), err)
 }

@@ -16,21 +16,22 @@ import (
 // A Decoder reads the tokens of one JSON value. Numbers are [json.Number].
 type Decoder struct {
 	*json.Decoder
-	text []byte
+	text      []byte
+	errOffset int // of the token that could not be read, if any
 }
 
 // NewDecoder returns a Decoder for text.
 func NewDecoder(text []byte) *Decoder {
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.UseNumber()
-	return &Decoder{d, text}
+	return &Decoder{Decoder: d, text: text}
 }
 
 // Token returns the next token of the value. Unlike [json.Decoder.Token], it
 // rejects invalid Unicode instead of replacing it, and never returns [io.EOF].
 func (d *Decoder) Token() (json.Token, error) {
 	start := d.InputOffset()
-	token, err := d.Decoder.Token()
+	token, err := d.next()
 	if errors.Is(err, io.EOF) {
 		return nil, io.ErrUnexpectedEOF
 	}
@@ -40,9 +41,43 @@ func (d *Decoder) Token() (json.Token, error) {
 	return token, err
 }
 
+// next reads a token. If that fails, it records where the token starts, because
+// InputOffset then depends on the version of Go.
+func (d *Decoder) next() (json.Token, error) {
+	rest := d.unread()
+	token, err := d.Decoder.Token()
+	if err == nil {
+		return token, nil
+	}
+	hasSeparator := len(rest) > 0 && (rest[0] == ',' || rest[0] == ':')
+	syntax, isSyntax := err.(*json.SyntaxError)
+	blamesFirstByte := isSyntax && int(syntax.Offset) <= len(d.text)-len(rest)+1
+	if hasSeparator && !blamesFirstByte {
+		rest = bytes.TrimLeft(rest[1:], space)
+	}
+	if len(rest) > 0 {
+		d.errOffset = len(d.text) - len(rest)
+	}
+	return nil, err
+}
+
+const space = " \t\r\n"
+
+// unread returns the text after the last token, without leading white space.
+func (d *Decoder) unread() []byte { return bytes.TrimLeft(d.text[d.InputOffset():], space) }
+
+// More reports whether the current array or object has another element. At the end
+// of truncated text, it reports false, and [Decoder.Token] returns the error.
+//
+// It does not call [json.Decoder.More], whose behavior there depends on the version of Go.
+func (d *Decoder) More() bool {
+	rest := d.unread()
+	return len(rest) > 0 && rest[0] != ']' && rest[0] != '}'
+}
+
 // End returns an error if anything but white space follows the value.
 func (d *Decoder) End() error {
-	_, err := d.Decoder.Token()
+	_, err := d.next()
 	switch {
 	case errors.Is(err, io.EOF):
 		return nil
@@ -54,7 +89,7 @@ func (d *Decoder) End() error {
 
 // Line returns the current line number, starting at 1.
 func (d *Decoder) Line() int {
-	offset := min(d.InputOffset(), int64(len(d.text)))
+	offset := max(int(d.InputOffset()), d.errOffset)
 	return 1 + bytes.Count(d.text[:offset], []byte("\n"))
 }
 
