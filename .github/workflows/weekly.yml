@@ -24,7 +24,7 @@ jobs:
           java-version: "21"
       - name: Compare with the newest release
         run: make follow KAFKA=newest
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v6
         with:
           name: schema-updates
           path: conformance/work/follow-*.md

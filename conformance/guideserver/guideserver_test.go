@@ -46,7 +46,7 @@ func TestClientReadsMetadata(t *testing.T) {
 }
 
 var (
-	initCommand  = regexp.MustCompile(`(?s)\nbin/kgen (init .*?[^\\])\n`)
+	initCommand  = regexp.MustCompile(`(?s)\nkgen (init .*?[^\\])\n`)
 	printedGoGet = regexp.MustCompile(`(?m)^\tgo get .*$`)
 	brokerFile   = regexp.MustCompile("(?s)```go\n(// (broker/\\w+\\.go)\n.*?)```")
 )
@@ -68,10 +68,10 @@ func buildBroker(t *testing.T) string {
 	}
 	run(t, root, "go", "build", "-o", filepath.Join(module, "kgen.exe"), "./cmd/kgen")
 	run(t, module, "go", "mod", "init", "example.com/app")
-	printed := run(t, module, "sh", "-euc", "./kgen.exe "+strings.ReplaceAll(setup[1], "../app/", ""))
+	printed := run(t, module, "sh", "-euc", "./kgen.exe "+setup[1])
 	run(t, module, "sh", "-euc", printedGoGet.FindString(printed))
 	run(t, module, "go", "build", "-o", "broker.exe", "./broker")
-	if deps := run(t, module, "go", "list", "-deps", "./broker"); strings.Contains(deps, "kgen-go") {
+	if deps := run(t, module, "go", "list", "-deps", "./broker"); strings.Contains(deps, "github.com/kgen-go/kgen") {
 		t.Errorf("the broker imports kgen:\n%s", deps)
 	}
 	return filepath.Join(module, "broker.exe")

@@ -7,17 +7,21 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"sync"
 	"testing"
 
+	"github.com/kgen-go/kgen/internal/testing/gitrepo"
 	"github.com/kgen-go/kgen/internal/testing/ports"
 )
 
 // fixtures holds what the pages share. Programs are built on first use, so that testing a single page is cheap.
 type fixtures struct {
-	root        string // of the repository
-	module      string // the empty module of setup.md, which each page copies
-	broker      string // the fake broker's executable
+	root        string       // of the repository
+	module      string       // the empty module of setup.md, which each page copies
+	broker      string       // the fake broker's executable
+	env         []string     // for the scripts of pages
+	installKgen func() error // provides the kgen command on the PATH in env
 	buildKgen   func() error
 	buildBroker func() error
 }
@@ -31,11 +35,38 @@ func newFixtures(t *testing.T) *fixtures {
 	f := &fixtures{root: dir, broker: filepath.Join(t.TempDir(), "broker.exe")}
 	f.buildKgen = sync.OnceValue(func() error { return f.build("bin/kgen", "./cmd/kgen") })
 	f.buildBroker = sync.OnceValue(func() error { return f.build(f.broker, "./examples/fakebroker/cmd") })
+	f.env, f.installKgen = withPath(os.Environ(), filepath.Join(dir, "bin")), f.buildKgen
+	if isPublished(t, root) {
+		f.publishWorkingTree(t)
+	}
 
 	setup := newReader(t, f, "setup.md")
-	setup.apply(parseBlocks(readPage(t, docs+"setup.md"))[0])
+	script := blockWith(t, setup.page, "go mod init")
+	setup.chooseDirectory(script)
+	setup.apply(block{language: "sh", text: script})
 	f.module = setup.module
 	return f
+}
+
+// publishWorkingTree makes the working tree the latest version of kgen for all pages.
+func (f *fixtures) publishWorkingTree(t *testing.T) {
+	t.Helper()
+	repository := t.TempDir()
+	gitrepo.Publish(t, root, repository)
+	gitrepo.Git(t, repository, "tag", testVersion)
+	m := newMachine(t, repository)
+	m.serve(repository, testVersion)
+	install := blockWith(t, "setup.md", "go install")
+	f.env = withPath(m.env, filepath.Join(m.home, "bin"))
+	f.installKgen = sync.OnceValue(func() error {
+		_, err := m.try(".", install)
+		return err
+	})
+}
+
+// withPath returns env with dir at the start of PATH.
+func withPath(env []string, dir string) []string {
+	return append(slices.Clip(env), "PATH="+dir+string(filepath.ListSeparator)+os.Getenv("PATH"))
 }
 
 func (f *fixtures) build(executable, pkg string) error {

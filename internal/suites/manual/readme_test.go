@@ -13,8 +13,8 @@ import (
 // The README quotes this example. gen/kafka stands in for the package that the README generates.
 func Example_readme() {
 	req := protocol.NewMetadataRequest()
-	kwire.Add(&req.Topics).Name = kwire.StringOf("t") // Name is nullable
-	v0, err := req.Encode(nil, 0)                     // version 0: 00 00 00 01 00 01 74
+	kwire.Add(&req.Topics).Name = kwire.StringOf("t")
+	v0, err := req.Encode(nil, 0) // version 0: 00 00 00 01 00 01 74
 	fmt.Printf("% x %v\n", v0, err)
 	v9, err := req.Encode(nil, 9) // version 9: 02 02 74 00 01 00 00 00
 	fmt.Printf("% x %v\n", v9, err)
@@ -31,17 +31,24 @@ func Example_readme() {
 	// MetadataRequest v0: Topics[0].Name at byte 6: need 1 byte, have 0
 }
 
-func TestReadmeOpensWithDirective(t *testing.T) {
-	const screenLines = 30
-	lines := strings.SplitAfter(readPage(t, readme), "\n")
-	firstScreen := strings.Join(lines[:screenLines], "")
+func TestReadmeOpensWithDirective(t *testing.T) { checkFirstScreen(t, readPage(t, readme)) }
 
-	initCommand := regexp.MustCompile(`(?m)^bin/kgen init \S+ (.*)$`).FindStringSubmatch(firstScreen)
+// checkFirstScreen checks that a README starts with the directive that its init command writes, and names make and make test.
+func checkFirstScreen(t *testing.T, text string) {
+	t.Helper()
+	const screenLines = 30
+	firstScreen := strings.Join(strings.SplitAfter(text, "\n")[:screenLines], "")
+
+	initCommand := regexp.MustCompile(`(?m)^(?:bin/|go tool )kgen init \S+ (.*)$`).FindStringSubmatch(text)
 	if initCommand == nil {
-		t.Fatalf("the first %d lines of the README have no kgen init", screenLines)
+		t.Fatal("the README has no kgen init")
 	}
-	directive := "//go:generate go tool kgen " + initCommand[1] + "\n"
-	contains(t, "the first screen of the README", firstScreen, directive, "\nmake ", "\nmake test ")
+	contains(t, "the first screen of the README", firstScreen, "//go:generate go tool kgen "+initCommand[1]+"\n")
+	for _, command := range []string{"make", "make test"} {
+		if !strings.Contains(firstScreen, "\n"+command+"  ") && !strings.Contains(firstScreen, "`"+command+"`") {
+			t.Errorf("the first %d lines of the README lack %q", screenLines, command)
+		}
+	}
 }
 
 func TestReadmeUsesNoStructLiteral(t *testing.T) {

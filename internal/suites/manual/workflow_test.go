@@ -20,7 +20,12 @@ func TestWorkflowsAreValid(t *testing.T) {
 	if _, err := exec.LookPath("actionlint"); err != nil {
 		t.Skip("NO actionlint: the workflows in ci.md were not checked")
 	}
-	for name, text := range map[string]string{"check": blockWith(t, "ci.md", "name: Check generated code"), "upgrade": workflow(t)} {
+	workflows := map[string]string{"check": blockWith(t, "ci.md", "name: Check generated code"), "upgrade": workflow(t)}
+	if !isPublished(t, root) {
+		workflows["private clone"] = workflows["check"] + blockWith(t, "ci.md", "secrets.")
+		workflows["upgrade after a release"] = blockIn(t, root+"/internal/tools/release/published/bot.md", "name: Upgrade kgen")
+	}
+	for name, text := range workflows {
 		t.Run(name, func(t *testing.T) {
 			cmd := exec.Command("actionlint", "-")
 			cmd.Stdin = strings.NewReader(text)
@@ -78,7 +83,7 @@ func checkWorkflowKeepsVendoring(t *testing.T, bot *machine, commit string) {
 	} {
 		bot.checkOut(c.module, c.name)
 		bot.run(c.name, "export GOPRIVATE=git.example.com\n"+c.setup)
-		variables, scripts := parseWorkflow(t)
+		variables, scripts := parseWorkflow(workflow(t))
 		if _, err := bot.try(c.name, scripts[0], slices.Concat(variables, c.env)...); err != nil {
 			t.Fatal(err)
 		}
@@ -106,8 +111,7 @@ var (
 )
 
 // parseWorkflow returns the environment of the workflow and the scripts of its steps.
-func parseWorkflow(t *testing.T) (variables, scripts []string) {
-	text := workflow(t)
+func parseWorkflow(text string) (variables, scripts []string) {
 	for _, match := range workflowVariable.FindAllStringSubmatch(text, -1) {
 		variables = append(variables, match[1]+"="+match[2])
 	}
@@ -131,7 +135,7 @@ const fakeGH = `gh() {
 // The variables in env override those of the workflow.
 func (m *machine) runWorkflow(dir string, env ...string) (created string, err error) {
 	temp := m.t.TempDir()
-	variables, scripts := parseWorkflow(m.t)
+	variables, scripts := parseWorkflow(workflow(m.t))
 	for _, script := range scripts {
 		if _, err := m.try(dir, fakeGH+script, slices.Concat(variables, env, []string{"RUNNER_TEMP=" + temp})...); err != nil {
 			return "", err

@@ -1,0 +1,76 @@
+package manual
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/kgen-go/kgen/internal/gotool/gomod"
+	"github.com/kgen-go/kgen/internal/testing/gitrepo"
+)
+
+// A machine has its own files, module cache and Go settings. It shares the build cache, to save time.
+type machine struct {
+	t       *testing.T
+	home    string
+	env     []string
+	proxies string // GOPROXY for kgen's dependencies
+}
+
+// newMachine returns a machine on which git.example.com serves the repositories in host.
+func newMachine(t *testing.T, host string) *machine {
+	t.Helper()
+	out, err := exec.Command("go", "env", "GOMODCACHE", "GOPROXY", "GOCACHE").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	settings := strings.Split(string(out), "\n")
+	downloads, proxy, buildCache := filepath.Join(settings[0], "cache", "download"), settings[1], settings[2]
+	home := t.TempDir()
+	proxies := gitrepo.FileURL(downloads) + "," + proxy // most of kgen's dependencies are there already
+	return &machine{t: t, home: home, proxies: proxies, env: append(os.Environ(),
+		"GOENV="+filepath.Join(home, "goenv"), "GOMODCACHE="+filepath.Join(home, "modules"), "GOCACHE="+buildCache,
+		"GOPROXY="+proxies, "GOBIN="+filepath.Join(home, "bin"),
+		"GOPRIVATE=", "GONOPROXY=", "GOSUMDB=off", "GOWORK=", "GOFLAGS=-trimpath -modcacherw", "GOTOOLCHAIN=local",
+		"GIT_ALLOW_PROTOCOL=file:https", "GIT_CONFIG_COUNT=1",
+		"GIT_CONFIG_KEY_0=url."+gitrepo.FileURL(host)+"/.insteadOf", "GIT_CONFIG_VALUE_0=https://git.example.com/",
+	)}
+}
+
+// serve makes tags of a repository the published versions of kgen.
+func (m *machine) serve(repository string, tags ...string) {
+	m.t.Helper()
+	m.env = append(m.env, "GOPROXY="+gitrepo.Proxy(m.t, repository, gomod.KgenModule, tags...)+","+m.proxies)
+}
+
+// run runs a script that must succeed, and returns its standard output.
+func (m *machine) run(dir, script string) string {
+	m.t.Helper()
+	out, err := m.try(dir, script)
+	if err != nil {
+		m.t.Fatal(err)
+	}
+	return out
+}
+
+// try runs a script in a directory below home, as GitHub does, and returns its standard output.
+func (m *machine) try(dir, script string, env ...string) (string, error) {
+	cmd := exec.Command("bash", "-ec", script)
+	var stderr strings.Builder
+	cmd.Dir, cmd.Env, cmd.Stderr = filepath.Join(m.home, dir), slices.Concat(m.env, env), &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("in %s: %w\n%s%s\nscript:\n%s", dir, err, out, &stderr, script)
+	}
+	return string(out), nil
+}
+
+// expect runs a script whose output must contain want.
+func (m *machine) expect(dir, script, want string) {
+	m.t.Helper()
+	contains(m.t, "the output of "+script, m.run(dir, script), want)
+}
