@@ -9,7 +9,7 @@
 //
 // The prefix does not hide other topics from clients. [ForTenant] does.
 //
-// DescribeQuorum responses are forwarded unchanged. Their addresses belong to the
+// The addresses in DescribeQuorum responses are not replaced. They belong to the
 // controllers' listener, to which a proxy for clients must not open a port.
 package proxy
 
@@ -43,27 +43,47 @@ type Proxy struct {
 	Log func(kreflect.LogText, error)
 	// MaxVersions lowers the highest version that the proxy advertises for an API, and
 	// hides the features that need a higher one. Requests are not checked against it.
+	// A cap on Metadata below version 10 also hides the versions of Produce, Fetch,
+	// OffsetCommit, OffsetFetch and TxnOffsetCommit that need topic IDs.
 	MaxVersions map[kafka.Key]int16
 
 	// The hooks, if set, return the content to forward, or an error to close the connection.
 	// They see frames as the broker receives and sends them, except for raw SASL tokens and
 	// ApiVersions requests that are newer than the schemas.
 	onRequest, onResponse func(kframe.Frame) ([]byte, error)
+	// onOtherProtocol replaces onRequest for JoinGroup and SyncGroup in groups that are not
+	// consumer groups. No hook sees the responses, which contain no names.
+	onOtherProtocol func(kframe.Frame) ([]byte, error)
 
 	mu        sync.Mutex
 	listeners map[string]net.Listener // by the broker's address
+	isClosed  bool
 }
 
 // mustRead reports whether the proxy has to reject the requests that it cannot read.
 func (p *Proxy) mustRead() bool { return p.Prefix != "" || p.onRequest != nil }
 
 // Listen returns the address at which clients can reach the given broker. It
-// starts a new listener if the broker does not have one.
+// starts a new listener if the broker does not have one. After Close, it
+// reopens the proxy.
 func (p *Proxy) Listen(broker string) (*net.TCPAddr, error) {
+	p.mu.Lock()
+	if p.isClosed {
+		p.listeners, p.isClosed = nil, false
+	}
+	p.mu.Unlock()
+	return p.listen(broker)
+}
+
+// listen is like Listen, but starts no listener if the proxy is closed.
+func (p *Proxy) listen(broker string) (*net.TCPAddr, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	l, found := p.listeners[broker]
 	if !found {
+		if p.isClosed {
+			return nil, fmt.Errorf("no listener for broker %s: %w", broker, net.ErrClosed)
+		}
 		if len(p.listeners) == maxBrokers {
 			return nil, fmt.Errorf("no listener for broker %s: there are already %d", broker, maxBrokers)
 		}
@@ -82,10 +102,11 @@ func (p *Proxy) Listen(broker string) (*net.TCPAddr, error) {
 }
 
 // Close closes all listeners. Existing connections stay open until the client
-// or the broker closes them.
+// or the broker closes them, or until a response would need a new listener.
 func (p *Proxy) Close() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	p.isClosed = true
 	for _, l := range p.listeners {
 		l.Close()
 	}
@@ -117,13 +138,21 @@ func (p *Proxy) serve(client net.Conn, addr string) {
 	s := &session{Proxy: p, closed: make(chan struct{})}
 	defer close(s.closed)
 	done := make(chan struct{}, 2)
-	go s.pump(client, broker, s.request, done)
+	requests := &clientReader{conn: client}
+	request := func(content []byte) ([]byte, error) {
+		if s.awaitsReply() {
+			stop := requests.watch(func() { broker.Close() })
+			defer stop()
+		}
+		return s.request(content)
+	}
+	go s.pump(requests, broker, request, done)
 	go s.pump(broker, client, s.response, done)
 	<-done
 }
 
 func (p *Proxy) toBroker(name string) string {
-	if name == "" || strings.HasPrefix(name, "__") {
+	if name == "" || name == "*" || strings.HasPrefix(name, "__") {
 		return name
 	}
 	return p.Prefix + name

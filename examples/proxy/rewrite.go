@@ -16,11 +16,19 @@ func (p *Proxy) rewriteRequest(f kframe.Frame) ([]byte, error) {
 
 func (p *Proxy) rewriteResponse(f kframe.Frame) ([]byte, error) {
 	// DescribeQuorum lists the controllers' listener, which may have weaker authentication
-	// than the one for clients. Forward it unchanged, so that no port leads there.
+	// than the one for clients. Keep its addresses, so that no port leads there.
 	if _, isQuorum := f.Message.(*kafka.DescribeQuorumResponse); isQuorum {
-		return p.apply(f, p.onResponse)
+		return p.apply(f, p.onResponse, rename(p.toClientInQuorum))
 	}
-	return p.apply(f, p.onResponse, rename(p.toClient), p.replaceAddresses, p.limitVersions)
+	return p.apply(f, p.onResponse, p.dropShadowed, rename(p.toClient), p.replaceAddresses, p.limitVersions)
+}
+
+// toClientInQuorum keeps the name of the metadata log, even if it starts with the prefix.
+func (p *Proxy) toClientInQuorum(name string) string {
+	if name == "__cluster_metadata" {
+		return name
+	}
+	return p.toClient(name)
 }
 
 // apply passes a frame through the steps that are not nil, and logs the result.
@@ -43,11 +51,35 @@ func rename(newName func(string) string) func(kframe.Frame) ([]byte, error) {
 	}
 }
 
+var listedTopics = kframe.Join(
+	kframe.Must(kframe.Fields[string](&kafka.MetadataResponse{}, "Topics.Name")),
+	kframe.Must(kframe.Fields[string](&kafka.DescribeTopicPartitionsResponse{}, "Topics.Name")),
+)
+
+// dropShadowed keeps a response from listing two topics under one name. Of such a pair, it
+// keeps the topic that a request for the name reaches. Otherwise a client could fetch the
+// other one by its ID.
+func (p *Proxy) dropShadowed(f kframe.Frame) ([]byte, error) {
+	isReachable := func(name string) bool { return p.toBroker(p.toClient(name)) == name }
+	taken := map[string]bool{}
+	for name, err := range listedTopics.All(f) {
+		if err != nil {
+			return nil, err
+		}
+		if isReachable(name) {
+			taken[p.toClient(name)] = true
+		}
+	}
+	return join(listedTopics.Filter(nil, f, func(name *string) bool {
+		return isReachable(*name) || !taken[p.toClient(*name)]
+	}))
+}
+
 // replaceAddresses points each broker in a response at its listener.
 func (p *Proxy) replaceAddresses(f kframe.Frame) ([]byte, error) {
 	var listenErr error
 	content, err := join(kapi.Brokers().Replace(nil, f, func(b *kapi.Broker) {
-		addr, err := p.Listen(net.JoinHostPort(b.Host, strconv.Itoa(int(b.Port))))
+		addr, err := p.listen(net.JoinHostPort(b.Host, strconv.Itoa(int(b.Port))))
 		if err != nil {
 			listenErr = err
 			return

@@ -2,7 +2,11 @@ package proxy
 
 import (
 	"bytes"
+	"errors"
+	"io"
 	"net"
+	"os"
+	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kerror"
@@ -33,6 +37,9 @@ func (s *session) isToken(content []byte) (bool, error) {
 	}
 }
 
+// awaitsReply reports whether isToken would block.
+func (s *session) awaitsReply() bool { return s.tokenFollows != nil && len(s.tokenFollows) == 0 }
+
 // endsGSSAPI reports whether token is a Kerberos wrap token, the only kind without a reply.
 func endsGSSAPI(token []byte) bool { return bytes.HasPrefix(token, []byte{5, 4}) }
 
@@ -45,4 +52,35 @@ func expectsToken(c call, reply []byte) bool {
 	var handshake kafka.SaslHandshakeResponse
 	_, err := kafka.DecodeResponse(reply, &handshake, 0)
 	return err == nil && handshake.ErrorCode == kerror.None
+}
+
+// A clientReader reads from a client, and can notice that it leaves while isToken blocks.
+type clientReader struct {
+	conn  net.Conn
+	early bytes.Buffer // what watch has read
+}
+
+func (r *clientReader) Read(b []byte) (int, error) {
+	if r.early.Len() > 0 {
+		return r.early.Read(b)
+	}
+	return r.conn.Read(b)
+}
+
+// watch reads up to maxFrame bytes ahead, and calls onLeave if the connection ends.
+// Call stop before the next Read.
+func (r *clientReader) watch(onLeave func()) (stop func()) {
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		_, err := io.CopyN(&r.early, r.conn, int64(maxFrame-r.early.Len()))
+		if err != nil && !errors.Is(err, os.ErrDeadlineExceeded) {
+			onLeave()
+		}
+	}()
+	return func() {
+		r.conn.SetReadDeadline(time.Now()) // interrupts CopyN
+		<-done
+		r.conn.SetReadDeadline(time.Time{})
+	}
 }

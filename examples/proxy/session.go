@@ -10,6 +10,7 @@ import (
 	"math"
 	"net"
 	"sync"
+	"sync/atomic"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
@@ -21,10 +22,12 @@ import (
 type session struct {
 	*Proxy
 	closed       chan struct{}
-	tokenFollows chan bool // of the last call; only the goroutine for requests uses it
+	tokenFollows chan bool    // of the last call; only the goroutine for requests uses it
+	acks0        atomic.Int64 // counts the Produce requests with acks=0 that have had no response
 
-	mu      sync.Mutex
-	pending []call // in the order in which the broker responds
+	mu           sync.Mutex
+	pending      []call            // in the order in which the broker responds
+	otherMembers map[string]string // member IDs by group ID; see rememberMember
 }
 
 // A call is a request or a SASL token that awaits its response.
@@ -34,16 +37,23 @@ type call struct {
 	correlationID int32
 	isOpaque      bool // the response is forwarded unread
 	isToken       bool
-	tokenFollows  chan bool // set for SaslHandshake v0 and tokens; see isToken
+	tokenFollows  chan bool        // set for SaslHandshake v0 and tokens; see isToken
+	otherGroup    kwire.NullString // the result of session.otherGroup
 }
 
+// errDrop tells pump to skip a frame.
+var errDrop = errors.New("drop the frame")
+
 // pump forwards the frames that rewrite returns, until it fails or a connection closes.
-func (s *session) pump(from, to net.Conn, rewrite func([]byte) ([]byte, error), done chan<- struct{}) {
+func (s *session) pump(from io.Reader, to net.Conn, rewrite func([]byte) ([]byte, error), done chan<- struct{}) {
 	defer func() { done <- struct{}{} }()
 	for {
 		content, err := kwire.ReadFrame(from, nil, maxFrame)
 		if err == nil {
 			content, err = rewrite(content)
+		}
+		if errors.Is(err, errDrop) {
+			continue
 		}
 		if err != nil {
 			if !errors.Is(err, io.EOF) && !errors.Is(err, net.ErrClosed) {
@@ -89,11 +99,21 @@ func (s *session) request(content []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	if !c.isOpaque {
+		if c.otherGroup, err = s.otherGroup(f); err != nil {
+			return nil, err
+		}
+	}
 	if hasResponse {
 		s.push(c)
+	} else {
+		s.acks0.Add(1)
 	}
-	if c.isOpaque {
+	switch {
+	case c.isOpaque:
 		return content, nil
+	case c.otherGroup.Valid:
+		return s.apply(f, s.onOtherProtocol)
 	}
 	return s.rewriteRequest(f)
 }
@@ -115,6 +135,9 @@ func expectsResponse(key kafka.Key, request kframe.Frame) (bool, error) {
 
 // response returns the content to send to the client.
 func (s *session) response(content []byte) ([]byte, error) {
+	if s.answersAcks0(content) {
+		return nil, errDrop
+	}
 	c, found := s.pop()
 	if c.tokenFollows != nil {
 		c.tokenFollows <- expectsToken(c, content)
@@ -133,7 +156,28 @@ func (s *session) response(content []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	if c.otherGroup.Valid {
+		if err := s.rememberMember(c.otherGroup.Value, f); err != nil {
+			return nil, err
+		}
+		return s.apply(f)
+	}
 	return s.rewriteResponse(f)
+}
+
+// answersAcks0 reports whether to take a frame for the response to a request with acks=0,
+// which some services send. Each such request excuses one unexpected correlation ID. A list
+// of their IDs would grow forever with Kafka, which never responds to them.
+func (s *session) answersAcks0(content []byte) bool {
+	id, err := kwire.PeekResponse(content)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	isExpected := len(s.pending) > 0 && (s.pending[0].isToken || s.pending[0].correlationID == id)
+	if err != nil || isExpected || s.acks0.Load() == 0 {
+		return false
+	}
+	s.acks0.Add(-1)
+	return true
 }
 
 func (s *session) push(c call) {

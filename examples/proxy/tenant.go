@@ -25,21 +25,29 @@ func ForTenant(name string) (*Proxy, error) {
 		return nil, fmt.Errorf("invalid tenant name %q", name)
 	}
 	return &Proxy{
-		onRequest:  func(f kframe.Frame) ([]byte, error) { return addPrefix(f, name+".") },
-		onResponse: func(f kframe.Frame) ([]byte, error) { return removePrefix(f, name+".") },
+		onRequest:       func(f kframe.Frame) ([]byte, error) { return addPrefix(f, name+".") },
+		onResponse:      func(f kframe.Frame) ([]byte, error) { return removePrefix(f, name+".") },
+		onOtherProtocol: func(f kframe.Frame) ([]byte, error) { return addGroupPrefix(f, name+".") },
 	}, nil
 }
 
 var (
-	names = kframe.Join(
+	groupIDs = kframe.Must(kframe.Entity[string](kreflect.GroupID))
+	names    = kframe.Join(
 		kapi.TopicNames(),
-		kframe.Must(kframe.Entity[string](kreflect.GroupID)),
+		groupIDs,
 		kframe.Must(kframe.Entity[string](kreflect.TransactionalID)),
 		// Coordinator keys are group IDs or transactional IDs.
 		kframe.Must(kframe.Fields[string](&kafka.FindCoordinatorRequest{}, "CoordinatorKeys")),
 		kframe.Must(kframe.Fields[string](&kafka.FindCoordinatorResponse{}, "Coordinators.Key")),
 	)
 	coordinatorKey = kframe.Must(kframe.Fields[string](&kafka.FindCoordinatorRequest{}, "Key"))
+
+	// kapi.TopicNames omits "*" for the sake of ACLs, but some brokers allow such a topic.
+	starTopics = kframe.Join(
+		kframe.Must(kframe.Entity[string](kreflect.TopicName)),
+		kframe.Must(kframe.Entity[string](kreflect.TopicResource)),
+	).Where(func(name *string) bool { return *name == "*" })
 
 	nonTopicConfigs = kframe.Join(
 		kframe.Must(kframe.Fields[int8](&kafka.DescribeConfigsRequest{}, "Resources.ResourceType")),
@@ -50,10 +58,13 @@ var (
 
 // addPrefix returns a request as the broker must see it, or an error if it is not allowed.
 func addPrefix(request kframe.Frame, prefix string) ([]byte, error) {
-	key := kafka.Key(request.Message.Info().APIKey)
-	if highest, found := allowed[key]; !found || request.Version > highest {
-		return nil, fmt.Errorf("%v v%d is not allowed", key, request.Version)
+	if err := checkAllowed(request); err != nil {
+		return nil, err
 	}
+	if err := checkSubscriptions(request); err != nil {
+		return nil, err
+	}
+	key := kafka.Key(request.Message.Info().APIKey)
 	_, isNonTopic, err := nonTopicConfigs.First(request)
 	add := func(name *string) { *name = prefix + *name }
 	switch {
@@ -66,7 +77,18 @@ func addPrefix(request kframe.Frame, prefix string) ([]byte, error) {
 	case key == kafka.KeyFindCoordinator && request.Version < 4:
 		return join(coordinatorKey.Replace(nil, request, add))
 	}
-	return join(names.Replace(nil, request, add))
+	if request.Content, err = join(names.Replace(nil, request, add)); err != nil {
+		return nil, err
+	}
+	return join(starTopics.Replace(nil, request, add))
+}
+
+// addGroupPrefix is like addPrefix, but changes only the group ID.
+func addGroupPrefix(request kframe.Frame, prefix string) ([]byte, error) {
+	if err := checkAllowed(request); err != nil {
+		return nil, err
+	}
+	return join(groupIDs.Replace(nil, request, func(id *string) { *id = prefix + *id }))
 }
 
 // removePrefix returns a response as the tenant must see it.
@@ -81,6 +103,9 @@ func removePrefix(response kframe.Frame, prefix string) (content []byte, err err
 		if err != nil {
 			return nil, err
 		}
+	}
+	if response.Content, err = join(starTopics.Filter(nil, response, func(*string) bool { return false })); err != nil {
+		return nil, err
 	}
 	return join(names.Filter(nil, response, func(name *string) (isOwn bool) {
 		*name, isOwn = strings.CutPrefix(*name, prefix)

@@ -1,9 +1,13 @@
 package proxy
 
 import (
+	"encoding/binary"
+	"fmt"
 	"math"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kframe"
 )
 
 // allowed maps each permitted API to its highest permitted version. Before you extend it,
@@ -40,4 +44,39 @@ func limitToAllowed(a *api) bool {
 	highest, found := allowed[a.ApiKey]
 	a.MaxVersion = min(a.MaxVersion, highest)
 	return found
+}
+
+func checkAllowed(request kframe.Frame) error {
+	key := kafka.Key(request.Message.Info().APIKey)
+	if highest, found := allowed[key]; !found || request.Version > highest {
+		return fmt.Errorf("%v v%d is not allowed", key, request.Version)
+	}
+	return nil
+}
+
+var subscriptions = kframe.Must(kframe.Fields[[]byte](&kafka.JoinGroupRequest{}, "Protocols.Metadata"))
+
+// checkSubscriptions rejects the subscriptions of a consumer that kapi.TopicNames would skip
+// as malformed. The broker might still read their topics, which would lack the prefix.
+// Requests of other group protocols go to addGroupPrefix instead.
+func checkSubscriptions(request kframe.Frame) error {
+	var s kafka.ConsumerProtocolSubscription
+	for data, err := range subscriptions.All(request) {
+		if err != nil {
+			return err
+		}
+		if len(data) < 2 {
+			continue // it names no topic
+		}
+		version := min(int16(binary.BigEndian.Uint16(data)), s.Info().Highest)
+		if version > 0 && s.Decode(data[2:], 0) == nil {
+			continue // it ends after the user data, as those of kafka-go do
+		}
+		for _, err := range kapi.TopicNames().All(kframe.Frame{Message: &s, Version: version, Content: data[2:]}) {
+			if err != nil {
+				return fmt.Errorf("cannot read the subscription: %w", err)
+			}
+		}
+	}
+	return nil
 }

@@ -20,6 +20,13 @@ var (
 // transactionsNeed has the versions that level 2 of transaction.version needs (KIP-890).
 var transactionsNeed = map[kafka.Key]int16{kafka.KeyProduce: 12, kafka.KeyTxnOffsetCommit: 5, kafka.KeyEndTxn: 5}
 
+// withoutTopicIDs has the last versions that identify topics by name. Later ones need the
+// IDs that clients learn from Metadata v10 and later.
+var withoutTopicIDs = map[kafka.Key]int16{
+	kafka.KeyProduce: 12, kafka.KeyFetch: 12,
+	kafka.KeyOffsetCommit: 9, kafka.KeyOffsetFetch: 9, kafka.KeyTxnOffsetCommit: 5,
+}
+
 // limitVersions lowers the versions in an ApiVersions response, and hides the features
 // that clients cannot use with the remaining ones.
 func (p *Proxy) limitVersions(f kframe.Frame) (content []byte, err error) {
@@ -41,6 +48,10 @@ func (p *Proxy) limitVersions(f kframe.Frame) (content []byte, err error) {
 // and reports whether any remain.
 func (p *Proxy) advertise(a *api) bool {
 	if limit, found := p.MaxVersions[a.ApiKey]; found {
+		a.MaxVersion = min(a.MaxVersion, limit)
+	}
+	metadata, isCapped := p.MaxVersions[kafka.KeyMetadata]
+	if limit, found := withoutTopicIDs[a.ApiKey]; found && isCapped && metadata < 10 {
 		a.MaxVersion = min(a.MaxVersion, limit)
 	}
 	ours, found := known[a.ApiKey]
