@@ -1,0 +1,48 @@
+package fakebroker_test
+
+import (
+	"context"
+	"testing"
+
+	"github.com/IBM/sarama"
+	kafkago "github.com/segmentio/kafka-go"
+
+	"github.com/kgen-go/kgen/examples/proxy"
+)
+
+// startTenant returns the address of a tenant's proxy for a broker with the topic orders.
+func startTenant(t *testing.T) string {
+	t.Helper()
+	p, err := proxy.ForTenant("red")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(p.Close)
+	addr, err := p.Listen(start(t, "red.orders").Addr().String())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return addr.String()
+}
+
+// The tenant proxy rejects subscriptions that it cannot read, and each client writes its own.
+func TestClientsJoinThroughTenantProxy(t *testing.T) {
+	t.Run("franz-go", func(t *testing.T) { franz(t, startTenant(t), "orders") })
+	t.Run("sarama", func(t *testing.T) { consume(t, startTenant(t), sarama.MaxVersion) })
+	t.Run("kafka-go", func(t *testing.T) {
+		group, err := kafkago.NewConsumerGroup(kafkago.ConsumerGroupConfig{ID: "g", Brokers: []string{startTenant(t)}, Topics: []string{"orders"}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer group.Close()
+		ctx, cancel := context.WithTimeout(t.Context(), patience)
+		defer cancel()
+		generation, err := group.Next(ctx)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := generation.Assignments; len(got["orders"]) != 2 {
+			t.Errorf("got assignments %v, want both partitions of orders", got)
+		}
+	})
+}
