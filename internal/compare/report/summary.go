@@ -216,7 +216,7 @@ func (r *Report) addVersions(all *listing, d compare.Difference) {
 		return
 	}
 	if d.Kind == compare.LatestUnstable {
-		if !m.Unstable && old.Valid.Contains(m.Valid.High) {
+		if !m.Unstable && old.Valid.High == m.Valid.High {
 			all.add("Now stable", fmt.Sprintf("%s %d", m.APIName(), m.Valid.High))
 		}
 		return

@@ -93,6 +93,19 @@ func TestSummary(t *testing.T) {
 			[]string{request("Ping", 901, "0-1", none)}, []string{request("Ping", 901, "0-1", `"latestVersionUnstable": true, "fields": []`)},
 			[4]string{"No longer stable: Ping 1"},
 		},
+		"one version removed and another no longer stable": {
+			[]string{request("Ping", 901, "0-2", none)}, []string{request("Ping", 901, "1-2", `"latestVersionUnstable": true, "fields": []`)},
+			[4]string{"Removed versions: Ping 0\nNo longer stable: Ping 2"},
+		},
+		"only the unstable version removed": {
+			[]string{request("Ping", 901, "0-2", `"latestVersionUnstable": true, "fields": []`)}, []string{request("Ping", 901, "0-1", none)},
+			[4]string{"Removed (was unstable): Ping 2"},
+		},
+		"the unstable version removed and the previous one no longer stable": {
+			[]string{request("Ping", 901, "0-2", `"latestVersionUnstable": true, "fields": []`), response("Ping", 901, "0-2", "")},
+			[]string{request("Ping", 901, "0-1", `"latestVersionUnstable": true, "fields": []`), response("Ping", 901, "0-1", "")},
+			[4]string{"Removed (was unstable): Ping 2\nNo longer stable: Ping 1"},
+		},
 		"versions of only the response": {
 			[]string{request("Ping", 901, "0-1", none), response("Ping", 901, "0-1", "")},
 			[]string{request("Ping", 901, "0-1", none), response("Ping", 901, "1", "")},
@@ -178,6 +191,7 @@ func TestHistoryIsSuggestedOnlyWhereItHelps(t *testing.T) {
 	from, to := packageOf(t, request("Fetch", 1, "0-17", `"fields": []`)), packageOf(t, request("Fetch", 1, "4-17", `"fields": []`))
 	for flags, want := range map[string]bool{
 		"-schemas new.jar": true, "-versions OffsetFetch=3+": true, "-versions Fetch=4+": false, "-history -since 0.11": false,
+		"-history=false": true,
 	} {
 		diffs := append(upgrade.Compare(from, to), upgrade.ArgumentsDifference("kgen", "kgen "+flags, "registry.go"))
 		lines := New("", from, to, diffs).Sections()[0].Lines
