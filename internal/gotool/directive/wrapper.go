@@ -19,13 +19,13 @@ import (
 //	wiregen                           from a PATH that the makefile sets
 func (t *Target) MayWrapKgen() bool {
 	var recipes strings.Builder
-	for line := range strings.Lines(t.own) {
+	for line := range strings.Lines(t.goalText) {
 		if strings.HasPrefix(line, "\t") {
 			recipes.WriteString(recipeToShell.Replace(strings.TrimLeft(line, " \t@+-")))
 		}
 	}
-	scripts := append(t.inspect(t.own).shellScripts, recipes.String())
-	return goTool.MatchString(t.own) || slices.ContainsFunc(scripts, t.startsWrapper)
+	scripts := append(t.inspect(t.goalText).shellScripts, recipes.String())
+	return goTool.MatchString(t.goalText) || slices.ContainsFunc(scripts, t.startsWrapper)
 }
 
 var (

@@ -8,22 +8,31 @@ import (
 	"unicode"
 )
 
-// Constraint returns the build constraint of a source file, or nil. The file need not parse.
-func Constraint(content []byte) constraint.Expr {
+// A Header holds what the comments at the top of a source file say about its builds.
+type Header struct {
+	Constraint constraint.Expr // nil if there is none
+
+	hasGoBuild bool // Constraint comes from a //go:build line, not from +build lines
+}
+
+// ParseHeader parses the build constraint of a source file. The rest of the file need not parse.
+func ParseHeader(content []byte) Header {
 	text := strings.TrimPrefix(string(content), "\ufeff")
 	if line := goBuildLine(text); line != "" {
 		expr, _ := constraint.Parse(line) // the go command reports a malformed line
-		return expr
+		return Header{Constraint: expr, hasGoBuild: true}
 	}
-	return plusBuild(text)
+	return Header{Constraint: plusBuild(text)}
 }
 
-// IsIgnored reports whether a source file is excluded from builds in the conventional way: its
+// Constraint returns the build constraint of a source file, or nil. The file need not parse.
+func Constraint(content []byte) constraint.Expr { return ParseHeader(content).Constraint }
+
+// IsIgnored reports whether the file is excluded from builds in the conventional way: its
 // //go:build line is just the tag "ignore", or its +build lines start with that tag.
-func IsIgnored(content []byte) bool {
-	expr := Constraint(content)
-	hasGoBuild := goBuildLine(strings.TrimPrefix(string(content), "\ufeff")) != ""
-	for !hasGoBuild {
+func (h Header) IsIgnored() bool {
+	expr := h.Constraint
+	for !h.hasGoBuild {
 		and, isAnd := expr.(*constraint.AndExpr)
 		if !isAnd {
 			break
