@@ -75,8 +75,10 @@ Exit codes:
 
 	0  success
 	1  kgen found a problem: schema errors, out-of-date code (-check, -diff), a
-	   breaking change (compare), a likely bug (vet) or malformed input (decode)
-	2  kgen could not run: invalid flags, or unreadable or unwritable files
+	   warning (lint -strict), a breaking change (compare), a likely bug (vet) or
+	   malformed input (decode)
+	2  kgen could not run: invalid flags, unreadable or unwritable files, or input
+	   that decode does not recognize
 
 "go tool kgen" preserves the exit code; go generate and go run report every failure
 as 1.

@@ -14,7 +14,9 @@ var versionCommand = base.Command{
 	Usage: "version",
 	Short: "print the version of kgen and of Go",
 	Long: `Version prints the module, the version of kgen and the version of Go. The flag
--version does the same.
+-version does the same, and at a terminal so does -v alone. Through a pipe, or under
+go generate, -v alone means "kgen generate -v", which generates the whole protocol into
+the working directory.
 
 If go.mod pins a hosted clone, the version is that of the clone: a tag, or a
 pseudo-version that ends with the commit.
