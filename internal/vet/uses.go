@@ -59,7 +59,10 @@ type useIndex struct {
 	elements    map[accessPath]exprList   // m[key], by m
 	addresses   map[*structType]exprList  // &list[i], by its type
 	growths     blockIndex
-	assignments blockIndex
+	assignments blockIndex // includes the choices that count as assignments
+
+	assignedIn   map[ast.Node]map[accessPath]bool // by block; a lookup in a map does not count
+	alwaysLeaves map[ast.Stmt]bool                // the choices whose branches all leave
 }
 
 // usesAround returns the index of the innermost function around n.
@@ -84,10 +87,16 @@ func (x *syntaxIndex) indexUses(body ast.Node) *useIndex {
 		addresses:   map[*structType]exprList{},
 		growths:     blockIndex{},
 		assignments: blockIndex{},
+
+		assignedIn:   map[ast.Node]map[accessPath]bool{},
+		alwaysLeaves: map[ast.Stmt]bool{},
 	}
 	for _, e := range expressions(body) {
 		u.addChange(e)
 		u.addUse(e)
+	}
+	for _, c := range x.choicesIn(body) {
+		u.addChoice(c)
 	}
 	for _, index := range []blockIndex{u.growths, u.assignments} {
 		for _, nodes := range index {
@@ -113,15 +122,16 @@ func (u *useIndex) addChange(e ast.Expr) {
 		return
 	}
 	insert(u.changes, path, e)
-	if u.mapOf(u.assignedValue(e)) != nil {
+	isLookup := u.mapOf(u.assignedValue(e)) != nil
+	if isLookup {
 		insert(u.lookups, path, e)
 	}
-	if u.isAssigned(e) {
-		// An assignment in one of several branches counts for what follows them all, because
-		// the other branches may return, continue or exit.
-		for n := ast.Node(e); n != nil; n = u.choiceAround(n) {
-			insert(u.assignments, pathInBlock{path, u.block(n)}, n)
-		}
+	if !u.isAssigned(e) {
+		return
+	}
+	insert(u.assignments, pathInBlock{path, u.block(e)}, ast.Node(e))
+	if !isLookup {
+		u.markAssigned(u.block(e), path)
 	}
 }
 
