@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -37,6 +38,12 @@ func manualStale(req *kafka.FetchRequest) {
 	a := kwire.Add(&req.Topics)
 	b := kwire.Add(&req.Topics)
 	a.Topic, b.Topic = "orders", "payments" // want a is stale
+}
+
+func manualEqual(err error) {
+	if err == kerror.NotCoordinator.Err() { // want [equal]
+		fmt.Println("the coordinator has moved")
+	}
 }
 
 func manualMissedBranch(resp *kafka.FetchResponse, data []byte) {
