@@ -2,12 +2,14 @@ package fakebroker
 
 import (
 	"errors"
+	"slices"
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
+	"github.com/kgen-go/kgen/kwire/records"
 )
 
 // dial starts b and connects to it.
@@ -117,5 +119,96 @@ func TestFetchOfRecreatedTopic(t *testing.T) {
 	}
 	if err := kapi.Err(do(t, dial(t, b), req)); !errors.Is(err, kerror.UnknownTopicId.Err()) {
 		t.Errorf("got error %v, want UNKNOWN_TOPIC_ID", err)
+	}
+}
+
+// producing returns a request with one record for each of the partitions of a topic.
+func producing(t *testing.T, id kwire.UUID, from *records.Producer, partitions ...int32) *kafka.ProduceRequest {
+	t.Helper()
+	batch, err := records.Build(&records.BuilderOptions{Producer: from}, records.Record{Timestamp: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	req := &kafka.ProduceRequest{Acks: -1}
+	topic := kwire.Add(&req.TopicData)
+	topic.TopicId = id
+	for _, index := range partitions {
+		p := kwire.Add(&topic.PartitionData)
+		p.Index, p.Records = index, batch
+	}
+	return req
+}
+
+// Each request asks for partition 0, which fails, for 1, and for 2, which does not exist.
+func TestBeforePartition(t *testing.T) {
+	b := NewUnstarted()
+	orders := b.addTopic("orders", 2)
+	var calls []kafka.Key
+	b.BeforePartition = func(api kafka.Key, topic string, partition int32) kerror.Code {
+		calls = append(calls, api)
+		if topic == "orders" && partition == 0 {
+			return kerror.KafkaStorageError
+		}
+		return kerror.None
+	}
+	conn := dial(t, b)
+	fetch, list, commit := kafka.NewFetchRequest(), kafka.NewListOffsetsRequest(), kafka.NewOffsetCommitRequest()
+	kwire.Add(&fetch.Topics).TopicId, kwire.Add(&list.Topics).Name, kwire.Add(&commit.Topics).TopicId = orders.id, "orders", orders.id
+	for i := range int32(3) {
+		kwire.Add(&fetch.Topics[0].Partitions).Partition = i
+		kwire.Add(&list.Topics[0].Partitions).PartitionIndex = i
+		kwire.Add(&commit.Topics[0].Partitions).PartitionIndex = i
+	}
+	produced := do(t, conn, producing(t, orders.id, nil, 0, 1, 2)).Responses[0].PartitionResponses
+	fetched := do(t, conn, fetch).Responses[0].Partitions
+	listed := do(t, conn, list).Topics[0].Partitions
+	committed := do(t, conn, commit).Topics[0].Partitions
+	for i, want := range []kerror.Code{kerror.KafkaStorageError, kerror.None, kerror.UnknownTopicOrPartition} {
+		got := [...]kerror.Code{produced[i].ErrorCode, fetched[i].ErrorCode, listed[i].ErrorCode, committed[i].ErrorCode}
+		if got != [...]kerror.Code{want, want, want, want} || (len(fetched[i].Records) > 0) != (want == kerror.None) {
+			t.Errorf("partition %d: got %v and %d bytes, want %v", i, got, len(fetched[i].Records), want)
+		}
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	_, isCommitted := b.commits[commitKey{"", orders.id, 1}]
+	if orders.partitions[0].End() != 0 || orders.partitions[1].End() != 1 || len(b.commits) != 1 || !isCommitted {
+		t.Errorf("the partitions end at %d and %d, and the commits are %v", orders.partitions[0].End(), orders.partitions[1].End(), b.commits)
+	}
+	apis := []kafka.Key{kafka.KeyProduce, kafka.KeyFetch, kafka.KeyListOffsets, kafka.KeyOffsetCommit}
+	if len(calls) != 2*len(apis) || !slices.Equal(slices.Compact(slices.Clone(calls)), apis) {
+		t.Errorf("got the calls %v, want two for each of %v", calls, apis)
+	}
+}
+
+func TestFailedBatchIsNotOvertaken(t *testing.T) {
+	const ok, failed, early = kerror.None, kerror.NotEnoughReplicas, kerror.OutOfOrderSequenceNumber
+	b := NewUnstarted()
+	id := b.addTopic("orders", 2).id
+	injected := make(chan kerror.Code, 1)
+	b.BeforePartition = func(kafka.Key, string, int32) kerror.Code { return <-injected }
+	conn := dial(t, b)
+	for i, step := range []struct {
+		producer            int64
+		epoch               int16
+		sequence, partition int32
+		inject, want        kerror.Code
+	}{
+		{1, 0, 0, 0, failed, failed},
+		{1, 0, 1, 0, ok, early},
+		{1, 0, 2, 0, failed, failed},
+		{1, 0, 2, 0, ok, early},
+		{2, 0, 1, 0, ok, ok}, // another producer
+		{1, 0, 1, 1, ok, ok}, // another partition
+		{1, 0, 0, 0, ok, ok},
+		{1, 0, 1, 0, ok, ok},
+		{1, 0, 2, 0, failed, failed},
+		{1, 1, 0, 0, ok, ok}, // the producer has given up and bumped its epoch
+	} {
+		injected <- step.inject
+		req := producing(t, id, &records.Producer{ID: step.producer, Epoch: step.epoch, BaseSequence: step.sequence}, step.partition)
+		if got := do(t, conn, req).Responses[0].PartitionResponses[0].ErrorCode; got != step.want {
+			t.Errorf("step %d: got %v, want %v", i, got, step.want)
+		}
 	}
 }

@@ -1,6 +1,7 @@
 package fakebroker
 
 import (
+	"cmp"
 	"math"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -28,6 +29,7 @@ func (b *Broker) listOffsets(h *kafka.RequestHeader, req *kafka.ListOffsetsReque
 			if asked.Timestamp < 0 && (!isKnown || h.RequestApiVersion < since) {
 				code = kerror.UnsupportedVersion
 			}
+			code = cmp.Or(b.failure(kafka.KeyListOffsets, t.Name, kwire.UUID{}, asked.PartitionIndex), code)
 			answer := &resp.Topics[i].Partitions[j]
 			if answer.ErrorCode = code; code != kerror.None {
 				continue
