@@ -2,6 +2,7 @@ package fakebroker
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"testing"
 
@@ -210,5 +211,49 @@ func TestFailedBatchIsNotOvertaken(t *testing.T) {
 		if got := do(t, conn, req).Responses[0].PartitionResponses[0].ErrorCode; got != step.want {
 			t.Errorf("step %d: got %v, want %v", i, got, step.want)
 		}
+	}
+}
+
+// Before fails the first batch of two partitions. The second batch then arrives before its retry.
+func TestBeforeHoldsBackOnlyAfterRetriableCode(t *testing.T) {
+	for name, test := range map[string]struct {
+		failure error
+		want    kerror.Code
+	}{
+		"retriable code":         {kerror.NotLeaderOrFollower.Err(), kerror.OutOfOrderSequenceNumber},
+		"wrapped retriable code": {fmt.Errorf("injected: %w", kerror.RequestTimedOut.Err()), kerror.OutOfOrderSequenceNumber},
+		"other code":             {kerror.MessageTooLarge.Err(), kerror.None},
+		"closed connection":      {errors.New("injected"), kerror.None},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := NewUnstarted()
+			id := b.addTopic("orders", 2).id
+			failure := test.failure
+			b.Before = func(*kafka.RequestHeader, kwire.Message) (err error) {
+				err, failure = failure, nil
+				return err
+			}
+			batch := func(sequence int32) *kafka.ProduceRequest {
+				return producing(t, id, &records.Producer{ID: 1, BaseSequence: sequence}, 0, 1)
+			}
+			if _, err := kapi.Call(dial(t, b), batch(0)); err == nil {
+				t.Fatal("the first Produce succeeded")
+			}
+			conn, err := kapi.Dial(t.Context(), b.Addr().String(), "test")
+			if err != nil {
+				t.Fatalf("Dial: %v", err)
+			}
+			defer conn.Close()
+			for i, step := range []struct {
+				sequence int32
+				want     kerror.Code
+			}{{1, test.want}, {0, kerror.None}, {1, kerror.None}} {
+				for _, p := range do(t, conn, batch(step.sequence)).Responses[0].PartitionResponses {
+					if p.ErrorCode != step.want {
+						t.Errorf("step %d: Produce to partition %d returned %v, want %v", i, p.Index, p.ErrorCode, step.want)
+					}
+				}
+			}
+		})
 	}
 }
