@@ -68,7 +68,7 @@ func call[Resp kwire.Message](t *testing.T, conn net.Conn, req interface {
 	t.Helper()
 	send(t, conn, req, version, trailing...)
 	resp := req.NewResponse()
-	frame, err := kwire.ReadFrame(conn, nil, 1<<20)
+	frame, err := kwire.ReadFrame(conn, nil, 64<<20)
 	check(t, "receiving "+resp.Info().Name, err)
 	_, err = kafka.DecodeResponse(frame, resp, version)
 	check(t, "decoding "+resp.Info().Name, err)
@@ -260,4 +260,43 @@ func TestListOffsetsSearchesByTime(t *testing.T) {
 			})
 		})
 	}
+}
+
+// Kafka returns at most 55 MiB, whatever the request allows.
+func TestFetchIsCapped(t *testing.T) {
+	batch, err := records.Build(nil, records.Record{Timestamp: 100, Value: make([]byte, 1_000_000)})
+	check(t, "building a batch", err)
+	produce := produceRequest(t, 1, records.None, "a")
+	produce.TopicData[0].PartitionData[0].Records = batch
+	forBoth(t, func(t *testing.T, conn net.Conn) {
+		for range 58 {
+			call(t, conn, produce, 9)
+		}
+		req := kafka.NewFetchRequest()
+		topic := kwire.Add(&req.Topics)
+		topic.Topic = "a"
+		kwire.Add(&topic.Partitions).PartitionMaxBytes = math.MaxInt32
+		if got := len(call(t, conn, req, 12).Responses[0].Partitions[0].Records); got != 57*len(batch) {
+			t.Errorf("Fetch returned %d bytes, want 57 batches of %d", got, len(batch))
+		}
+	})
+}
+
+func TestUnknownTopicID(t *testing.T) {
+	id := kwire.UUID{1, 2, 3}
+	produce, fetch := produceRequest(t, 1, records.None, ""), kafka.NewFetchRequest()
+	produce.TopicData[0].TopicId, kwire.Add(&fetch.Topics).TopicId = id, id
+	kwire.Add(&fetch.Topics[0].Partitions)
+	metadata := &kafka.MetadataRequest{Topics: []kafka.MetadataRequestTopic{{TopicId: id}}}
+	forBoth(t, func(t *testing.T, conn net.Conn) {
+		for api, got := range map[string]kerror.Code{
+			"Produce":  call(t, conn, produce, 13).Responses[0].PartitionResponses[0].ErrorCode,
+			"Fetch":    call(t, conn, fetch, 16).Responses[0].Partitions[0].ErrorCode,
+			"Metadata": call(t, conn, metadata, 12).Topics[0].ErrorCode,
+		} {
+			if got != kerror.UnknownTopicId {
+				t.Errorf("%s returned %v, want UNKNOWN_TOPIC_ID", api, got)
+			}
+		}
+	})
 }

@@ -75,7 +75,7 @@ func TestErrors(t *testing.T) {
 		t.Errorf("fetching from an offset that does not exist yet: %v", err)
 	}
 	unknown := client.Topic{Name: "missing", ID: kwire.UUID{1}}
-	if _, err := c.Produce(unknown, records.None, records.Record{Value: []byte("v")}); !errors.Is(err, kerror.UnknownTopicOrPartition.Err()) {
+	if _, err := c.Produce(unknown, records.None, records.Record{Value: []byte("v")}); !errors.Is(err, kerror.UnknownTopicId.Err()) {
 		t.Errorf("producing to an unknown topic: %v", err)
 	}
 	// A batch whose last record is before its first.
