@@ -7,7 +7,6 @@ import (
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
-	"github.com/kgen-go/kgen/kwire/records"
 )
 
 // handle registers f as the handler for the requests of type Req.
@@ -110,50 +109,4 @@ func (b *Broker) failure(api kafka.Key, name string, id kwire.UUID, index int32)
 		return kerror.None
 	}
 	return b.BeforePartition(api, b.requested(name, id).name, index)
-}
-
-// A producerKey identifies an idempotent producer's series of batches for a partition.
-type producerKey struct {
-	partition *records.Log
-	id        int64
-	epoch     int16
-}
-
-// sequenceOf returns the series and the sequence number of a batch for p, if it is idempotent.
-func sequenceOf(p *records.Log, data []byte) (key producerKey, sequence int32, isIdempotent bool) {
-	batch, _, err := records.ReadBatch(data, nil)
-	if err != nil || batch.ProducerID == records.NoProducerID {
-		return producerKey{}, 0, false
-	}
-	return producerKey{p, batch.ProducerID, batch.ProducerEpoch}, batch.BaseSequence, true
-}
-
-// await holds back the batches that follow a failed one. An idempotent producer has several
-// batches in flight and resends all from the first failed one on, so they would be stored twice.
-func (b *Broker) await(p *records.Log, failed []byte) {
-	key, sequence, isIdempotent := sequenceOf(p, failed)
-	if _, isWaiting := b.awaited[key]; isIdempotent && !isWaiting {
-		b.awaited[key] = sequence
-	}
-}
-
-// awaitAll calls await for each batch of a failed request.
-func (b *Broker) awaitAll(req *kafka.ProduceRequest) {
-	for _, t := range req.TopicData {
-		for _, asked := range t.PartitionData {
-			if p, code := b.partition(t.Name, t.TopicId, asked.Index); code == kerror.None {
-				b.await(p, asked.Records)
-			}
-		}
-	}
-}
-
-// admit returns an error if a batch would overtake an awaited one. The awaited batch ends the wait.
-func (b *Broker) admit(p *records.Log, data []byte) kerror.Code {
-	key, sequence, _ := sequenceOf(p, data)
-	if awaited, isWaiting := b.awaited[key]; isWaiting && sequence != awaited {
-		return kerror.OutOfOrderSequenceNumber
-	}
-	delete(b.awaited, key)
-	return kerror.None
 }

@@ -3,6 +3,7 @@ package fakebroker
 import (
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"testing"
 
@@ -202,9 +203,18 @@ func TestFailedBatchIsNotOvertaken(t *testing.T) {
 		{2, 0, 1, 0, ok, ok}, // another producer
 		{1, 0, 1, 1, ok, ok}, // another partition
 		{1, 0, 0, 0, ok, ok},
+		{1, 0, 3, 0, ok, early}, // Java sends a new batch before it learns that 1 and 2 have failed
 		{1, 0, 1, 0, ok, ok},
 		{1, 0, 2, 0, failed, failed},
 		{1, 1, 0, 0, ok, ok}, // the producer has given up and bumped its epoch
+		{3, 0, math.MaxInt32, 0, failed, failed},
+		{3, 0, 0, 0, ok, early},              // sequence numbers wrap around
+		{3, 0, math.MaxInt32 - 1, 0, ok, ok}, // an earlier batch overtakes nothing
+		{3, 0, math.MaxInt32, 0, ok, ok},
+		{3, 0, 1, 0, ok, early},
+		{3, 0, 0, 0, ok, ok},
+		{3, 0, 1, 0, ok, ok},
+		{3, 0, 9, 0, ok, ok}, // all have been resent, so sequence numbers are ignored again
 	} {
 		injected <- step.inject
 		req := producing(t, id, &records.Producer{ID: step.producer, Epoch: step.epoch, BaseSequence: step.sequence}, step.partition)
