@@ -31,6 +31,8 @@ var (
 	inQuotes = regexp.MustCompile(`"|(?:^|[(=\s])b'`)
 	// comment matches a comment between numbers.
 	comment = regexp.MustCompile(`//[^\n]*|/\*(?s:.*?)\*/|#[^\n]*`)
+	// base64Cut matches a line of base64 up to what looks like a comment.
+	base64Cut = regexp.MustCompile(`(?m)^[ \t]*/?[\w+-][\w+/-]*(?://|#)`)
 	// character matches a byte in single quotes.
 	character = regexp.MustCompile(`'(?:[^'\\]|\\[^x]|\\x[0-9a-fA-F]{2})'`)
 )
@@ -39,7 +41,7 @@ var (
 // Other text is unchanged.
 func unwrapCode(text string) string {
 	if strings.ContainsAny(text, "[{(") && !inQuotes.MatchString(text) {
-		text = strings.TrimSpace(comment.ReplaceAllString(text, ""))
+		text = withoutComments(text)
 	}
 	text = text[strings.LastIndexByte(declaration.FindString(text), '=')+1:]
 	text = strings.TrimSpace(lengths.ReplaceAllString(strings.TrimSpace(text), ""))
@@ -63,6 +65,18 @@ func unwrapCode(text string) string {
 			return inner
 		}
 		return "[" + inner + "]"
+	}
+	return text
+}
+
+// withoutComments removes comments, unless that would cut base64 short. A comment that directly
+// follows the first word of a line counts only in a list, or in hex that has a zero.
+func withoutComments(text string) string {
+	code := strings.TrimSpace(comment.ReplaceAllString(text, ""))
+	_, err := readHex(code)
+	isHex := err == nil && strings.Contains(code, "0")
+	if isHex || strings.ContainsAny(code, "[{(<,") || !base64Cut.MatchString(text) {
+		return code
 	}
 	return text
 }

@@ -2,9 +2,11 @@ package input
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -16,6 +18,7 @@ type dumpLine struct {
 	number int    // line number, from 1
 	offset string // digits of the offset of the first byte
 	rest   string // the bytes, and perhaps the same bytes as text
+	column string // the text, if the line is a row of a table
 	colon  bool   // a colon follows the offset
 	repeat bool   // an asterisk: the previous line is repeated up to the next offset
 }
@@ -84,7 +87,7 @@ func readRows(lines []dumpLine, base int) ([]byte, error) {
 		offsets[i] = n
 	}
 	var dst, last []byte
-	row, repeated := maxRow, uint64(0)
+	row, repeated, hasText := maxRow, uint64(0), false
 	for i, line := range lines {
 		have := offsets[0] + uint64(len(dst))
 		if line.repeat {
@@ -117,6 +120,9 @@ func readRows(lines []dumpLine, base int) ([]byte, error) {
 		}
 		b, text, separate := rowBytes(line.rest, want)
 		text = withoutGap(text, len(b))
+		// The offsets miss bytes that are taken for text in the last line, or if another base fits.
+		losesBytes := (line.column != "" || (isLast && !hasText)) && isMoreBytes(cmp.Or(text, line.column), b)
+		hasText = hasText || text != ""
 		switch {
 		// Only xxd, which puts a colon after the offset, keeps groups in their original
 		// order. With -e it does not, and then its text disagrees with the bytes.
@@ -127,7 +133,7 @@ func readRows(lines []dumpLine, base int) ([]byte, error) {
 			return nil, fmt.Errorf("line %d: found %d bytes, but the next offset is %d higher", line.number, len(b), want)
 		case isLast && len(b) == 0 && strings.TrimSpace(line.rest) != "":
 			return nil, fmt.Errorf("line %d: no bytes after the offset", line.number)
-		case !separate, len(strings.Trim(text, "|<> ")) > len(b): // there is one character for each byte
+		case !separate, losesBytes, len(strings.Trim(text, "|<> ")) > len(b): // there is one character for each byte
 			return nil, fmt.Errorf("line %d: cannot separate the bytes from the text after them", line.number)
 		}
 		last = b
@@ -137,6 +143,18 @@ func readRows(lines []dumpLine, base int) ([]byte, error) {
 		return nil, errors.New("no bytes after the offsets")
 	}
 	return dst, nil
+}
+
+var (
+	// byteColumn matches groups of digits up to a detached bar or the end of the line, or another row.
+	byteColumn = regexp.MustCompile(`^[|> ]*[[:xdigit:]]{1,4}( +[[:xdigit:]]{2,4})*( +\|| *$)|\|[[:xdigit:]]{8}\| `)
+	notDigit   = regexp.MustCompile(`[^[:xdigit:]]`)
+)
+
+// isMoreBytes reports whether the text after the bytes b is really more bytes, behind a stray
+// bar or gap: it is written like bytes, and b does not contain those digits as characters.
+func isMoreBytes(text string, b []byte) bool {
+	return byteColumn.MatchString(text) && notDigit.ReplaceAllString(text, "") != notDigit.ReplaceAllString(string(b), "")
 }
 
 // disagrees reports whether a row has text that shows other bytes than b.

@@ -253,3 +253,40 @@ func TestRejected(t *testing.T) {
 		}
 	}
 }
+
+// A notation may drop comments and text columns, but no bytes.
+func TestDroppedText(t *testing.T) {
+	const rejected = ""
+	for name, test := range map[string]struct{ text, want string }{
+		"Netty, bar between bytes":     {"|00000000| 00 01 |02 03       |....            |", rejected},
+		"Netty, bar for a digit":       {"|00000000| 00 01 |2 03        |....            |", rejected},
+		"Netty, bar before bytes":      {"|00000000| 00 01 |..|\n|00000002|| 02 03 |..|", rejected},
+		"Netty, other border":          {"|00000000| 00 01 >02 03       |....            |", rejected},
+		"Netty, stray bar in the text": {"|00000000| 61 00 30          |a|.0            |", "610030"},
+		"Netty, offsets fit as octal":  {"|00000000| 00 01 02 03 04 05 06 07 |08 09 0a 0b 0c 0d 0e 0f |................|\n|00000010| 10 |.|", rejected},
+		"Netty, joined rows":           {"|00000000| 00 01 |..| |00000002| 02 03 |..|", rejected},
+		"Netty, bar after bytes":       {"|00000000| 00 01 |            |..              |", "0001"},
+		"Netty, bar in the text":       {"|00000000| 61 62 7c 63 64     |ab|cd           |", "61627c6364"},
+		"Netty, bytes in the text":     {"|00000000| 30 30 20 30 31 7c  |00 01|          |", "30302030317c"},
+		"Netty, edited bytes":          {"|00000000| 00 78 79           |.me             |", "007879"},
+		"od, bar in the last row":      {"0000  00 01 02 03 04 05 |06 07", rejected},
+		"od, gap in the last row":      {"0000  00 01 02 03 04 05  06 07", rejected},
+		"digits as text":               {"0000  30 36 20 30 37  06 07", "3036203037"},
+		"base64, stray bracket":        {"AAAAAQADdGVz/////w(==", rejected},
+		"base64, starts like hex":      {"AAAAAAAA////(AAA", rejected},
+		"base64, remark after it":      {"AAAAAQADdGVz/////w== (13 bytes)", rejected},
+		"base64, wrapped":              {"AAAAAQAD//(/\nAAAAAQAD", rejected},
+		"base64, in quotes":            {`"AAAAAQADdGVz/////w(=="`, rejected},
+		"base64, stray hash":           {"AAAAAQADdGVz#(AA", rejected},
+		"base64, comment after it":     {"AAAAAQADdGVz // a list (short)", "000000010003746573"},
+		"base64, comment before it":    {"// a list (short)\nAAAAAQADdGVz", "000000010003746573"},
+		"list, attached comment":       {"[]byte{\n1,// one\n2// two\n}", "0102"},
+		"list, comment after a word":   {"[]byte{\n0x01// one\n}", "01"},
+		"hex, attached comment":        {"00000013// size (4)\n002f", "00000013002f"},
+	} {
+		got, err := input.Read([]byte(test.text), input.Auto)
+		if hex.EncodeToString(got) != test.want || (err != nil) != (test.want == rejected) {
+			t.Errorf("%s: Read(%q) = %x, %v; want %q", name, test.text, got, err, test.want)
+		}
+	}
+}
