@@ -147,7 +147,7 @@ func TestDecodeCapture(t *testing.T) {
 		< 00000006 00000002 0000
 		> 00000016 000c 0000 00000003 0002 6d65 0001 67 00000007 0001 6d`)
 	stdout, stderr, code := runHere("decode", "-pcap", path)
-	want := `03:04:05.000250 127.0.0.1:5000 -> 127.0.0.1:9092 #1 ApiVersions v99, 17 bytes, answered after 250µs with 14 bytes
+	want := `03:04:05.000250 127.0.0.1:5000 -> 127.0.0.1:9092 #1 ApiVersions v99, 17 bytes, answered after 250µs with 14 bytes: UNSUPPORTED_VERSION
 03:04:05.000750 127.0.0.1:5000 -> 127.0.0.1:9092 #2 Heartbeat v0, 26 bytes, answered after 250µs with 10 bytes
 03:04:05.001250 127.0.0.1:5000 -> 127.0.0.1:9092 #3 Heartbeat v0, 26 bytes, no response
 `

@@ -56,7 +56,7 @@ func TestClient(t *testing.T) {
 		t.Errorf("kgen reports problems: %s", stderr)
 	}
 	found := map[string]int{}
-	line := regexp.MustCompile(`^\d\d:\d\d:\d\d\.\d{6} 127\.0\.0\.1:\d+ -> 127\.0\.0\.1:\d+ #\d+ (\w+) v\d+, \d+ bytes, (?:answered after .* with \d+ bytes|no response)$`)
+	line := regexp.MustCompile(`^\d\d:\d\d:\d\d\.\d{6} 127\.0\.0\.1:\d+ -> 127\.0\.0\.1:\d+ #\d+ (\w+) v\d+, \d+ bytes, (?:answered after .* with \d+ bytes(?:: [A-Z_]+(?:, [A-Z_]+)*)?|no response)$`)
 	for text := range strings.Lines(stdout) {
 		match := line.FindStringSubmatch(strings.TrimSuffix(text, "\n"))
 		if match == nil {

@@ -34,6 +34,9 @@ type Call struct {
 	// RequestSize is the size of the request's frame in bytes, even if a part of
 	// it is missing.
 	RequestSize int
+	// PartialResponse is the start of a truncated response, at least up to its correlation ID,
+	// or nil. ResponseTime is then when the last byte of that start was captured.
+	PartialResponse []byte
 	// Message is the schema of the request, or nil if the API or its version is
 	// unknown.
 	Message *model.Message

@@ -18,6 +18,8 @@ const (
 	// maxDone is the number of answered calls that conversation.order may contain,
 	// besides as many as are pending.
 	maxDone = 1 << 4
+	// maxListed limits the correlation IDs in a note.
+	maxListed = 5
 )
 
 // conversation finds the calls in what both ends of a connection send. The data
@@ -35,6 +37,7 @@ type conversation struct {
 	requests int // number of requests so far
 	// early has the responses whose request has not been found yet.
 	early []earlyResponse
+	acks0 []int32 // the first and the last correlation ID of the requests with acks=0
 	// lost is the value of requests at the last gap in the responses. The
 	// responses to requests up to this number may be in the gap.
 	lost   int
@@ -49,23 +52,25 @@ type conversation struct {
 
 // side is one end of a connection and the data that it sends.
 type side struct {
-	address   string
-	data      []byte        // received, but not yet split into frames
-	consumed  int           // bytes that the buffer of data still has before data
-	starts    []packetStart // of the packets in data, unless synced
-	scanned   int           // offset in data before which no frame starts
-	requests  int           // value of conversation.requests when scanned was set
-	begun     bool          // some data has arrived
-	fromStart bool          // data begins at the start of the connection
-	last      time.Time     // when the last bytes of data were captured
-	synced    bool          // data begins at the start of a frame
-	ignore    int           // bytes to ignore: the rest of an abandoned frame
-	discarded int           // bytes that are not part of a complete frame
-	kind      string        // name of another protocol, if the first bytes show one
-	clientID  string        // client ID of the last request, with its length prefix
-	gap       *gap          // the last gap, until it is reported
-	gapEnd    time.Time     // when the data after the last gap was captured
-	gaps      int           // number of gaps so far
+	address     string
+	data        []byte        // received, but not yet split into frames
+	consumed    int           // bytes that the buffer of data still has before data
+	starts      []packetStart // of the packets in data, unless synced
+	scanned     int           // offset in data before which no frame starts
+	requests    int           // value of conversation.requests when scanned was set
+	begun       bool          // some data has arrived
+	fromStart   bool          // data begins at the start of the connection
+	last        time.Time     // when the last bytes of data were captured
+	synced      bool          // data begins at the start of a frame
+	ignore      int           // bytes to ignore: the rest of an abandoned frame
+	discarded   int           // bytes that are not part of a complete frame
+	kind        string        // name of another protocol, if the first bytes show one
+	clientID    string        // client ID of the last request, with its length prefix
+	gap         *gap          // the last gap, until it is reported
+	gapEnd      time.Time     // when the data after the last gap was captured
+	gaps        int           // number of gaps so far
+	orphans     []int32       // the first correlation IDs in the run of responses; see followOrphans
+	orphanBytes int           // size of that run
 }
 
 // packetStart is the offset at which a packet begins in side.data. It is
@@ -118,6 +123,7 @@ func (c *conversation) request(call *Call, at time.Time) {
 		c.out.unknownRequest(c.name(c.client), call)
 	}
 	if call.Outcome == NotExpected {
+		c.acks0 = append(c.acks0[:min(len(c.acks0), 1)], call.CorrelationID)
 		c.out.call(call)
 		return
 	}
@@ -220,30 +226,43 @@ func (c *conversation) answered(call *Call, early int) {
 // Otherwise the requests were sent before the capture began, and a note lists
 // the responses.
 func (c *conversation) dropOrphans(n int) {
-	if n == 0 {
-		return
-	}
-	if c.client.gaps > 0 {
-		if c.client.gap != nil {
-			c.client.gap.orphans += n
-		}
-		c.dropEarly(n)
-		return
-	}
-	var ids []string
+	var ids []int32
 	for _, e := range c.early[:n] {
-		if len(ids) == 5 {
-			ids = append(ids, "...")
-			break
-		}
-		ids = append(ids, fmt.Sprint(correlationID(e.frame)))
+		ids = append(ids, correlationID(e.frame))
 	}
-	text := "response with correlation ID %s: its request is"
-	if n > 1 {
-		text = "responses with correlation IDs %s: their requests are"
+	if c.client.gaps == 0 {
+		c.noteOrphans(ids)
+	} else if c.client.gap != nil {
+		c.client.gap.orphans += n
 	}
-	c.out.note("%s: "+text+" not in the capture", c.name(c.other(c.client)), strings.Join(ids, ", "))
 	c.dropEarly(n)
+}
+
+// noteOrphans reports the responses that no request waited for. Correlation IDs increase, so
+// one between two requests with acks=0 is of such a request, which some services do answer.
+func (c *conversation) noteOrphans(ids []int32) {
+	var absent, acks0 []string
+	for _, id := range ids {
+		if len(c.acks0) > 0 && c.acks0[0] <= id && id <= c.acks0[len(c.acks0)-1] {
+			acks0 = append(acks0, fmt.Sprint(id))
+		} else {
+			absent = append(absent, fmt.Sprint(id))
+		}
+	}
+	c.noteResponses(absent, "its request is not in the capture", "their requests are not in the capture")
+	c.noteResponses(acks0, "unexpected, because its request has acks=0", "unexpected, because their requests have acks=0")
+}
+
+// noteResponses writes a note with the text for one response or for many, if there are any.
+func (c *conversation) noteResponses(ids []string, one, many string) {
+	if len(ids) > maxListed {
+		ids = append(ids[:maxListed], "...")
+	}
+	if name := c.name(c.other(c.client)); len(ids) == 1 {
+		c.out.note("%s: response with correlation ID %s: %s", name, ids[0], one)
+	} else if len(ids) > 1 {
+		c.out.note("%s: responses with correlation IDs %s: %s", name, strings.Join(ids, ", "), many)
+	}
 }
 
 // dropEarly removes the first n early responses.
@@ -265,6 +284,26 @@ func (c *conversation) endCalls(why Outcome) {
 	}
 }
 
+// endResponses reports the unanswered calls, and the responses of the server s that have no
+// request. The last response may be truncated.
+func (c *conversation) endResponses(s *side) {
+	skipped := 0
+	if !s.synced {
+		skipped = len(s.data)
+		c.followOrphans(s, skipped)
+	} else if len(s.data) >= responsePrefix && c.pending[correlationID(s.data)] != nil {
+		call := c.pending[correlationID(s.data)]
+		call.PartialResponse, call.ResponseTime = s.data, s.last
+	}
+	c.endCalls(NoResponse)
+	if s.gaps == 0 && s.orphanBytes == s.discarded+skipped { // this confirms their sizes
+		c.noteOrphans(s.orphans)
+		c.consume(s, skipped)
+		s.discarded = 0
+	}
+	c.dropOrphans(len(c.early))
+}
+
 // finish ends the connection. It reports the unanswered calls and reports the
 // data that is left.
 func (c *conversation) finish() {
@@ -272,9 +311,8 @@ func (c *conversation) finish() {
 	for i := range c.sides {
 		c.readNow(&c.sides[i])
 	}
-	c.endCalls(NoResponse)
 	if c.client != nil {
-		c.dropOrphans(len(c.early))
+		c.endResponses(c.other(c.client))
 	}
 	for i := range c.sides {
 		s := &c.sides[i]

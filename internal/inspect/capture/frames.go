@@ -164,6 +164,7 @@ func (c *conversation) consume(s *side, n int) {
 // discard removes the first n bytes from the data of s, because they are not
 // part of a complete frame.
 func (c *conversation) discard(s *side, n int) {
+	c.followOrphans(s, n)
 	c.consume(s, n)
 	if s.gap != nil {
 		s.gap.discarded += n
@@ -171,6 +172,20 @@ func (c *conversation) discard(s *side, n int) {
 		s.discarded += n
 	}
 	s.scanned = max(s.scanned-n, 0)
+}
+
+// followOrphans extends the run of responses without a request at the start of s to those that
+// begin in the next n bytes. They may be too large to keep, so only their sizes are followed.
+func (c *conversation) followOrphans(s *side, n int) {
+	end := min(n, len(s.data)-responsePrefix+1)
+	for at := s.orphanBytes - s.discarded; 0 <= at && at < end; at = s.orphanBytes - s.discarded {
+		size, id := layout.ClaimedSize(s.data[at:]), correlationID(s.data[at:])
+		if size < responsePrefix || size > maxFrame || c.pending[id] != nil || s.gaps > 0 {
+			return
+		}
+		s.orphans = append(s.orphans[:min(len(s.orphans), maxListed)], id)
+		s.orphanBytes += int(size)
+	}
 }
 
 // correlationID returns the correlation ID of a response.
@@ -193,12 +208,8 @@ func clientID(frame []byte) string {
 // incomplete but must have at least requestPrefix bytes. size is the size of
 // the whole request.
 func (c *conversation) newCall(frame []byte, size int) *Call {
-	call := &Call{
-		RequestSize:   size,
-		APIKey:        int16(binary.BigEndian.Uint16(frame[4:])),
-		Version:       int16(binary.BigEndian.Uint16(frame[6:])),
-		CorrelationID: int32(binary.BigEndian.Uint32(frame[8:])),
-	}
+	call := &Call{RequestSize: size, CorrelationID: int32(binary.BigEndian.Uint32(frame[8:]))}
+	call.APIKey, call.Version = keyAndVersion(frame)
 	if len(frame) == size {
 		call.Request = frame
 	}
@@ -228,17 +239,7 @@ func isFireAndForget(catalog *layout.Catalog, call *Call, frame []byte) bool {
 		return false
 	}
 	d, err := catalog.Decode(frame[:min(len(frame), acksPrefix)], call.Message, call.Version, layout.WholeFrame, layout.Options{})
-	if err != nil {
-		return false
-	}
-	for _, part := range d.Root.Children {
-		for _, field := range part.Children {
-			if field.Name == "Acks" {
-				return field.Value == "0"
-			}
-		}
-	}
-	return false
+	return err == nil && d.Acks() == "0"
 }
 
 // message returns the request with the given API key, or nil.

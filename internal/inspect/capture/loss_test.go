@@ -405,7 +405,7 @@ func TestVersionsMissingFromSchemas(t *testing.T) {
 		}, []string{
 			"note: " + requestWay + ": unknown version 2 of ProduceRequest (known: 3-13)",
 			requestWay + " #71 Produce v2 26, 10 after 1ms",
-			"note: " + responseWay + ": 10 bytes are not complete frames",
+			"note: " + responseWay + ": response with correlation ID 70: its request is not in the capture",
 		}},
 	} {
 		n, l := newNetwork(t, false), &log{}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -230,5 +231,70 @@ func TestSummary(t *testing.T) {
 	incomplete := capture.Call{Client: "c", Server: "s", APIKey: -1, Token: true, RequestSize: 5}
 	if got, want := incomplete.Summary(known), "no time c -> s SASL token, 5 bytes (incomplete in the capture), no response"; got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
+	}
+}
+
+// Whole responses that no request waits for must be called that, and only those.
+func TestUnmatchedResponses(t *testing.T) {
+	const way = "note: " + responseWay + ": "
+	answered := requestWay + " #9 Heartbeat v0 26, 10 after 1ms"
+	exchange := func(client, server *peer) {
+		client.send(heartbeat(9))
+		server.send(heartbeatResponse(9))
+	}
+	acks0 := func(id uint32) []byte {
+		return frame("\x00\x00\x00\x03"+number(id)+"\x00\x02me", "\xff\xff\x00\x00"+number(1)+number(0))
+	}
+	for name, test := range map[string]struct {
+		build func(client, server *peer)
+		want  []string
+	}{
+		"before the first call": {func(client, server *peer) {
+			server.send(append(heartbeatResponse(7), heartbeatResponse(8)...))
+			exchange(client, server)
+		}, []string{answered, way + "responses with correlation IDs 7, 8: their requests are not in the capture"}},
+		"too large to keep": {func(client, server *peer) {
+			for packet := range slices.Chunk(fetchResponse(8, 300_000), 1400) {
+				server.send(packet)
+			}
+			exchange(client, server)
+		}, []string{answered, way + "response with correlation ID 8: its request is not in the capture"}},
+		"without a later response": {func(client, server *peer) {
+			server.send(heartbeatResponse(8))
+			client.send(heartbeat(9))
+		}, []string{requestWay + " #9 Heartbeat v0 26", way + "response with correlation ID 8: its request is not in the capture"}},
+		"only the end of a response": {func(client, server *peer) {
+			server.send(fetchResponse(8, 100)[12:])
+			exchange(client, server)
+		}, []string{answered, way + "141 bytes are not complete frames"}},
+		"to acks=0": {func(client, server *peer) {
+			exchange(client, server)
+			client.send(acks0(10))
+			server.send(frame(number(10), number(0)+number(0)))
+			server.send(heartbeatResponse(3))
+		}, []string{
+			answered, requestWay + " #10 Produce v3 28, none expected",
+			way + "response with correlation ID 3: its request is not in the capture",
+			way + "response with correlation ID 10: unexpected, because its request has acks=0",
+		}},
+		"only to acks=0": {func(client, server *peer) {
+			for id := range uint32(2) {
+				client.send(acks0(id))
+				server.send(frame(number(id), number(0)+number(0)))
+			}
+		}, []string{
+			requestWay + " #0 Produce v3 28, none expected", requestWay + " #1 Produce v3 28, none expected",
+			way + "responses with correlation IDs 0, 1: unexpected, because their requests have acks=0",
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := newNetwork(t, false)
+			client := &peer{n: n, port: 4000, seq: 77} // no handshake
+			client.opposite = &peer{n: n, port: 9092, seq: 99, opposite: client}
+			test.build(client, client.opposite)
+			if d := cmp.Diff(test.want, linesOf(t, n.bytes())); d != "" {
+				t.Errorf("Read: -want +got:\n%s", d)
+			}
+		})
 	}
 }

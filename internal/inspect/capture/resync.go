@@ -87,7 +87,7 @@ func (c *conversation) abandonFrame(s *side, missing int) {
 		c.request(c.newCall(start, len(start)+rest), s.last)
 	case s != c.client && c.client != nil && len(start) >= responsePrefix:
 		if call := c.pending[correlationID(start)]; call != nil {
-			call.Outcome = Missing
+			call.Outcome, call.PartialResponse, call.ResponseTime = Missing, start, s.last
 			c.done(call)
 			c.answered(call, len(c.early))
 		}
@@ -311,7 +311,7 @@ func (c *conversation) canRead(data []byte, size int, t model.MessageType, call 
 		}
 		return no
 	}
-	d := c.decode(data[:size], t, call)
+	d, _ := call.Decode(c.out.catalog, data[:size], t, layout.Options{NoTree: true})
 	if d != nil && (d.Fault != nil || d.Leftover > 0) {
 		return no
 	}
@@ -321,23 +321,6 @@ func (c *conversation) canRead(data []byte, size int, t model.MessageType, call 
 // mayBeResponse reports whether data may be the start of the response to a
 // call.
 func (c *conversation) mayBeResponse(data []byte, call *Call) bool {
-	d := c.decode(data, model.Response, call)
+	d, _ := call.Decode(c.out.catalog, data, model.Response, layout.Options{NoTree: true})
 	return d == nil || (d.Fault != nil && d.Fault.Short)
-}
-
-// decode decodes a frame as the request or response of a call. It returns nil
-// if the message is unknown.
-func (c *conversation) decode(frame []byte, t model.MessageType, call *Call) *layout.Decoded {
-	m, version := call.Message, call.Version
-	if t == model.Response {
-		m, version = c.out.catalog.ResponseTo(call.APIKey, version, frame)
-	}
-	if m == nil {
-		return nil
-	}
-	d, err := c.out.catalog.Decode(frame, m, version, layout.WholeFrame, layout.Options{})
-	if err != nil {
-		return nil
-	}
-	return d
 }

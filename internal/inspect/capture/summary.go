@@ -5,13 +5,36 @@ import (
 	"time"
 
 	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/text/phrase"
+	"github.com/kgen-go/kgen/kerror"
 )
+
+// ResponseSize returns the size of the response's frame in bytes, even if it is truncated.
+func (c *Call) ResponseSize() int {
+	return max(len(c.Response), int(layout.ClaimedSize(c.PartialResponse)))
+}
+
+// IsAnswered reports whether the capture has the response, or its start.
+func (c *Call) IsAnswered() bool { return c.Outcome == Answered || c.PartialResponse != nil }
+
+// Decode decodes frame as the request or the response of the call. It returns nil if frame
+// is nil, or if the message is unknown or a token.
+func (c *Call) Decode(catalog *layout.Catalog, frame []byte, t model.MessageType, opts layout.Options) (*layout.Decoded, error) {
+	m, version := c.Message, c.Version
+	if t == model.Response {
+		m, version = catalog.ResponseTo(c.APIKey, version, frame)
+	}
+	if m == nil || frame == nil || c.Token {
+		return nil, nil
+	}
+	return catalog.Decode(frame, m, version, layout.WholeFrame, opts)
+}
 
 // Latency returns the time from the end of the request to the end of the
 // response. It returns false if there is no response or the capture has no times.
 func (c *Call) Latency() (time.Duration, bool) {
-	if c.Outcome != Answered || c.Time.IsZero() || c.ResponseTime.IsZero() {
+	if !c.IsAnswered() || c.Time.IsZero() || c.ResponseTime.IsZero() {
 		return 0, false
 	}
 	return c.ResponseTime.Sub(c.Time), true
@@ -33,19 +56,37 @@ func (c *Call) Summary(catalog *layout.Catalog) string {
 	if c.Request == nil {
 		line += " (incomplete in the capture)"
 	}
-	switch c.Outcome {
-	case Answered:
-		line += ", answered"
-		if latency, known := c.Latency(); known {
-			line += fmt.Sprintf(" after %v", latency.Round(time.Microsecond))
-		}
-		return line + " with " + phrase.Count(len(c.Response), "byte")
-	case NotExpected:
-		return line + ", acks=0, so no response is expected"
-	case Missing:
-		return line + ", the response is missing in the capture"
-	case GivenUp:
-		return line + ", no response found before too many requests were pending"
+	if c.IsAnswered() {
+		return line + ", " + c.answer(catalog)
 	}
-	return line + ", no response"
+	return line + ", " + whyUnanswered[c.Outcome]
+}
+
+var whyUnanswered = map[Outcome]string{
+	NoResponse:  "no response",
+	NotExpected: "acks=0, so no response is expected",
+	Missing:     "the response is missing in the capture",
+	GivenUp:     "no response found before too many requests were pending",
+}
+
+// answer describes the response and names its error codes. Those of a malformed response are
+// omitted, because they may be other bytes.
+func (c *Call) answer(catalog *layout.Catalog) string {
+	text, frame := "answered", c.Response
+	if latency, known := c.Latency(); known {
+		text += fmt.Sprintf(" after %v", latency.Round(time.Microsecond))
+	}
+	text += " with " + phrase.Count(c.ResponseSize(), "byte")
+	if c.PartialResponse != nil {
+		text, frame = text+" (incomplete in the capture)", c.PartialResponse
+	}
+	d, _ := c.Decode(catalog, frame, model.Response, layout.Options{NoTree: true})
+	if d == nil || (d.Fault != nil && c.PartialResponse == nil) {
+		return text
+	}
+	separator := ": "
+	for _, code := range d.ErrorCodes {
+		text, separator = text+separator+kerror.Code(code).String(), ", "
+	}
+	return text
 }

@@ -19,6 +19,8 @@ const (
 	batchPrefix = 12
 	// magicEnd is the number of bytes up to and including the magic.
 	magicEnd = 17
+	// batchHeaderSize is the number of bytes before the records in format 2.
+	batchHeaderSize = 61
 )
 
 // Size returns the size of the whole batch in bytes. It returns false if the
@@ -38,7 +40,7 @@ func (b BatchStart) magic() int8 { return int8(b[magicEnd-1]) }
 // magic and attributes are valid. It returns false if the attributes are
 // missing.
 func (b BatchStart) IsPlausible() bool {
-	const minMessage, minBatch = 26, 61 // the smallest sizes in each format
+	const minMessage, minBatch = 26, batchHeaderSize // the smallest sizes in each format
 	size, _ := b.Size()
 	switch {
 	case len(b) <= magicEnd || b[0]&0x80 != 0:

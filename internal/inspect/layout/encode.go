@@ -16,7 +16,7 @@ func (c *Catalog) Encode(m *model.Message, version int16, parts Parts, header, b
 		return value.Append(nil, m, body, version)
 	}
 	if parts == WithPrefix {
-		return value.Append(binary.BigEndian.AppendUint16(nil, uint16(prefixOf(m, version).value)), m, body, version)
+		return value.Append(EncodePrefix(m, version), m, body, version)
 	}
 	h, err := c.Header(m, version)
 	if err != nil {

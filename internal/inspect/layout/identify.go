@@ -1,6 +1,7 @@
 package layout
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -20,26 +21,37 @@ func (c *Catalog) Identify(src []byte, parts Parts) (m *model.Message, version i
 	if len(src) < at+4 {
 		return nil, 0, fmt.Errorf("%s cannot be a request", phrase.Count(len(src), "byte"))
 	}
-	r := &reader{src: src, at: at}
-	key := int16(r.integer(2))
-	version = int16(r.integer(2))
+	key, version := int16(binary.BigEndian.Uint16(src[at:])), int16(binary.BigEndian.Uint16(src[at+2:]))
 	m = c.ByKey(model.Request, key)
 	switch {
 	case m == nil:
 		return nil, 0, fmt.Errorf("unknown API key %d", key)
+	case m.Valid.Empty():
+		return nil, 0, fmt.Errorf("%s %w", m.Name, ErrRemoved)
 	case !m.Valid.Contains(version):
 		return nil, 0, fmt.Errorf("unknown version %d of %s (known: %s)", version, m.Name, m.Valid)
 	}
 	return m, version, nil
 }
 
+// ErrRemoved reports a request whose schema has no versions left.
+var ErrRemoved = errors.New("was removed from the protocol")
+
 // ErrNoVersion reports that the input does not determine the message version.
 var ErrNoVersion = errors.New("the bytes do not contain the version")
 
 // VersionOf returns the version of the message m in src, if there is only one or
-// if src has the header of a request. Otherwise it returns [ErrNoVersion].
+// if src has a prefix or a request header. Otherwise it returns [ErrNoVersion].
 func (c *Catalog) VersionOf(m *model.Message, src []byte, parts Parts) (int16, error) {
 	switch {
+	case parts == WithPrefix:
+		// All versions of a key have the same prefix, which stands for the highest.
+		for version := m.Valid.High; MayHavePrefix(m) && m.Valid.Contains(version); version-- {
+			if bytes.HasPrefix(src, EncodePrefix(m, version)) {
+				return version, nil
+			}
+		}
+		return 0, errors.New("the bytes do not start with a prefix")
 	case m.Type == model.Request && parts != BodyOnly:
 		found, version, err := c.Identify(src, parts)
 		if err == nil && found != m {
@@ -52,17 +64,42 @@ func (c *Catalog) VersionOf(m *model.Message, src []byte, parts Parts) (int16, e
 	return 0, ErrNoVersion
 }
 
+// ValidVersions returns the versions in which src is a valid m with the given parts. A prefix or a
+// request's header must agree with them. allKnown reports whether one needs no unknown tagged field.
+func (c *Catalog) ValidVersions(m *model.Message, src []byte, parts Parts) (versions []int16, allKnown bool) {
+	tried := m.Valid
+	if only, err := c.VersionOf(m, src, parts); err == nil {
+		tried = model.Versions{Low: only, High: only}
+	} else if !errors.Is(err, ErrNoVersion) {
+		return nil, false
+	}
+	for version := tried.Low; tried.Contains(version); version++ {
+		d, err := c.Decode(src, m, version, parts, Options{NoTree: true})
+		if err == nil && d.OK() {
+			d, err = c.Decode(src, m, version, parts, Options{}) // slower, but it checks the records too
+		}
+		if err == nil && d.OK() {
+			versions, allKnown = append(versions, version), allKnown || !d.hasUnknownTags
+		}
+	}
+	return versions, allKnown
+}
+
 // FrameSize returns the size of the frame at the start of src, including the
 // size field. It returns len(src) if the frame is longer or the size is invalid.
 func FrameSize(src []byte) int {
+	if size := ClaimedSize(src); size >= 4 && size <= int64(len(src)) {
+		return int(size)
+	}
+	return len(src)
+}
+
+// ClaimedSize returns the size of a frame according to its first four bytes, or 0 if it has fewer.
+func ClaimedSize(src []byte) int64 {
 	if len(src) < 4 {
-		return len(src)
+		return 0
 	}
-	size := 4 + int64(int32(binary.BigEndian.Uint32(src)))
-	if size < 4 || size > int64(len(src)) {
-		return len(src)
-	}
-	return int(size)
+	return 4 + int64(int32(binary.BigEndian.Uint32(src)))
 }
 
 // ResponseTo returns the schema and the version of the response to a request.

@@ -12,24 +12,50 @@ import (
 // ErrAmbiguous reports bytes that are valid with and without a prefix, in different versions.
 var ErrAmbiguous = errors.New("the bytes are ambiguous")
 
-// isStoredWithPrefix reports whether Kafka and its clients write a two-byte number before m.
-func isStoredWithPrefix(m *model.Message) bool {
+// IsStoredWithPrefix reports whether Kafka and its clients write a two-byte number before m.
+func IsStoredWithPrefix(m *model.Message) bool {
 	if m.Type == model.CoordinatorKey || m.Type == model.CoordinatorValue {
 		return true
 	}
 	return slices.ContainsFunc(payloads.Fields, func(f payloads.Field) bool { return f.Holds == m.Name && f.VersionFirst })
 }
 
-// prefixOf returns the number that is stored before a version of m.
-func prefixOf(m *model.Message, version int16) prefix {
-	if m.Type == model.CoordinatorKey {
-		return prefix{"type", "int16", "type of the record", 2, int64(m.APIKey)}
+// MayHavePrefix reports whether m can be stored with a prefix. Kafka 3 declares the records of
+// its coordinators as data, and so do users' own schemas.
+func MayHavePrefix(m *model.Message) bool {
+	return m.Type == model.Data || m.Type == model.Metadata || IsStoredWithPrefix(m)
+}
+
+// prefixOf returns the numbers that are stored before a version of m. Varints have the size 0,
+// because only the bytes show their size.
+func prefixOf(m *model.Message, version int16) []prefix {
+	switch m.Type {
+	case model.CoordinatorKey:
+		return []prefix{{"type", "int16", "type of the record", 2, int64(m.APIKey)}}
+	case model.Metadata:
+		return []prefix{
+			{"frame_version", "uvarint", "version of this framing", 0, metadataFrameVersion},
+			{"api_key", "uvarint", "type of the record", 0, int64(m.APIKey)},
+			{"version", "uvarint", "version of the message", 0, int64(version)},
+		}
 	}
-	return prefix{"version", "int16", "version of the message", 2, int64(version)}
+	return []prefix{{"version", "int16", "version of the message", 2, int64(version)}}
+}
+
+// EncodePrefix returns the bytes that are stored before a version of m.
+func EncodePrefix(m *model.Message, version int16) (dst []byte) {
+	for _, p := range prefixOf(m, version) {
+		if p.typ == "uvarint" {
+			dst = binary.AppendUvarint(dst, uint64(p.value))
+		} else {
+			dst = binary.BigEndian.AppendUint16(dst, uint16(p.value))
+		}
+	}
+	return dst
 }
 
 // Readings describes the two ways to read bytes that start like a stored message: with
-// the first two bytes as the prefix, or as a plain body.
+// the first bytes as the prefix, or as a plain body.
 type Readings struct {
 	Version        int16   // the version that the prefix implies
 	ValidPrefixed  bool    // the bytes after the prefix are valid in that version
@@ -37,42 +63,34 @@ type Readings struct {
 	PreferPrefixed bool    // the bytes more likely have the prefix
 }
 
-// Readings tries both ways to read src as m. It returns nil unless m is stored with a
-// prefix and src starts with one that m can have.
+// Readings tries both ways to read src as m. It returns nil unless src starts with a prefix
+// that m can have.
 //
-// The prefix is preferred if no plain body is valid, even if the rest is malformed. If both
-// readings are valid, any prefix but 0 is preferred. Zeros prove little, because most plain
-// bodies start with them, so they count only if each plain reading needs an unknown tagged
-// field and the other does not.
+// If m is known to be stored with a prefix, the prefix is preferred if no plain body is valid,
+// even if the rest is malformed. If both readings are valid, any prefix but 0 is preferred. Zeros
+// prove little, because most plain bodies start with them, so they count only if each plain
+// reading needs an unknown tagged field and the other does not.
+//
+// For other messages, the result is also nil unless src is valid with the prefix. That reading is
+// preferred if no plain body is valid, or if m is a metadata record with a single version
+// whose plain reading needs an unknown tagged field.
 func (c *Catalog) Readings(m *model.Message, src []byte) *Readings {
-	if len(src) < 2 || !isStoredWithPrefix(m) {
+	version, err := c.VersionOf(m, src, WithPrefix)
+	if err != nil {
 		return nil
 	}
-	number := int16(binary.BigEndian.Uint16(src))
-	r := &Readings{Version: number}
-	if m.Type == model.CoordinatorKey {
-		r.Version = m.Valid.High
-	}
-	if !m.Valid.Contains(r.Version) || prefixOf(m, r.Version).value != int64(number) {
+	prefixed, prefixedKnown := c.ValidVersions(m, src, WithPrefix)
+	if len(prefixed) == 0 && !IsStoredWithPrefix(m) {
 		return nil
 	}
-	try := func(version int16, parts Parts) (valid, allKnown bool) {
-		d, err := c.Decode(src, m, version, parts, Options{NoTree: true})
-		valid = err == nil && d.OK()
-		return valid, valid && !d.hasUnknownTags
-	}
-	var prefixedKnown, plainKnown bool
-	r.ValidPrefixed, prefixedKnown = try(r.Version, WithPrefix)
-	for version := int(m.Valid.Low); version <= int(m.Valid.High); version++ {
-		if valid, allKnown := try(int16(version), BodyOnly); valid {
-			r.PlainVersions = append(r.PlainVersions, int16(version))
-			plainKnown = plainKnown || allKnown
-		}
-	}
+	plain, plainKnown := c.ValidVersions(m, src, BodyOnly)
+	r := &Readings{Version: version, ValidPrefixed: len(prefixed) > 0, PlainVersions: plain}
 	switch {
-	case len(r.PlainVersions) == 0:
+	case len(plain) == 0:
 		r.PreferPrefixed = true
-	case number != 0:
+	case !IsStoredWithPrefix(m):
+		r.PreferPrefixed = m.Type == model.Metadata && m.Valid.Low == m.Valid.High && !plainKnown
+	case binary.BigEndian.Uint16(src) != 0:
 		r.PreferPrefixed = r.ValidPrefixed
 	default:
 		r.PreferPrefixed = prefixedKnown && !plainKnown

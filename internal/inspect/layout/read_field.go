@@ -4,7 +4,9 @@ import (
 	"encoding/hex"
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/iancoleman/strcase"
 
@@ -79,6 +81,10 @@ func (r *reader) value(n *Node, f *model.Field, t model.Type, nullable bool) any
 		return r.structure(t.Struct)
 	}
 	number := r.number(t.Kind)
+	isError := number != 0 && r.message.Type == model.Response && strings.HasSuffix(f.Name, "ErrorCode")
+	if isError && len(r.errorCodes) < maxErrorCodes && !slices.Contains(r.errorCodes, int16(number)) {
+		r.errorCodes = append(r.errorCodes, int16(number))
+	}
 	if n != nil {
 		r.set(n, r.numberText(f, number), "")
 	}
@@ -169,11 +175,6 @@ func (r *reader) array(n *Node, f *model.Field, elem model.Type) any {
 	if part != nil {
 		r.describeCount(part, f, count)
 	}
-	if count > r.left() {
-		// Each element has at least one byte, so some must be missing.
-		r.failCount(start, "array length", int64(count), "a valid number of elements")
-		r.fault.Short = true
-	}
 	r.end(part)
 	if r.fault != nil {
 		return nil
@@ -185,6 +186,10 @@ func (r *reader) array(n *Node, f *model.Field, elem model.Type) any {
 	if n != nil {
 		r.set(n, phrase.Count(count, "element"), "")
 	}
+	if count > r.left() { // each element has at least one byte, so some must be missing
+		r.truncatedArray(start, count, func(i int) { r.element(f, elem, i) })
+		return nil
+	}
 	list := []any{}
 	r.elements(count, func(i int) {
 		v := r.element(f, elem, i)
@@ -193,6 +198,19 @@ func (r *reader) array(n *Node, f *model.Field, elem model.Type) any {
 		}
 	})
 	return list
+}
+
+// truncatedArray shows the elements that are present of an array whose count, at the offset
+// start, exceeds the input. The fault is about that count, but marks the node where reading ends.
+func (r *reader) truncatedArray(start, count int, read func(i int)) {
+	atCount := &reader{src: r.src, at: r.at}
+	atCount.failCount(start, "array length", int64(count), "a valid number of elements")
+	atCount.fault.Short = true
+	if r.hidden == 0 {
+		r.elements(r.left()+1, read)
+	}
+	r.fail(start, "", "", "") // in case no element has failed
+	*r.fault = *atCount.fault
 }
 
 // describeCount sets the value and the description of an array's count.

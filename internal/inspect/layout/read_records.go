@@ -23,19 +23,25 @@ func (r *reader) records(n *Node, f *model.Field, nullable bool) any {
 	}
 	r.end(part)
 	start := r.at
-	content, isNull := r.content(length)
-	if isNull {
-		r.set(n, "null", "")
-		return nil
-	}
-	if n != nil {
+	if n != nil && r.fault == nil && length >= 0 {
 		r.set(n, phrase.Count(length, "byte"), "")
-		inside := r.within(n, start, r.at)
+		inside := r.within(n, start, start+min(length, r.left()))
+		inside.truncated = length > r.left()
 		if isSlice(r.message) {
 			inside.skipBatchEnd()
 		}
 		inside.batches(0)
 		r.join(inside)
+		if inside.truncated {
+			r.at = len(r.src)
+			defer r.end(r.begin("...", "", "the input ends within the records"))
+			r.failShort(start, length)
+		}
+	}
+	content, isNull := r.content(length)
+	if isNull {
+		r.set(n, "null", "")
+		return nil
 	}
 	return content
 }
@@ -100,11 +106,18 @@ func (r *reader) batches(depth int) {
 }
 
 // truncatedBatch reads the start of an incomplete batch. This is not an error,
-// because brokers fill responses up to their size limit.
+// because brokers fill responses up to their size limit. Its header is shown only
+// if the input itself is truncated.
 func (r *reader) truncatedBatch(i int, start BatchStart) {
 	n := r.begin(fmt.Sprintf("RecordBatch[%d]", i), "", "")
-	r.at = len(r.src)
 	r.set(n, "truncated", "")
+	if r.truncated && len(start) >= batchHeaderSize && start.magic() == 2 {
+		r.batchHeader(nil)
+		rest := r.begin("records", "", "not decoded")
+		r.set(rest, r.hexText(r.take(r.left())), "")
+		r.end(rest)
+	}
+	r.at = len(r.src)
 	n.About = fmt.Sprintf("%s of a batch", phrase.Count(len(start), "byte"))
 	if size, ok := start.Size(); ok {
 		n.About += fmt.Sprintf(" of %d", size)
@@ -121,23 +134,7 @@ func (r *reader) batch(i, size int) {
 	start := r.at
 	r.src = whole[:start+size]
 
-	r.int("base_offset", 8, "offset of the first record")
-	r.int("batch_length", 4, "number of bytes that follow in this batch")
-	r.int("partition_leader_epoch", 4, "epoch of the leader that appended the batch")
-	r.int("magic", 1, "version of the batch format")
-	r.crc(crc32.MakeTable(crc32.Castagnoli), "CRC-32C of the rest of the batch")
-	attributes := records.Attributes(r.attributes(2))
-	r.int("last_offset_delta", 4, "offset of the last record, relative to the base offset")
-	baseAbout := "base for the timestamps of the records"
-	if attributes&records.HasDeleteHorizon != 0 {
-		baseAbout = "time from which compaction may drop tombstones"
-	}
-	r.timestamp("base_timestamp", baseAbout)
-	r.timestamp("max_timestamp", "largest timestamp of a record")
-	r.int("producer_id", 8, "id of the idempotent producer, or -1")
-	r.int("producer_epoch", 2, "epoch of that producer, or -1")
-	r.int("base_sequence", 4, "sequence number of the first record, or -1")
-	count := int(r.int("records_count", 4, "number of records in this batch"))
+	attributes, count := r.batchHeader(crc32.MakeTable(crc32.Castagnoli))
 	if r.fault != nil {
 		return
 	}
@@ -153,6 +150,28 @@ func (r *reader) batch(i, size int) {
 		return
 	}
 	r.compressed("records", attributes.Codec(), whole[start:start+size], start+size, read)
+}
+
+// batchHeader reads the fields before the records of a batch. If table is nil, it does not
+// verify the checksum.
+func (r *reader) batchHeader(table *crc32.Table) (attributes records.Attributes, count int) {
+	r.int("base_offset", 8, "offset of the first record")
+	r.int("batch_length", 4, "number of bytes that follow in this batch")
+	r.int("partition_leader_epoch", 4, "epoch of the leader that appended the batch")
+	r.int("magic", 1, "version of the batch format")
+	r.crc(table, "CRC-32C of the rest of the batch")
+	attributes = records.Attributes(r.attributes(2))
+	r.int("last_offset_delta", 4, "offset of the last record, relative to the base offset")
+	baseAbout := "base for the timestamps of the records"
+	if attributes&records.HasDeleteHorizon != 0 {
+		baseAbout = "time from which compaction may drop tombstones"
+	}
+	r.timestamp("base_timestamp", baseAbout)
+	r.timestamp("max_timestamp", "largest timestamp of a record")
+	r.int("producer_id", 8, "id of the idempotent producer, or -1")
+	r.int("producer_epoch", 2, "epoch of that producer, or -1")
+	r.int("base_sequence", 4, "sequence number of the first record, or -1")
+	return attributes, int(r.int("records_count", 4, "number of records in this batch"))
 }
 
 // compressed reads compressed records up to end, and calls read with their
@@ -211,8 +230,8 @@ func checksumFault(at int, stored, computed string) *Fault {
 func (r *reader) crc(table *crc32.Table, about string) {
 	n := r.begin("crc", "uint32", about)
 	stored := uint32(r.integer(4))
-	if r.fault == nil {
-		r.set(n, fmt.Sprintf("0x%08x", stored), "")
+	r.set(n, fmt.Sprintf("0x%08x", stored), "")
+	if r.fault == nil && table != nil {
 		if computed := crc32.Checksum(r.src[r.at:], table); stored != computed {
 			n.Fault = checksumFault(n.Offset, fmt.Sprintf("0x%08x", stored), fmt.Sprintf("0x%08x", computed))
 			r.corrupt = append(r.corrupt, n.Fault)

@@ -377,3 +377,24 @@ func TestOversizedCountNamesRemainingBytes(t *testing.T) {
 		t.Errorf("Want, Have = %q, %q", f.Want, f.Have)
 	}
 }
+
+// The tree of a truncated array has the elements that are present, however many it claims.
+func TestTruncatedArrayShowsItsElements(t *testing.T) {
+	catalog := embedded(t)
+	src := []byte("\x7f\xff\xff\xff" + strings.Repeat("\x00\x01g", 150) + "\x00")
+	for full, want := range map[bool]int{false: 100, true: 150} {
+		d, err := catalog.Decode(src, find(t, catalog, "DeleteGroupsRequest"), 0, layout.BodyOnly, layout.Options{Full: full, Values: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		checkNodes(t.Errorf, d.Root, len(src))
+		var text strings.Builder
+		outline(&text, "", d.Root)
+		if got := strings.Count(text.String(), `"g"`); got != want {
+			t.Errorf("Decode with Full=%v shows %d elements, want %d", full, got, want)
+		}
+		if got, want := d.Problem(), "at byte 0x0000: array length 2147483647 exceeds the 451 bytes remaining"; got != want {
+			t.Errorf("Decode with Full=%v: Problem() = %q, want %q", full, got, want)
+		}
+	}
+}

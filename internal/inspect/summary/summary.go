@@ -24,6 +24,9 @@ import (
 // ones separately, so it stays below 16 MiB, not counting the message that is
 // being read.
 type Summary struct {
+	// WholeOnly makes a call with a truncated response count as unanswered, as it does in JSON.
+	WholeOnly bool
+
 	catalog     *layout.Catalog
 	first, last time.Time
 	calls       map[callKey]*Calls
@@ -125,25 +128,21 @@ func (s *Summary) Call(c *capture.Call) error {
 	}
 	counted.Count++
 	counted.RequestBytes += int64(c.RequestSize)
-	counted.ResponseBytes += int64(len(c.Response))
-	switch c.Outcome {
-	case capture.Answered:
+	switch outcome := c.Outcome; {
+	case outcome == capture.Answered, c.IsAnswered() && !s.WholeOnly:
+		counted.ResponseBytes += int64(c.ResponseSize())
 		if latency, known := c.Latency(); known {
 			counted.Latency.Add(latency.Seconds())
 		}
-	case capture.NoResponse:
+	case outcome == capture.NoResponse:
 		counted.NoResponse++
-	case capture.NotExpected:
+	case outcome == capture.NotExpected:
 		counted.NotExpected++
-	case capture.Missing, capture.GivenUp:
+	default:
 		counted.Missing++
 	}
-	if c.Token {
-		return nil
-	}
-	s.message(c, counted.API, c.Request, c.Message, c.Version)
-	m, version := s.catalog.ResponseTo(c.APIKey, c.Version, c.Response)
-	s.message(c, counted.API, c.Response, m, version)
+	s.message(c, counted.API, c.Request, model.Request)
+	s.message(c, counted.API, c.Response, model.Response)
 	return nil
 }
 
@@ -168,22 +167,18 @@ func (s *Summary) countersFor(c *capture.Call) *Calls {
 	return counted
 }
 
-// message counts the contents of a request or response. frame is nil if it is
-// missing, and m is nil if it is unknown.
-func (s *Summary) message(c *capture.Call, api string, frame []byte, m *model.Message, version int16) {
-	if frame == nil || m == nil {
+// message counts the contents of a request or response. frame is nil if it is missing.
+func (s *Summary) message(c *capture.Call, api string, frame []byte, t model.MessageType) {
+	d, _ := c.Decode(s.catalog, frame, t, layout.Options{NoTree: true, Values: true})
+	if d == nil {
 		return
 	}
-	d, err := s.catalog.Decode(frame, m, version, layout.WholeFrame, layout.Options{NoTree: true, Values: true})
-	if err != nil {
-		return
-	}
-	name := fmt.Sprintf("%s v%d, correlation ID %d", m.Name, version, c.CorrelationID)
+	name := fmt.Sprintf("%s v%d, correlation ID %d", d.Message.Name, d.Version, c.CorrelationID)
 	if !d.OK() {
 		s.Remark(name + ": " + d.Problem())
 	}
 	if d.Fault == nil {
-		s.value(name, api, m.Type == model.Response, d.Body)
+		s.value(name, api, t == model.Response, d.Body)
 	}
 }
 

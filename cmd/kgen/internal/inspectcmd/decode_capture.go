@@ -54,15 +54,11 @@ func (p *capturePrinter) Call(c *capture.Call) error {
 		_, err := fmt.Fprintln(p.std.Out, c.Summary(p.catalog))
 		return err
 	}
-	var request *layout.Decoded
-	if c.Message != nil && c.Request != nil {
-		var err error
-		request, err = p.decode(c.Request, c.Message, c.Version)
-		if err != nil {
-			return err
-		}
+	request, err := c.Decode(p.catalog, c.Request, model.Request, p.opts.decodeOptions())
+	if err != nil {
+		return err
 	}
-	response, err := p.response(c)
+	response, err := c.Decode(p.catalog, c.Response, model.Response, p.opts.decodeOptions())
 	if err != nil {
 		return err
 	}
@@ -102,23 +98,6 @@ func (p *capturePrinter) check(c *capture.Call, d *layout.Decoded) {
 	fmt.Fprintf(p.std.Err, "%s v%d, correlation ID %d: %s\n", d.Message.Name, d.Version, c.CorrelationID, problem)
 }
 
-func (p *capturePrinter) decode(frame []byte, m *model.Message, version int16) (*layout.Decoded, error) {
-	return p.catalog.Decode(frame, m, version, layout.WholeFrame, p.opts.decodeOptions())
-}
-
-// response decodes the response of a call. It returns nil if there is none, or if its
-// API is unknown.
-func (p *capturePrinter) response(c *capture.Call) (*layout.Decoded, error) {
-	if c.Response == nil || c.Token {
-		return nil, nil
-	}
-	m, version := p.catalog.ResponseTo(c.APIKey, c.Version, c.Response)
-	if m == nil {
-		return nil, nil
-	}
-	return p.decode(c.Response, m, version)
-}
-
 // jsonCall is a call as a line of JSON. Scripts rely on its keys. The messages have
 // the form that encode reads. Malformed messages are omitted.
 type jsonCall struct {
@@ -136,27 +115,24 @@ type jsonCall struct {
 	Outcome string `json:"outcome,omitempty"`
 }
 
+var outcomeNames = map[capture.Outcome]string{
+	capture.NoResponse: "none", capture.NotExpected: "none expected",
+	capture.Missing: "missing in the capture", capture.GivenUp: "not waited for",
+}
+
 func (p *capturePrinter) json(c *capture.Call, request, response *layout.Decoded) error {
 	j := jsonCall{
 		Client: c.Client, Server: c.Server, CorrelationID: c.CorrelationID, APIKey: c.APIKey, Version: c.Version,
+		Outcome: outcomeNames[c.Outcome],
 	}
 	if !c.Time.IsZero() {
 		j.Time = &c.Time
 	}
-	if c.Response != nil && !c.ResponseTime.IsZero() {
+	if c.IsAnswered() && !c.ResponseTime.IsZero() {
 		j.ResponseTime = &c.ResponseTime
 	}
-	switch {
-	case c.Token:
+	if c.Token {
 		j.Outcome = "token"
-	case c.Outcome == capture.NotExpected:
-		j.Outcome = "none expected"
-	case c.Outcome == capture.Missing:
-		j.Outcome = "missing in the capture"
-	case c.Outcome == capture.GivenUp:
-		j.Outcome = "not waited for"
-	case c.Outcome == capture.NoResponse:
-		j.Outcome = "none"
 	}
 	for _, message := range []struct {
 		d  *layout.Decoded

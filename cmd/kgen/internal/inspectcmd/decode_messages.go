@@ -21,7 +21,8 @@ func printMessages(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio,
 	case len(src) == 0:
 		return errors.New("the input is empty")
 	}
-	hints := inspect.Hints{Version: opts.version.Version, HasVersion: opts.version.Given, Parts: opts.parts()}
+	parts := selectParts(opts.header, opts.frame || opts.message == "")
+	hints := inspect.Hints{Version: opts.version.Version, HasVersion: opts.version.Given, Parts: parts}
 	if opts.message != "" {
 		hints.Message, err = findMessage(catalog, opts.message)
 		if err != nil {
@@ -29,7 +30,7 @@ func printMessages(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio,
 		}
 	}
 	p := &printer{opts: &opts.printOptions, palette: palette(opts.color, std.Out), std: std}
-	suggest := &suggester{catalog: catalog, hints: hints}
+	suggest := &suggester{PrefixAdviser: inspect.PrefixAdviser{Catalog: catalog, Hints: hints, Option: "-version"}, input: src}
 	for decoded, err := range inspect.Messages(catalog, src, hints, opts.decodeOptions()) {
 		if err != nil {
 			return suggest.annotate(err)
@@ -37,7 +38,7 @@ func printMessages(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio,
 		if err := p.print(catalog, decoded); err != nil {
 			return err
 		}
-		for _, note := range []string{suggest.alternative(decoded), suggest.prefixes().Note(decoded)} {
+		for _, note := range []string{suggest.alternative(decoded), suggest.Note(decoded)} {
 			if note != "" {
 				fmt.Fprintf(std.Err, "kgen: %s\n", note)
 			}
@@ -46,12 +47,12 @@ func printMessages(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio,
 	return p.result()
 }
 
-// parts returns the framing selected by the flags.
-func (opts *decodeOptions) parts() layout.Parts {
+// selectParts returns the parts that the flags -header and -frame select.
+func selectParts(header, frame bool) layout.Parts {
 	switch {
-	case opts.header:
+	case header:
 		return layout.WithHeader
-	case opts.frame || opts.message == "":
+	case frame:
 		return layout.WholeFrame
 	}
 	return layout.BodyOnly

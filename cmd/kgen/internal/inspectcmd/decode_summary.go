@@ -20,6 +20,7 @@ func summarize(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, in 
 	}
 	var err error
 	s := &summaryPrinter{summary.New(catalog, func(text string) { fmt.Fprintln(std.Err, text) })}
+	s.WholeOnly = opts.format == base.FormatJSON
 	if in.kind == datadir.Capture {
 		err = capture.Read(in, catalog, s)
 	} else {

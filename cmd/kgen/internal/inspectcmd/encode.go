@@ -116,18 +116,11 @@ func (opts *encodeOptions) body(catalog *layout.Catalog, text []byte) ([]byte, e
 	if err := catalog.CheckVersion(m, version); err != nil {
 		return nil, err
 	}
-	parts := layout.BodyOnly
-	switch {
-	case opts.frame:
-		parts = layout.WholeFrame
-	case opts.header:
-		parts = layout.WithHeader
-	}
 	body, err := value.FromJSON(m, text, version)
 	if err != nil {
 		return nil, err
 	}
-	return catalog.Encode(m, version, parts, nil, body)
+	return catalog.Encode(m, version, selectParts(opts.header, opts.frame), nil, body)
 }
 
 // encodeEnvelopes encodes one message after another. Errors name the line where the

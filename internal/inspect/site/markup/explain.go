@@ -301,28 +301,16 @@ func (c *callCollector) Call(call *capture.Call) error {
 	}
 	c.shown++
 	fmt.Fprintf(&c.calls, "<details class=\"call\"><summary>%s</summary>\n", html.EscapeString(call.Summary(c.catalog)))
-	if !call.Token {
-		if err := c.message(call.Request, call.Message, call.Version); err != nil {
+	frames := map[model.MessageType][]byte{model.Request: call.Request, model.Response: call.Response}
+	for _, t := range []model.MessageType{model.Request, model.Response} {
+		d, err := call.Decode(c.catalog, frames[t], t, layout.Options{})
+		if err != nil {
 			return err
 		}
-		m, version := c.catalog.ResponseTo(call.APIKey, call.Version, call.Response)
-		if err := c.message(call.Response, m, version); err != nil {
-			return err
+		if d != nil {
+			Example(&c.calls, layout.Title(d.Message), d.Summary(), &d.Tree)
 		}
 	}
 	c.calls.WriteString("</details>\n")
 	return nil
-}
-
-// message writes a message of a call. frame is nil if it is missing, and m is
-// nil if it is unknown.
-func (c *callCollector) message(frame []byte, m *model.Message, version int16) error {
-	if frame == nil || m == nil {
-		return nil
-	}
-	d, err := c.catalog.Decode(frame, m, version, layout.WholeFrame, layout.Options{})
-	if err == nil {
-		Example(&c.calls, layout.Title(m), d.Summary(), &d.Tree)
-	}
-	return err
 }

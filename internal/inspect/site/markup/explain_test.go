@@ -186,6 +186,7 @@ func TestExplainNamesTheOtherReading(t *testing.T) {
 	}{
 		{"read with a prefix", "ConsumerGroupMetadataValue", epoch300, -1, "also valid with Version 0"},
 		{"read as a plain body", "ConsumerGroupMetadataValue", epoch300, 0, "omit Version to read it"},
+		{"metadata record", "UnregisterBrokerRecord", "010100 00000001 0000000000010201 00", -1, "the first 3 bytes were read as a prefix"},
 		{"not read", "OffsetCommitValue", offset42, -1, "valid with Version 3, and also if the first two are a prefix"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
