@@ -22,10 +22,11 @@ var (
 		Name:    "kgen-buffer",
 		Consume: kgenCollectReused,
 	}
-	// KgenNew does the work of sarama's producer, which allocates its buffers for each request.
+	// KgenNew does the work of sarama's producer, which has all records in advance and allocates
+	// its buffers for each request.
 	KgenNew = Client{
 		Name:    "kgen-new",
-		Produce: func(w Workload) func() ([][]byte, error) { return kgenProduce(w, newFrame) },
+		Produce: kgenProduceNew,
 	}
 	// KgenTuned omits work that the other clients cannot omit. It streams records, and
 	// does not copy batches into the frame.
@@ -147,22 +148,16 @@ type frameKind int
 
 const (
 	reusedFrame   frameKind = iota // one buffer
-	newFrame                       // one buffer; it and the batches are allocated each time
 	vectoredFrame                  // several buffers, which alias the batches
 )
 
+// kgenProduce reuses one Builder, and the memory of the previous batches and frame.
 func kgenProduce(w Workload, kind frameKind) func() ([][]byte, error) {
-	var recs [Partitions][]records.Record
-	for i := range recs {
-		recs[i] = w.Records(i)
-	}
+	recs := recordsByPartition(w)
 	builder := must(records.NewBuilder(nil, &records.BuilderOptions{ForProduce: true, Codec: w.Codec}))
 	req, frame := newProduceRequest(), make([][]byte, 1)
 	var vector kwire.Vector
 	return func() (_ [][]byte, err error) {
-		if kind == newFrame {
-			req, frame[0] = newProduceRequest(), nil
-		}
 		for i := range recs {
 			p := &req.TopicData[0].PartitionData[i]
 			builder.Reset(p.Records[:0])
@@ -181,6 +176,31 @@ func kgenProduce(w Workload, kind frameKind) func() ([][]byte, error) {
 		frame[0], err = kafka.AppendRequest(frame[0][:0], 1, ClientID, req, ProduceVersion)
 		return frame, err
 	}
+}
+
+// kgenProduceNew allocates the request, its batches and the frame each time.
+func kgenProduceNew(w Workload) func() ([][]byte, error) {
+	recs := recordsByPartition(w)
+	options := &records.BuilderOptions{ForProduce: true, Codec: w.Codec}
+	return func() (_ [][]byte, err error) {
+		req := newProduceRequest()
+		for i := range recs {
+			p := &req.TopicData[0].PartitionData[i]
+			if p.Records, err = records.Build(options, recs[i]...); err != nil {
+				return nil, err
+			}
+		}
+		frame, err := kafka.AppendRequest(nil, 1, ClientID, req, ProduceVersion)
+		return [][]byte{frame}, err
+	}
+}
+
+func recordsByPartition(w Workload) [][]records.Record {
+	recs := make([][]records.Record, Partitions)
+	for i := range recs {
+		recs[i] = w.Records(i)
+	}
+	return recs
 }
 
 func kgenCheck(w Workload) func() error {
