@@ -7,30 +7,40 @@ import (
 	"strings"
 )
 
-// performanceTables returns the tables of docs/performance.md.
-func performanceTables(res results) []*table {
+// headlineTables returns the tables of docs/performance.md.
+func headlineTables(res results) []*table {
+	return []*table{pathTable(res, "consume", consume), produceTable(res), messagesTable(res, bothKmsg...)}
+}
+
+// secondaryTables returns the tables of bench/README.md, except those of single workloads.
+func secondaryTables(res results) []*table {
 	return []*table{
-		pathTable(res, "consume", consume), pathTable(res, "consume with reuse", consumeReused),
-		produceTable(res), pathTable(res, "check", check),
-		messagesTable(res, bothKmsg...), allAPIsTable(res, bothKmsg...), fieldsTable(res), requestsTable(res),
+		pathTable(res, "consume with reuse", consumeReused), pathTable(res, "check", check),
+		allAPIsTable(res, bothKmsg...), fieldsTable(res), requestsTable(res),
 	}
 }
 
-// publish rewrites the measured parts of the performance page, and of the page with every workload.
-func publish(performance, workloads string, res results) error {
+// summaryTables returns all published tables, except those of single workloads.
+func summaryTables(res results) []*table {
+	return slices.Concat(headlineTables(res), secondaryTables(res))
+}
+
+// publish rewrites the measured parts of the performance page and of the benchmark's README.
+func publish(performance, readme string, res results) error {
 	if res.passes < minPasses {
 		return fmt.Errorf("cannot publish: got %d passes, want at least %d", res.passes, minPasses)
 	}
-	means, cases := performanceTables(res), []*table{batchesTable(res), smallTable(res), largeTable(res)}
-	for _, t := range slices.Concat(means, cases) {
+	headlines := headlineTables(res)
+	details := append(secondaryTables(res), batchesTable(res), smallTable(res), largeTable(res))
+	for _, t := range slices.Concat(headlines, details) {
 		if !t.isComplete() {
 			return fmt.Errorf("cannot publish: the table %q lacks figures", t.headings[0])
 		}
 	}
-	if err := rewrite(performance, join(means...)+conditions(res)); err != nil {
+	if err := rewrite(performance, join(headlines...)+conditions(res)); err != nil {
 		return err
 	}
-	return rewrite(workloads, join(cases...))
+	return rewrite(readme, join(details...)+conditions(res))
 }
 
 // rewrite keeps the prose of a page. Each paragraph of measured replaces the one that starts
