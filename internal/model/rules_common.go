@@ -182,7 +182,8 @@ func checkCycles(c *checker, m *messageSpec) {
 }
 
 // maxExpansion limits the fields that the reuse of common structs adds to a message, summed over its versions.
-// Layouts expand every use at about 1 kB per field, so a few nested structs could otherwise exhaust memory.
+// Layouts expand every use at about 1 kB per field, and "kgen model" needs about 3 kB, so a few nested structs
+// could otherwise exhaust memory.
 const maxExpansion = 1_000_000
 
 func checkExpansion(c *checker, m *messageSpec) {
