@@ -10,7 +10,7 @@ import (
 
 const (
 	// maxHeld limits the memory for incomplete frames, unanswered requests and
-	// early packets of all connections together, in bytes.
+	// early packets of all connections together, in bytes. Beyond it, data is dropped and reported.
 	maxHeld = 512 << 20
 	// The memory overhead of a call, a TCP segment and a packet boundary, in
 	// bytes.

@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// maxPending limits the requests of a connection that wait for their response.
+	// maxPending limits the requests of a connection that wait for their response. Beyond it, the oldest is shown without a response.
 	maxPending = 1 << 14
 	// maxEarly limits the responses of a connection that wait for their request,
 	// which may be stored after them.

@@ -112,7 +112,7 @@ func isText(content []byte) bool {
 }
 
 // maxDepth limits the nesting of compressed messages. Kafka itself nests them
-// only once.
+// only once. Deeper messages are shown as bytes.
 const maxDepth = 4
 
 // legacyMessage reads a message of format 0 or 1 with the given size in bytes.

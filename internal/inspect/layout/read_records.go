@@ -213,7 +213,7 @@ func (r *reader) compressed(name string, codec records.Codec, batch []byte, end 
 	r.join(inside)
 }
 
-// maxInflated limits the total size of the decompressed records in a tree.
+// maxInflated limits the total size of the decompressed records in a tree. Further batches are shown as bytes.
 const maxInflated = 256 << 20
 
 // int reads a number with the given width in bytes and creates a node for it.

@@ -13,7 +13,7 @@ import (
 
 const (
 	// maxBatch limits the size of a batch in a log segment. Kafka's own limit is
-	// 1 MiB, unless configured otherwise.
+	// 1 MiB, unless configured otherwise. A larger batch is reported as corrupt.
 	maxBatch = 256 << 20
 	// segmentBuffer is the number of bytes that are searched for the end of zeros.
 	segmentBuffer = 1 << 16

@@ -10,7 +10,7 @@ import (
 const (
 	// maxContent is the largest payload of an IP packet.
 	maxContent = 1<<16 - 1
-	// maxFragmented limits the packets that are reassembled concurrently.
+	// maxFragmented limits the packets that are reassembled concurrently. Beyond it, the oldest is dropped and reported.
 	maxFragmented = 64
 	// maxEvicted limits the IDs of evicted packets that are remembered.
 	maxEvicted = 1 << 14
