@@ -1,5 +1,5 @@
-// Package guideserver_test follows docs/porting-server.md in an empty module, and reads
-// the metadata of the resulting server with franz-go.
+// Package guideserver_test follows docs/porting-server.md in an empty module, and sends
+// requests to the resulting server with franz-go.
 package guideserver_test
 
 import (
@@ -14,14 +14,22 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
+	"github.com/twmb/franz-go/pkg/kversion"
 
 	"github.com/kgen-go/kgen/conformance/cluster"
 )
 
 const topic = "orders"
 
-func TestClientReadsMetadata(t *testing.T) {
+func TestGuideServer(t *testing.T) {
 	addr := startBroker(t, buildBroker(t))
+	t.Run("Metadata", func(t *testing.T) { checkMetadata(t, addr) })
+	for version := range int16(5) {
+		t.Run(fmt.Sprintf("FindCoordinator v%d", version), func(t *testing.T) { checkCoordinator(t, addr, version) })
+	}
+}
+
+func checkMetadata(t *testing.T, addr string) {
 	// The client's first ApiVersions request is newer than the server.
 	client, err := kgo.NewClient(kgo.SeedBrokers(addr))
 	check(t, err)
@@ -45,11 +53,32 @@ func TestClientReadsMetadata(t *testing.T) {
 	}
 }
 
-var (
-	initCommand  = regexp.MustCompile(`(?s)\nkgen (init .*?[^\\])\n`)
-	printedGoGet = regexp.MustCompile(`(?m)^\tgo get .*$`)
-	brokerFile   = regexp.MustCompile("(?s)```go\n(// (broker/\\w+\\.go)\n.*?)```")
-)
+// checkCoordinator checks that a version of FindCoordinator returns the server's address.
+func checkCoordinator(t *testing.T, addr string, version int16) {
+	req := kmsg.NewPtrFindCoordinatorRequest()
+	req.CoordinatorKey, req.CoordinatorKeys = "billing", []string{"billing"}
+	versions := kversion.Stable()
+	versions.SetMaxKeyVersion(req.Key(), version)
+	client, err := kgo.NewClient(kgo.SeedBrokers(addr), kgo.MaxVersions(versions))
+	check(t, err)
+	defer client.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), cluster.Patience)
+	defer cancel()
+	resp, err := req.RequestWith(ctx, client.SeedBrokers()[0]) // a broker converts no fields
+	check(t, err)
+	if resp.Version != version {
+		t.Fatalf("the client sent version %d, want %d", resp.Version, version)
+	}
+	host, port := resp.Host, resp.Port
+	if len(resp.Coordinators) == 1 && resp.Coordinators[0].Key == "billing" {
+		host, port = resp.Coordinators[0].Host, resp.Coordinators[0].Port
+	}
+	if got := fmt.Sprintf("%s:%d", host, port); got != addr {
+		t.Errorf("FindCoordinator returned %+v, want the address %s", resp, addr)
+	}
+}
+
+var initCommand = regexp.MustCompile(`(?s)\nkgen (init .*?[^\\])\n`)
 
 // buildBroker follows the guide in a new module, and returns the path of the program.
 func buildBroker(t *testing.T) string {
@@ -62,14 +91,10 @@ func buildBroker(t *testing.T) string {
 		t.Fatal("the guide does not run kgen init")
 	}
 	module := t.TempDir()
-	check(t, os.Mkdir(filepath.Join(module, "broker"), 0o755))
-	for _, file := range brokerFile.FindAllStringSubmatch(page, -1) {
-		check(t, os.WriteFile(filepath.Join(module, file[2]), []byte(file[1]), 0o644))
-	}
+	check(t, os.CopyFS(filepath.Join(module, "broker"), os.DirFS(root+"/examples/_porting")))
 	run(t, root, "go", "build", "-o", filepath.Join(module, "kgen.exe"), "./cmd/kgen")
 	run(t, module, "go", "mod", "init", "example.com/app")
-	printed := run(t, module, "sh", "-euc", "./kgen.exe "+setup[1])
-	run(t, module, "sh", "-euc", printedGoGet.FindString(printed))
+	run(t, module, "sh", "-euc", "./kgen.exe "+setup[1])
 	run(t, module, "go", "build", "-o", "broker.exe", "./broker")
 	if deps := run(t, module, "go", "list", "-deps", "./broker"); strings.Contains(deps, "github.com/kgen-go/kgen") {
 		t.Errorf("the broker imports kgen:\n%s", deps)

@@ -6,6 +6,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -41,6 +42,17 @@ func TestPortingGuideQuotesDefaults(t *testing.T) {
 		fmt.Sprintf("`MaxBytes` is %d", kafka.NewFetchRequest().MaxBytes),
 		fmt.Sprintf("`ControllerId` starts at %d", kafka.NewMetadataResponse().ControllerId),
 	)
+}
+
+// The checklist must name every API and range of versions that kapi converts.
+func TestPortingGuideListsLegacyVersions(t *testing.T) {
+	comment, _, _ := strings.Cut(readPage(t, root+"/kapi/legacy.go"), "// OldForm does not modify")
+	converted := regexp.MustCompile(`[A-Z]\w+ 0(-\d+)?`).FindAllString(comment, -1)
+	if len(converted) == 0 {
+		t.Fatal("the comment of kapi.OldForm lists no APIs")
+	}
+	converted = slices.DeleteFunc(converted, func(api string) bool { return api == "Metadata 0" }) // it has its own rule
+	contains(t, "porting-server.md", readPage(t, docs+"porting-server.md"), converted...)
 }
 
 // TestConvertToStandalone follows the recipe in standalone.md.
