@@ -39,7 +39,8 @@ func (c *checker) checkComparison(at ast.Node, a ast.Expr, op token.Token, b ast
 }
 
 // isNewError reports whether e calls Code.Err on a constant other than None, which is 0.
-// It does not follow variables, because a stored error is equal to itself.
+// It does not follow variables, because a stored error is equal to itself. The rule therefore
+// misses a comparison with an error that was stored earlier.
 func (x *syntaxIndex) isNewError(e ast.Expr) bool {
 	call, ok := ast.Unparen(e).(*ast.CallExpr)
 	if !ok {

@@ -9,6 +9,10 @@ import (
 
 // checkStale reports a write through the result of add, a call of kwire.Add, that follows
 // another addition to the list. Order matters, so it reads the syntax, not the flow graph.
+//
+// It misses a write after "req := newRequest()", because it cannot tell whether that helper
+// reserved room for all elements; see mayReserve. It can also miss a map of pointers,
+// especially in a loop over another map; see mayRevisit.
 func (c *checker) checkStale(add *ast.CallExpr, list ast.Expr) {
 	if c.constructed(add) == nil {
 		return // the user's own structs can embed pointers, which do not move

@@ -9,7 +9,8 @@ import (
 )
 
 // checkVersion reports a call that encodes or decodes a message in a known version
-// that the message does not have.
+// that the message does not have. It misses a constant that reaches Encode through a
+// parameter, as in "sendIn(req, 2)".
 func (c *checker) checkVersion(call *ast.CallExpr) {
 	fn, ok := c.callee(call).(*types.Func)
 	if !ok || !c.isKgenAPI(fn) {

@@ -10,8 +10,8 @@ import (
 	"testing"
 )
 
-// replacesAddress tests the page's selection with FindCoordinator v0 responses.
-const replacesAddress = `package app
+// replacesAddress tests the selection of examples/addresses with FindCoordinator v0 responses.
+const replacesAddress = `package addresses
 
 import (
 	"testing"
@@ -27,7 +27,7 @@ func TestReplacesKnownCoordinators(t *testing.T) {
 		"\x00\x00\xff\xff\xff\xff":  "\x00\x00\xff\xff\xff\xff",
 	} {
 		frame := kframe.Frame{Message: &kafka.FindCoordinatorResponse{}, Content: []byte(start + old)}
-		front, rest, err := addresses.Replace(nil, frame, func(a *address) { *a = address{"proxy", 9} })
+		front, rest, err := Brokers.Replace(nil, frame, func(a *Address) { *a = Address{"proxy", 9} })
 		if got := string(front) + string(rest); err != nil || got != start+want {
 			t.Errorf("Replace(%q) = %q, %v, want %q", start+old, got, err, start+want)
 		}
@@ -35,7 +35,7 @@ func TestReplacesKnownCoordinators(t *testing.T) {
 }
 `
 
-// writeNewPorts writes an overlay that adds a port to a struct that the page lists, and an
+// writeNewPorts writes an overlay that adds a port to a struct that the example lists, and an
 // address to a response that has none.
 func writeNewPorts(r *reader, dir string) {
 	r.check(os.Mkdir(dir, 0o755))
@@ -52,9 +52,22 @@ func writeNewPorts(r *reader, dir string) {
 	}
 }
 
+// copyAddresses copies examples/addresses to the reader's module, and changes its imports as its README says.
+func copyAddresses(r *reader) {
+	imports := strings.NewReplacer(
+		"github.com/kgen-go/kgen/gen", "example.com/app/internal",
+		"github.com/kgen-go/kgen", "example.com/app/internal/kgen",
+	)
+	for _, name := range []string{"addresses.go", "addresses_test.go"} {
+		source, err := os.ReadFile(filepath.Join(r.shared.root, "examples", "addresses", name))
+		r.check(err)
+		r.check(os.WriteFile(filepath.Join(r.module, name), []byte(imports.Replace(string(source))), 0o644))
+	}
+}
+
 // TestStandaloneProxy follows the section of proxy.md that starts from an empty module.
 // Compiling the package is slow, so it does that only once, with two new ports in the
-// schemas. The page's test must report those and nothing else.
+// schemas. The example's test must report those and nothing else.
 func TestStandaloneProxy(t *testing.T) {
 	if testing.Short() {
 		t.Skip("runs the go command")
@@ -69,8 +82,7 @@ func TestStandaloneProxy(t *testing.T) {
 	setup := strings.Replace(blockWith(t, r.page, "-copy kframe"), "-copy kframe", "-copy kframe -overlay '"+overlay+"'", 1)
 	r.prepare(setup)
 	r.apply(block{language: "sh", text: setup})
-	r.apply(block{language: "go", text: blockWith(t, r.page, "// addresses.go")})
-	r.apply(block{language: "go", text: blockWith(t, r.page, "// addresses_test.go")})
+	copyAddresses(r)
 	r.check(os.WriteFile(filepath.Join(r.module, "replace_test.go"), []byte(replacesAddress), 0o644))
 
 	// Without optimization, the package compiles faster.
