@@ -42,11 +42,11 @@ func (l *listing) pairs() {
 func (l *listing) object() {
 	d := json.NewDecoder(bytes.NewReader(l.data))
 	d.Token() // the opening brace
-	for {
+	for separator := ""; ; separator = "," {
 		offset := d.InputOffset()
 		name, err := d.Token()
 		if err != nil {
-			l.invalidJSON(offset, err)
+			l.invalidJSON(offset, separator, err)
 			return
 		}
 		if name == json.Delim('}') {
@@ -55,16 +55,18 @@ func (l *listing) object() {
 		offset = d.InputOffset()
 		var value json.RawMessage
 		if err := d.Decode(&value); err != nil {
-			l.invalidJSON(offset, err)
+			l.invalidJSON(offset, ":", err)
 			return
 		}
 		l.line("%s: %s", name, value)
 	}
 }
 
-// invalidJSON reports an error in the key or value that follows offset. After an error, the
-// offset of a json.Decoder depends on the version of Go.
-func (l *listing) invalidJSON(offset int64, err error) {
-	rest := bytes.TrimLeft(l.data[offset:], " \t\r\n,:")
+// invalidJSON reports an error in the key or value that follows offset and the expected separator.
+// After an error, the offset of a json.Decoder depends on the version of Go.
+func (l *listing) invalidJSON(offset int64, separator string, err error) {
+	const space = " \t\r\n"
+	rest := bytes.TrimLeft(l.data[offset:], space)
+	rest = bytes.TrimLeft(bytes.TrimPrefix(rest, []byte(separator)), space)
 	l.problem("at byte %d: invalid JSON: %v", len(l.data)-len(rest), err)
 }

@@ -67,6 +67,7 @@ func TestRelease(t *testing.T) {
 		rm -rf clone`)
 
 	checkReleaseRefuses(t, m)
+	gitrepo.Git(t, repository, "tag", testVersion+"-rc.1") // must not count as later
 	release(t, m, testVersion)
 	m.serve(repository, testVersion)
 	checkReleasedText(t, repository)

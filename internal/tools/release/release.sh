@@ -30,7 +30,8 @@ undo() {
 # From v2 on, the module would need another path. Modules that use a clone require v0.0.0.
 number='(0|[1-9][0-9]*)'
 [[ $version =~ ^v[01]\.$number\.$number$ ]] || refuse "VERSION is \"$version\"; want v0.MINOR.PATCH or v1.MINOR.PATCH, as in: make release VERSION=v0.1.0"
-last=$({ echo v0.0.0; git tag --list 'v[0-9]*'; awk '/^## [0-9]/ { print "v" $2 }' CHANGELOG.md; } | sort -V | tail -n 1)
+released=$(echo v0.0.0; git tag; awk '/^## [0-9]/ { print "v" $2 }' CHANGELOG.md)
+last=$(grep -xE 'v[0-9.]+' <<<"$released" | sort -V | tail -n 1) # not a release candidate
 newest=$(printf '%s\n' "$last" "$version" | sort -V | tail -n 1)
 [ "$newest" != "$last" ] || refuse "$version is not later than $last"
 changes=$(git status --porcelain --untracked-files=all)
