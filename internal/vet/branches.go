@@ -10,37 +10,59 @@ import (
 )
 
 // This file decides whether an assignment in one branch of a statement counts after it.
+// It does, unless a pointer from a map clearly gets past the statement to a write: addChoice
+// follows the pointer through the statement, and reachesWrite from there on.
 
 // A choice is a switch, a select, or an if statement with all its else branches.
 type choice struct {
 	statement  ast.Stmt
 	branches   []branch
-	conditions []ast.Expr // if any of them is true, one of the branches runs
-	hasDefault bool       // one of the branches always runs
+	hasDefault bool     // one of the branches always runs
+	outline    *outline // of the function
 }
 
 type branch struct {
-	block ast.Node // as syntaxIndex.block returns it
-	body  []ast.Stmt
+	block      ast.Node // as syntaxIndex.block returns it
+	body       []ast.Stmt
+	conditions []ast.Expr
+}
+
+// A partialChoice is a choice that assigns a path, but lets a pointer from a map through.
+type partialChoice struct {
+	ast.Stmt
+	outline *outline
+}
+
+// An outline lists what can decide where a pointer from a map goes in one function.
+type outline struct {
+	lookups map[ast.Node][]accessPath // p in "p = m[key]", by block
+	oks     map[types.Object]bool     // ok in "p, ok := m[key]", if p is a generated struct
+	tests   exprList                  // see isTest
+	exits   []token.Pos               // the end of each statement that satisfies isExit, in order
 }
 
 // choicesIn returns the choices in root, inner ones first. It skips function literals.
 func (x *syntaxIndex) choicesIn(root ast.Node) (choices []choice) {
+	o := &outline{lookups: map[ast.Node][]accessPath{}, oks: map[types.Object]bool{}}
 	ast.Inspect(root, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.IfStmt:
 			isElseIf := is[*ast.IfStmt](x.parents[n])
 			if n.Else != nil && !isElseIf {
-				choices = append(choices, ifChoice(n))
+				choices = append(choices, ifChoice(n, o))
 			}
 		case *ast.SwitchStmt:
-			c := clauseChoice(n, n.Body)
-			c.conditions = x.switchConditions(n)
-			choices = append(choices, c)
+			choices = append(choices, x.clauseChoice(n, n.Body, o))
 		case *ast.TypeSwitchStmt:
-			choices = append(choices, clauseChoice(n, n.Body))
+			choices = append(choices, x.clauseChoice(n, n.Body, o))
 		case *ast.SelectStmt:
-			choices = append(choices, clauseChoice(n, n.Body))
+			choices = append(choices, x.clauseChoice(n, n.Body, o))
+		case ast.Stmt:
+			if x.isExit(n) {
+				o.exits = append(o.exits, n.End())
+			}
+		case ast.Expr:
+			x.addToOutline(o, n)
 		}
 		return !is[*ast.FuncLit](n)
 	})
@@ -48,127 +70,255 @@ func (x *syntaxIndex) choicesIn(root ast.Node) (choices []choice) {
 	return choices
 }
 
-func ifChoice(statement *ast.IfStmt) choice {
-	c := choice{statement: statement}
+func ifChoice(statement *ast.IfStmt, o *outline) choice {
+	c := choice{statement: statement, outline: o}
 	for link := statement; link != nil; link, _ = link.Else.(*ast.IfStmt) {
-		c.branches = append(c.branches, branch{link.Body, link.Body.List})
-		c.conditions = append(c.conditions, link.Cond)
+		c.branches = append(c.branches, branch{link.Body, link.Body.List, []ast.Expr{link.Cond}})
 		if last, ok := link.Else.(*ast.BlockStmt); ok {
-			c.branches = append(c.branches, branch{last, last.List})
+			c.branches = append(c.branches, branch{last, last.List, nil})
 			c.hasDefault = true
 		}
 	}
 	return c
 }
 
-func clauseChoice(statement ast.Stmt, body *ast.BlockStmt) choice {
-	c := choice{statement: statement, hasDefault: is[*ast.SelectStmt](statement)}
+func (x *syntaxIndex) clauseChoice(statement ast.Stmt, body *ast.BlockStmt, o *outline) choice {
+	c := choice{statement: statement, hasDefault: is[*ast.SelectStmt](statement), outline: o}
+	hasTrue, hasFalse := false, false
 	for _, clause := range body.List {
 		switch clause := clause.(type) {
 		case *ast.CaseClause:
-			c.branches = append(c.branches, branch{clause, clause.Body})
-			c.hasDefault = c.hasDefault || clause.List == nil
+			c.branches = append(c.branches, branch{clause, clause.Body, clause.List})
+			for _, e := range clause.List {
+				hasTrue = hasTrue || x.isBool(e, true)
+				hasFalse = hasFalse || x.isBool(e, false)
+			}
+			c.hasDefault = c.hasDefault || clause.List == nil || hasTrue && hasFalse
 		case *ast.CommClause:
-			c.branches = append(c.branches, branch{clause, clause.Body})
+			c.branches = append(c.branches, branch{clause, clause.Body, nil})
 		}
 	}
 	return c
 }
 
-// switchConditions returns ok for both "switch { case ok: }" and "switch ok { case true: }".
-func (x *syntaxIndex) switchConditions(statement *ast.SwitchStmt) (conditions []ast.Expr) {
-	for _, clause := range statement.Body.List {
-		for _, e := range clause.(*ast.CaseClause).List {
-			if statement.Tag == nil {
-				conditions = append(conditions, e)
-			} else if x.info.Types[e].Value == constant.MakeBool(true) {
-				conditions = append(conditions, statement.Tag)
+// isBool reports whether e is a constant with the given value.
+func (x *syntaxIndex) isBool(e ast.Expr, value bool) bool {
+	return x.info.Types[e].Value == constant.MakeBool(value)
+}
+
+// addToOutline adds e if it receives or tests the result of a lookup.
+func (x *syntaxIndex) addToOutline(o *outline, e ast.Expr) {
+	if x.isTest(o, e) {
+		o.tests = append(o.tests, e)
+		return
+	}
+	m := x.mapOf(x.assignedValue(e))
+	if m == nil {
+		return
+	}
+	if x.isAssigned(e) {
+		insert(o.lookups, x.block(e), x.pathOf(e))
+	}
+	isOK := is[*types.Basic](underlying(x.info.TypeOf(e))) && x.elementOf(x.info.TypeOf(m)) != nil
+	if isOK && x.object(e) != nil {
+		o.oks[x.object(e)] = true
+	}
+}
+
+// isTest reports whether e may tell if a map has a key. It is either a use of ok, other than
+// "_ = ok", or a generated struct that is compared with nil or is the tag of a switch.
+func (x *syntaxIndex) isTest(o *outline, e ast.Expr) bool {
+	if name, ok := e.(*ast.Ident); ok && o.oks[x.info.Uses[name]] {
+		target, _ := x.assignedTo(e).(*ast.Ident)
+		isDiscarded := target != nil && target.Name == "_"
+		return !isDiscarded && !x.isAssigned(e)
+	}
+	switch parent := x.parent(e).(type) {
+	case *ast.BinaryExpr:
+		comparesWithNil := x.info.Types[parent.X].IsNil() || x.info.Types[parent.Y].IsNil()
+		return comparesWithNil && x.structOf(x.info.TypeOf(e)) != nil
+	case *ast.SwitchStmt:
+		return x.structOf(x.info.TypeOf(e)) != nil
+	}
+	return false
+}
+
+// isNegated reports whether the condition around test asks for a missing key, as !ok,
+// "ok == false" and "nil == p && valid" do.
+func (x *syntaxIndex) isNegated(test ast.Expr) (negated bool) {
+	isZero := func(e ast.Expr) bool { return x.info.Types[e].IsNil() || x.isBool(e, false) }
+	for outer := x.parent(test); ; outer = x.parent(outer) {
+		switch e := outer.(type) {
+		case *ast.UnaryExpr:
+			negated = !negated
+		case *ast.BinaryExpr:
+			withZero := isZero(e.X) || isZero(e.Y)
+			if e.Op == token.EQL && withZero || e.Op == token.NEQ && !withZero {
+				negated = !negated
+			}
+		default:
+			return negated
+		}
+	}
+}
+
+// takesFoundKeys reports whether a condition of b contains a test that is not negated.
+func (x *syntaxIndex) takesFoundKeys(o *outline, b branch) bool {
+	for _, condition := range b.conditions {
+		for _, test := range o.tests.between(condition.Pos(), condition.End()) {
+			if !x.isNegated(test) {
+				return true
 			}
 		}
 	}
-	return conditions
+	return false
 }
 
-// addChoice records c as an assignment to each path that one of its branches assigns, provided
-// that every other branch assigns it too, or leaves.
+// addChoice records c as an assignment to each path that one of its branches assigns. It records
+// a partialChoice instead if all of these hold:
 //
-// Without a default or a final else, c also has an empty branch, which does neither. That branch
-// is harmless only if another one runs whenever the map has the key, because it then never sees
-// a pointer from the map.
+//   - c contains a test. Otherwise it is no get-or-add, and may well run only for new keys.
+//   - Some branch neither assigns the path nor leaves, and follows no branch that takes the found
+//     keys. Without a default or a final else, c ends in such a branch, an empty one.
+//   - c does not refresh the path, on whatever condition.
+//
+// In assignedIn, a path is false if the block only may assign it.
 func (u *useIndex) addChoice(c choice) {
-	if !c.hasDefault && !slices.ContainsFunc(c.conditions, u.holdsIfFound) {
-		return
-	}
-	staying := 0                      // the branches that reach the end of c
+	staying := 0                      // the branches that take a pointer from a map to the end of c
 	assigning := map[accessPath]int{} // those of them that assign each path
 	endsCase := false                 // a branch breaks out of a switch or select around c
+	foundKeysTaken := false
 	for _, b := range c.branches {
-		weight := 0
+		stays := false
 		switch target := u.caseBreakTarget(b.body); {
+		case foundKeysTaken:
 		case target != nil && target != c.statement:
 			endsCase = true
 		case !u.leaves(b.body):
-			weight = 1
+			stays = true
+			staying++
 		}
-		staying += weight
-		for path := range u.assignedIn[b.block] {
-			assigning[path] += weight
+		for _, path := range c.outline.lookups[b.block] {
+			u.markMayAssign(b.block, path)
 		}
+		for path, always := range u.assignedIn[b.block] {
+			count := assigning[path]
+			if stays && always {
+				count++
+			}
+			assigning[path] = count
+		}
+		foundKeysTaken = foundKeysTaken || u.takesFoundKeys(c.outline, b)
+	}
+	hasTest := len(c.outline.tests.between(c.statement.Pos(), c.statement.End())) > 0
+	if hasTest && !c.hasDefault && !foundKeysTaken {
+		staying++
 	}
 	u.alwaysLeaves[c.statement] = staying == 0 && !endsCase
+
 	block := u.block(c.statement)
+	mayLeaveBlock := c.outline.hasExit(c.statement.End(), block.End())
 	for path, count := range assigning {
-		if count < staying {
-			continue
+		var node ast.Node = c.statement
+		isPartial := hasTest && count < staying && !u.refreshes(c.statement, path)
+		if isPartial {
+			node = partialChoice{c.statement, c.outline}
 		}
-		insert(u.assignments, pathInBlock{path, block}, ast.Node(c.statement))
-		if !endsCase { // the break skips the rest of this block, but not what follows the switch
+		insert(u.assignments, pathInBlock{path, block}, node)
+		// A break skips the rest of this block, but not what follows the switch.
+		if endsCase || isPartial && !mayLeaveBlock {
+			u.markMayAssign(block, path)
+		} else {
 			u.markAssigned(block, path)
 		}
 	}
 }
 
 func (u *useIndex) markAssigned(block ast.Node, path accessPath) {
-	if u.assignedIn[block] == nil {
-		u.assignedIn[block] = map[accessPath]bool{}
-	}
+	u.markMayAssign(block, path)
 	u.assignedIn[block][path] = true
 }
 
-// holdsIfFound reports whether condition is true whenever a map of generated structs has the key.
-// It recognizes "p != nil", the ok of "p, ok := m[key]", and either as an operand of ||.
-func (u *useIndex) holdsIfFound(condition ast.Expr) bool {
-	switch e := ast.Unparen(condition).(type) {
-	case *ast.Ident:
-		lookups := u.lookups[u.pathOf(e)].between(token.NoPos, e.Pos())
-		if len(lookups) == 0 {
+func (u *useIndex) markMayAssign(block ast.Node, path accessPath) {
+	if u.assignedIn[block] == nil {
+		u.assignedIn[block] = map[accessPath]bool{}
+	}
+	if !u.assignedIn[block][path] {
+		u.assignedIn[block][path] = false
+	}
+}
+
+// refreshes reports whether statement assigns path a value that comes neither from a map nor
+// from kwire.Add, directly or through the declaration of a variable. A store in a map does not count.
+func (u *useIndex) refreshes(statement ast.Stmt, path accessPath) bool {
+	return slices.ContainsFunc(u.changes[path].between(statement.Pos(), statement.End()), func(target ast.Expr) bool {
+		value := u.assignedValue(target)
+		if call := u.initializers[u.object(value)]; call != nil {
+			value = call
+		}
+		return u.mapOf(target) == nil && u.mapOf(value) == nil && u.listAddedTo(value) == nil
+	})
+}
+
+// reachesWrite reports whether assignment is a partialChoice, and nothing else after from can
+// keep the old value of target from write. Vet does not evaluate conditions, so each of these may:
+//
+//   - a test before the choice
+//   - another change to target before write
+//   - an exit between the choice and write, on whatever condition
+//   - a statement around write but not around the choice, except for a block, or a range loop
+//     whose operand has not changed since the start of the choice
+func (u *useIndex) reachesWrite(assignment ast.Node, target ast.Expr, from token.Pos, write ast.Expr) bool {
+	c, ok := assignment.(partialChoice)
+	if !ok || len(c.outline.tests.between(from, c.Pos())) > 0 || c.outline.hasExit(c.End(), write.Pos()) {
+		return false
+	}
+	changes := u.changes[u.pathOf(target)]
+	if len(changes.between(from, c.Pos())) > 0 || len(changes.between(c.End(), write.Pos())) > 0 {
+		return false
+	}
+	for outer := u.parents[write]; !contains(outer, c); outer = u.parents[outer] {
+		switch outer := outer.(type) {
+		case *ast.IfStmt, *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt, *ast.ForStmt:
 			return false
+		case *ast.RangeStmt:
+			if u.nextChange(outer.X, c.Pos(), outer.Pos()) < outer.Pos() {
+				return false
+			}
 		}
-		m := u.mapOf(u.assignedValue(lookups[len(lookups)-1]))
-		return u.elementOf(u.info.TypeOf(m)) != nil
-	case *ast.BinaryExpr:
-		if e.Op == token.LOR {
-			return u.holdsIfFound(e.X) || u.holdsIfFound(e.Y)
-		}
-		return e.Op == token.NEQ && u.info.Types[e.Y].IsNil() && u.structOf(u.info.TypeOf(e.X)) != nil
+	}
+	return true
+}
+
+// hasExit reports whether an exit ends in (from, to].
+func (o *outline) hasExit(from, to token.Pos) bool {
+	i, _ := slices.BinarySearch(o.exits, from+1)
+	return i < len(o.exits) && o.exits[i] <= to
+}
+
+// isExit reports whether statement is a return, a jump, or a call that may not return.
+func (x *syntaxIndex) isExit(statement ast.Stmt) bool {
+	switch statement := statement.(type) {
+	case *ast.ReturnStmt, *ast.BranchStmt:
+		return true
+	case *ast.ExprStmt:
+		call, ok := ast.Unparen(statement.X).(*ast.CallExpr)
+		return ok && !x.isKnownToReturn(call)
 	}
 	return false
 }
 
 // leaves reports whether body ends in return, continue, goto, a break out of the loop, a call
-// that may not return, or a choice whose branches all leave. A fallthrough counts too, because
-// the next case is judged on its own.
+// that may not return, a loop without a condition, or a choice whose branches all leave.
+// A fallthrough counts too, because the next case is judged on its own.
 func (u *useIndex) leaves(body []ast.Stmt) bool {
 	switch last := lastStatement(body).(type) {
-	case *ast.ReturnStmt:
-		return true
 	case *ast.BranchStmt:
 		return u.caseBreakTarget(body) == nil
-	case *ast.ExprStmt:
-		call, ok := ast.Unparen(last.X).(*ast.CallExpr)
-		return ok && !u.isKnownToReturn(call)
+	case *ast.ForStmt:
+		return last.Cond == nil
 	default:
-		return u.alwaysLeaves[last]
+		return u.isExit(last) || u.alwaysLeaves[last]
 	}
 }
 

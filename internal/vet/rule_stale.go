@@ -122,22 +122,34 @@ func (u *useIndex) mayRevisit(loop ast.Node, key ast.Expr) bool {
 }
 
 // writeThroughMap returns the first write in the loop through an element of the map that the
-// same iteration has not assigned, or nil.
-func (u *useIndex) writeThroughMap(m mapInLoop) ast.Expr {
+// same iteration has not assigned. Failing that, it returns the first one through an element
+// that only a partialChoice has assigned, or nil.
+func (u *useIndex) writeThroughMap(m mapInLoop) (afterChoice ast.Expr) {
 	for _, element := range u.elements[m.pointers].between(m.loop.Pos(), m.loop.End()) {
-		write := u.writeThrough(element, m.loop.End())
-		if write != nil && !u.isAssignedBetween(element, m.loop.Pos(), element) {
-			return write
+		stored := u.assignmentBetween(element, m.loop.Pos(), element)
+		for _, write := range u.writesThrough(element, m.loop.End()) {
+			replaced := u.assignmentBetween(write, element.End(), write)
+			isStale := false
+			switch {
+			case stored == nil && replaced == nil:
+				return write
+			case stored == nil:
+				isStale = u.reachesWrite(replaced, write, element.End(), write)
+			case replaced == nil:
+				isStale = u.reachesWrite(stored, element, m.loop.Pos(), write)
+			}
+			if isStale && afterChoice == nil {
+				afterChoice = write
+			}
 		}
 	}
-	return nil
+	return afterChoice
 }
 
-// writeThrough returns the first write before end through element or the variable that
-// receives it, or nil.
-func (u *useIndex) writeThrough(element ast.Expr, end token.Pos) ast.Expr {
+// writesThrough returns the writes before end through element or the variable that receives it.
+func (u *useIndex) writesThrough(element ast.Expr, end token.Pos) exprList {
 	if u.isWrittenThrough(element) {
-		return element
+		return exprList{element}
 	}
 	variable := u.assignedTo(element)
 	if variable == nil || hasCall(variable) {
@@ -145,17 +157,12 @@ func (u *useIndex) writeThrough(element ast.Expr, end token.Pos) ast.Expr {
 	}
 	path := u.pathOf(variable)
 	end = u.lookups[path].next(element.End(), end) // later writes belong to the next lookup
-	for _, write := range u.writes[path].between(element.End(), end) {
-		if !u.isAssignedBetween(variable, element.End(), write) {
-			return write
-		}
-	}
-	return nil
+	return u.writes[path].between(element.End(), end)
 }
 
-// isAssignedBetween reports whether an assignment to target after from precedes use.
-func (u *useIndex) isAssignedBetween(target ast.Expr, from token.Pos, use ast.Node) bool {
-	return u.firstBefore(u.assignments, u.pathOf(target), from, use) != nil
+// assignmentBetween returns the first assignment to target after from that precedes use, or nil.
+func (u *useIndex) assignmentBetween(target ast.Expr, from token.Pos, use ast.Node) ast.Node {
+	return u.firstBefore(u.assignments, u.pathOf(target), from, use)
 }
 
 // isWrittenThrough reports whether the program assigns or adds to a part of the struct that

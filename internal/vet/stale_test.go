@@ -72,12 +72,59 @@ var groupingIdioms = []groupingIdiom{
 	{"fallthrough to a case that adds", `switch { case ok: hits++; fallthrough; default: ADD }`, false},
 	{"type switch whose default leaves", `switch any(name).(type) { case string: ADD; default: return }`, false},
 	{"select without default", `select { case <-readyIf(ok): continue; case <-readyIf(!ok): ADD }`, false},
+
+	// Each correct idiom is followed by a similar one that loses a write.
+	{"guard before a switch", `if ok { continue }; switch name { case "a": ADD; case "b": ADD }`, false},
+	{"unrelated guard before a switch", `if never { continue }; switch { case !ok && name == "a": ADD; case !ok && name == "b": ADD }`, true},
+	{"guard before an else-if", `if ok { return }; if name == "a" { ADD } else if name == "b" { ADD }`, false},
+	{"unrelated guard before an else-if", `if never { return }; if !ok && name == "a" { ADD } else if !ok { ADD }`, true},
+	{"guard before a second test", `if ok { continue }; if t == nil { ADD } else { hits++ }`, false},
+	{"guard after the write", `if t == nil { ADD } else { hits++ }; WRITE; if ok { continue }`, true},
+	{"switch and write only for a new key", `if !ok { switch name { case "a": ADD; case "b": ADD }; WRITE }`, false},
+	{"switch and write for every key", `if !never { switch t { case nil: ADD }; WRITE }`, true},
+	{"switch in else", `if ok { continue } else { switch name { case "a": ADD; case "b": ADD } }`, false},
+	{"switch in else of a branch that stays", `if ok { hits++ } else { switch name { case "a": ADD; case "b": ADD } }`, true},
+	{"last branch sees only new keys", `if ok { continue } else if name != "" { ADD } else { hits++ }`, false},
+	{"last branch sees found keys", `if never { continue } else if !ok { ADD } else { hits++ }`, true},
+	{"write only for a new key", `if ok { hits++ } else { ADD }; if !ok { WRITE }`, false},
+	{"write after a second test", `if ok { hits++ } else { ADD }; if !ok { t.Name = name }; WRITE`, true},
+	{"error returns", `var err error; if ok { err = errors.New(name) } else { ADD }; if err != nil { return }`, false},
+	{"error is printed", `var err error; if ok { err = errors.New(name) } else { ADD }; if err != nil { log.Print(err) }`, true},
+	{"function checks the error", `var err error; if ok { err = errors.New(name) } else { ADD }; check(err)`, false},
+	{"function checks the error too late", `var err error; if ok { err = errors.New(name) } else { ADD }; WRITE; check(err)`, true},
+	{"flag skips the write", `dup := false; if ok { dup = true } else { ADD }; if dup { continue }`, false},
+	{"flag is counted", `dup := false; if ok { dup = true } else { ADD }; if dup { hits++ }`, true},
+	{"nested flag skips the write", `if never { return } else { dup := false; if ok { dup = true } else { ADD }; if dup { continue } }`, false},
+	{"nested flag is counted", `if never { return } else { dup := false; if ok { dup = true } else { ADD }; if dup { hits++ } }`, true},
+	{"duplicate empties the inner loop", `n := 1; if ok { n = 0 } else { ADD }; for range n { WRITE }`, false},
+	{"write in an inner loop", `n := 1; if ok { hits++ } else { ADD }; for range n { WRITE }`, true},
+	{"nil != t", `if nil != t { continue } else if name != "" { ADD }`, false},
+	{"nil == t", `if nil == t { ADD } else if name == "" { continue }`, true},
+	{"ok == true", `if ok == true { continue } else if name != "" { ADD }`, false},
+	{"ok == false", `if ok == false { ADD } else if name == "" { continue }`, true},
+	{"double negation", `if !(t == nil) { continue } else if name != "" { ADD }`, false},
+	{"ok != true", `if ok != true { ADD } else if name == "" { continue }`, true},
+	{"ok as an operand of &&", `if len(topics) > 0 && ok { continue } else if name != "" { ADD }`, false},
+	{"!ok as an operand of &&", `if name != "" && !ok { ADD } else if never { continue }`, true},
+	{"test in a variable", `dup := t != nil; if dup { continue } else if name != "" { ADD }`, false},
+	{"other condition in a variable", `skip := name == ""; if skip { continue } else if t == nil { ADD }`, true},
+	{"cases true and false", `switch t == nil { case true: ADD; case false: continue }`, false},
+	{"only case true", `switch t == nil { case true: ADD }`, true},
+	{"search refreshes the pointer", `if ok { for _, old := range req.Topics { if old.Name == name { t = find(name) } } } else { ADD }`, false},
+	{"add through another variable", `if ok { hits++ } else { added := kwire.Add(&req.Topics); topics[name] = added; t = added }`, true},
+	{"later if refreshes the pointer", `if ok { hits++ } else { ADD }; if hits > 0 { t = find(name) }`, false},
+	{"pointer is refreshed too late", `if ok { hits++ } else { ADD }; WRITE; if hits > 0 { t = find(name) }`, true},
+	{"endless loop", `if ok { for { return } } else { ADD }`, false},
+	{"loop with a condition", `if ok { for never { return } } else { ADD }`, true},
+	{"flag skips a second lookup", `dup := false; if ok { dup = true } else { ADD }; if dup { continue }; t = topics[name]`, false},
+	{"second lookup", `if ok { hits++ } else { ADD }; t = topics[name]`, true},
 }
 
 // groupingProgram runs the function in idioms that its argument selects.
 const groupingProgram = `package main
 
 import (
+	"errors"
 	"fmt"
 	"log"
 	"os"
@@ -103,6 +150,12 @@ func main() {
 
 func note()  {}
 func fatal() { os.Exit(1) }
+
+func check(err error) {
+	if err != nil {
+		fatal()
+	}
+}
 
 func readyIf(ready bool) chan bool {
 	c := make(chan bool)
