@@ -74,6 +74,54 @@ func testOtherProtocols(t *testing.T, p *Proxy, groupOnBroker string) {
 	}
 }
 
+// joinAs has a member ask to join the group g, and the broker respond with code.
+func joinAs(s *session, protocolType, member string, code kerror.Code) {
+	joined := &kafka.JoinGroupResponse{ErrorCode: code, MemberId: member, ProtocolName: kwire.StringOf("range")}
+	roundTrip(s, joinRequest(protocolType), joined, 5)
+}
+
+// testOtherMembers checks that the member m keeps its protocol, whatever happens between
+// its JoinGroup and its SyncGroup.
+func testOtherMembers(t *testing.T, newProxy func() *Proxy) {
+	for name, meanwhile := range map[string]func(s *session){
+		"second member on the connection": func(s *session) { joinAs(s, "workers", "n", kerror.None) },
+		"new connection":                  func(s *session) { *s = session{Proxy: s.Proxy} },
+		"rejected consumer":               func(s *session) { joinAs(s, "consumer", "m", kerror.InconsistentGroupProtocol) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := &session{Proxy: newProxy()}
+			joinAs(s, "workers", "m", kerror.None)
+			meanwhile(s)
+			sync, synced := syncRequest("g", "m"), &kafka.SyncGroupResponse{Assignment: []byte(assignment)}
+			roundTrip(s, sync, synced, 3)
+			if sent, got := string(sync.Assignments[0].Assignment), string(synced.Assignment); sent != assignment || got != assignment {
+				t.Errorf("SyncGroup: the broker gets %q and the member %q, want %q", sent, got, assignment)
+			}
+		})
+	}
+}
+
+func TestMembersKeepTheirProtocol(t *testing.T) {
+	testOtherMembers(t, func() *Proxy { return &Proxy{Prefix: "red."} })
+}
+
+func TestOnlyRecentMembersAreRemembered(t *testing.T) {
+	var set memberSet
+	nth := func(n int) member { return member{"g", fmt.Sprint(n)} }
+	for n := range 3 * maxMembers {
+		set.add(nth(n))
+		if oldest := nth(max(0, n+1-maxMembers)); !set.has(oldest) {
+			t.Fatalf("after adding %v, the set lacks %v", nth(n), oldest)
+		}
+	}
+	if size := len(set.recent) + len(set.older); size > 2*maxMembers {
+		t.Errorf("the set has %d members, want at most %d", size, 2*maxMembers)
+	}
+	if set.remove(nth(maxMembers)); set.has(nth(maxMembers)) {
+		t.Error("the set has an old member after remove")
+	}
+}
+
 func TestConsumersAreRenamedBesideOtherProtocols(t *testing.T) {
 	for name, test := range map[string]struct {
 		joins         []string // the protocol types with which m joins g
@@ -88,8 +136,7 @@ func TestConsumersAreRenamedBesideOtherProtocols(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := &session{Proxy: &Proxy{Prefix: "red."}}
 			for _, protocolType := range test.joins {
-				joined := &kafka.JoinGroupResponse{ErrorCode: test.result, MemberId: "m", ProtocolName: kwire.StringOf("range")}
-				roundTrip(s, joinRequest(protocolType), joined, 5)
+				joinAs(s, protocolType, "m", test.result)
 			}
 			sync := syncRequest(test.group, test.member)
 			roundTrip(s, sync, kafka.NewSyncGroupResponse(), 3)

@@ -55,6 +55,8 @@ type Proxy struct {
 	// consumer groups. No hook sees the responses, which contain no names.
 	onOtherProtocol func(kframe.Frame) ([]byte, error)
 
+	otherMembers memberSet // of the groups that are not consumer groups
+
 	mu        sync.Mutex
 	listeners map[string]net.Listener // by the broker's address
 	isClosed  bool

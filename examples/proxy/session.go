@@ -25,9 +25,8 @@ type session struct {
 	tokenFollows chan bool    // of the last call; only the goroutine for requests uses it
 	acks0        atomic.Int64 // counts the Produce requests with acks=0 that have had no response
 
-	mu           sync.Mutex
-	pending      []call            // in the order in which the broker responds
-	otherMembers map[string]string // member IDs by group ID; see rememberMember
+	mu      sync.Mutex
+	pending []call // in the order in which the broker responds
 }
 
 // A call is a request or a SASL token that awaits its response.
@@ -37,8 +36,10 @@ type call struct {
 	correlationID int32
 	isOpaque      bool // the response is forwarded unread
 	isToken       bool
-	tokenFollows  chan bool        // set for SaslHandshake v0 and tokens; see isToken
-	otherGroup    kwire.NullString // the result of session.otherGroup
+	tokenFollows  chan bool // set for SaslHandshake v0 and tokens; see isToken
+
+	group           string // of JoinGroup and SyncGroup; see groupOf
+	isOtherProtocol bool
 }
 
 // errDrop tells pump to skip a frame.
@@ -100,7 +101,7 @@ func (s *session) request(content []byte) ([]byte, error) {
 		return nil, err
 	}
 	if !c.isOpaque {
-		if c.otherGroup, err = s.otherGroup(f); err != nil {
+		if c.group, c.isOtherProtocol, err = s.groupOf(f); err != nil {
 			return nil, err
 		}
 	}
@@ -112,7 +113,7 @@ func (s *session) request(content []byte) ([]byte, error) {
 	switch {
 	case c.isOpaque:
 		return content, nil
-	case c.otherGroup.Valid:
+	case c.isOtherProtocol:
 		return s.apply(f, s.onOtherProtocol)
 	}
 	return s.rewriteRequest(f)
@@ -156,10 +157,10 @@ func (s *session) response(content []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if c.otherGroup.Valid {
-		if err := s.rememberMember(c.otherGroup.Value, f); err != nil {
-			return nil, err
-		}
+	if err := s.noteJoin(c, f); err != nil {
+		return nil, err
+	}
+	if c.isOtherProtocol {
 		return s.apply(f)
 	}
 	return s.rewriteResponse(f)

@@ -12,6 +12,10 @@ func TestTenantKeepsOtherProtocolsIntact(t *testing.T) {
 	testOtherProtocols(t, must(ForTenant("red")), "red.g")
 }
 
+func TestTenantMembersKeepTheirProtocol(t *testing.T) {
+	testOtherMembers(t, func() *Proxy { return must(ForTenant("red")) })
+}
+
 func TestTenantsDoNotShareStar(t *testing.T) {
 	b := brokerWith(t, "*", "red.*")
 	direct := topicIDs(t, dialThrough(t, &Proxy{}, b))
