@@ -60,19 +60,26 @@ var listedTopics = kframe.Join(
 // keeps the topic that a request for the name reaches. Otherwise a client could fetch the
 // other one by its ID.
 func (p *Proxy) dropShadowed(f kframe.Frame) ([]byte, error) {
-	isReachable := func(name string) bool { return p.toBroker(p.toClient(name)) == name }
-	taken := map[string]bool{}
+	if p.Prefix == "" {
+		return f.Content, nil
+	}
+	kept := map[string]string{} // the broker's name by the client's
+	hasPair := false
 	for name, err := range listedTopics.All(f) {
 		if err != nil {
 			return nil, err
 		}
-		if isReachable(name) {
-			taken[p.toClient(name)] = true
+		clientName := p.toClient(name)
+		_, isTaken := kept[clientName]
+		if !isTaken || p.toBroker(clientName) == name {
+			kept[clientName] = name
 		}
+		hasPair = hasPair || isTaken
 	}
-	return join(listedTopics.Filter(nil, f, func(name *string) bool {
-		return isReachable(*name) || !taken[p.toClient(*name)]
-	}))
+	if !hasPair {
+		return f.Content, nil
+	}
+	return join(listedTopics.Filter(nil, f, func(name *string) bool { return kept[p.toClient(*name)] == *name }))
 }
 
 // replaceAddresses points each broker in a response at its listener.

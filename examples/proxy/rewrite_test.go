@@ -106,6 +106,24 @@ func TestShadowedTopicsAreDropped(t *testing.T) {
 	}
 }
 
+func TestListWithoutPairsIsReadAtMostOnce(t *testing.T) {
+	resp := kafka.NewMetadataResponse()
+	for i := range 1000 {
+		kwire.Add(&resp.Topics).Name = kwire.StringOf(fmt.Sprint("topic-", i))
+	}
+	f := orPanic(kapi.ResponseFrame(orPanic(kafka.AppendResponse(nil, 7, resp, 12))[4:], kafka.KeyMetadata, 12))
+	onePass := testing.AllocsPerRun(5, func() {
+		for range listedTopics.All(f) { // allocates the names
+		}
+	})
+	for prefix, limit := range map[string]float64{"": 0, "p.": 1.5 * onePass} {
+		p := &Proxy{Prefix: prefix}
+		if got := testing.AllocsPerRun(5, func() { orPanic(p.dropShadowed(f)) }); got > limit {
+			t.Errorf("prefix %q: dropShadowed allocates %v times, want at most %v", prefix, got, limit)
+		}
+	}
+}
+
 func TestDescribeQuorumLosesThePrefix(t *testing.T) {
 	resp := kafka.NewDescribeQuorumResponse()
 	kwire.Add(&resp.Topics).TopicName = "shop.carts"
