@@ -128,3 +128,17 @@ func TestResponseToAcks0IsDropped(t *testing.T) {
 		}
 	})
 }
+
+func TestAcks0ExcusesOnlyIDsInItsRange(t *testing.T) {
+	for id, wantDrop := range map[int32]bool{0: false, 9: false, 10: true, 11: true, 12: true, 13: false} {
+		s := &session{Proxy: &Proxy{}}
+		for _, sent := range []int32{11, 12, 10} {
+			orPanic(s.request(orPanic(kafka.AppendRequest(nil, sent, "client", &kafka.ProduceRequest{Acks: 0}, 9))[4:]))
+		}
+		orPanic(s.request(orPanic(kafka.AppendRequest(nil, 20, "client", kafka.NewHeartbeatRequest(), 0))[4:]))
+		_, err := s.response(orPanic(kafka.AppendResponse(nil, id, kafka.NewProduceResponse(), 9))[4:])
+		if err == nil || errors.Is(err, errDrop) != wantDrop {
+			t.Errorf("response with the ID %d: got error %v, want dropped=%v", id, err, wantDrop)
+		}
+	}
+}

@@ -10,7 +10,6 @@ import (
 	"math"
 	"net"
 	"sync"
-	"sync/atomic"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
@@ -22,11 +21,17 @@ import (
 type session struct {
 	*Proxy
 	closed       chan struct{}
-	tokenFollows chan bool    // of the last call; only the goroutine for requests uses it
-	acks0        atomic.Int64 // counts the Produce requests with acks=0 that have had no response
+	tokenFollows chan bool // of the last call; only the goroutine for requests uses it
 
 	mu      sync.Mutex
-	pending []call // in the order in which the broker responds
+	pending []call  // in the order in which the broker responds
+	acks0   idRange // of the Produce requests with acks=0 that have had no response
+}
+
+// An idRange summarizes correlation IDs in constant memory.
+type idRange struct {
+	lowest, highest int32
+	count           int64
 }
 
 // A call is a request or a SASL token that awaits its response.
@@ -108,7 +113,7 @@ func (s *session) request(content []byte) ([]byte, error) {
 	if hasResponse {
 		s.push(c)
 	} else {
-		s.acks0.Add(1)
+		s.noteAcks0(c.correlationID)
 	}
 	switch {
 	case c.isOpaque:
@@ -166,18 +171,28 @@ func (s *session) response(content []byte) ([]byte, error) {
 	return s.rewriteResponse(f)
 }
 
+func (s *session) noteAcks0(id int32) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.acks0.count == 0 {
+		s.acks0 = idRange{lowest: id, highest: id}
+	}
+	s.acks0 = idRange{min(s.acks0.lowest, id), max(s.acks0.highest, id), s.acks0.count + 1}
+}
+
 // answersAcks0 reports whether to take a frame for the response to a request with acks=0,
-// which some services send. Each such request excuses one unexpected correlation ID. A list
-// of their IDs would grow forever with Kafka, which never responds to them.
+// which some services send. Each such request excuses one unexpected correlation ID in the
+// range of their IDs. A list would grow forever with Kafka, which never responds to them.
 func (s *session) answersAcks0(content []byte) bool {
 	id, err := kwire.PeekResponse(content)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	isExpected := len(s.pending) > 0 && (s.pending[0].isToken || s.pending[0].correlationID == id)
-	if err != nil || isExpected || s.acks0.Load() == 0 {
+	isInRange := s.acks0.count > 0 && s.acks0.lowest <= id && id <= s.acks0.highest
+	if err != nil || isExpected || !isInRange {
 		return false
 	}
-	s.acks0.Add(-1)
+	s.acks0.count--
 	return true
 }
 
