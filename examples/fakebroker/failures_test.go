@@ -267,3 +267,42 @@ func TestBeforeHoldsBackOnlyAfterRetriableCode(t *testing.T) {
 		})
 	}
 }
+
+// Before fails the records 0-9 for good and 10-19 for now. The producer then forms new batches.
+func TestHoldEndsAfterRebatching(t *testing.T) {
+	const ok, early = kerror.None, kerror.OutOfOrderSequenceNumber
+	type step struct {
+		first, count int32
+		inject, want kerror.Code
+	}
+	failures := []step{
+		{0, 10, kerror.TopicAuthorizationFailed, kerror.TopicAuthorizationFailed},
+		{10, 10, kerror.NotLeaderOrFollower, kerror.NotLeaderOrFollower},
+	}
+	for name, steps := range map[string][]step{
+		"batch ends before the awaited records": {{0, 5, ok, ok}, {5, 5, ok, ok}, {15, 5, ok, early}, {10, 10, ok, ok}, {99, 1, ok, ok}},
+		"batch ends among them":                 {{0, 15, ok, ok}, {17, 3, ok, early}, {15, 5, ok, ok}, {99, 1, ok, ok}},
+		"batch ends after them":                 {{0, 25, ok, ok}, {99, 1, ok, ok}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := NewUnstarted()
+			id := b.addTopic("orders", 1).id
+			injected := make(chan kerror.Code, 1)
+			b.Before = func(*kafka.RequestHeader, kwire.Message) error { return (<-injected).Err() }
+			conn := dial(t, b)
+			for _, step := range slices.Concat(failures, steps) {
+				from := &records.Producer{ID: 1, BaseSequence: step.first}
+				batch, err := records.Build(&records.BuilderOptions{Producer: from}, make([]records.Record, step.count)...)
+				if err != nil {
+					t.Fatal(err)
+				}
+				req := producing(t, id, from, 0)
+				req.TopicData[0].PartitionData[0].Records = batch
+				injected <- step.inject
+				if got := do(t, conn, req).Responses[0].PartitionResponses[0].ErrorCode; got != step.want {
+					t.Errorf("Produce of %d records from %d: got %v, want %v", step.count, step.first, got, step.want)
+				}
+			}
+		})
+	}
+}

@@ -68,11 +68,12 @@ func (b *Broker) admit(p *records.Log, data []byte) kerror.Code {
 	key, batch, _ := sequencesOf(p, data)
 	awaited, isWaiting := b.awaited[key]
 	switch {
-	case !isWaiting, isAfter(awaited.start, batch.start):
-		// The batch overtakes nothing.
-	case batch.start != awaited.start:
+	case !isWaiting:
+	case isAfter(batch.start, awaited.start):
 		b.await(p, data)
 		return kerror.OutOfOrderSequenceNumber
+	case !isAfter(batch.end, awaited.start):
+		// The batch has only earlier records.
 	case isAfter(awaited.end, batch.end):
 		b.awaited[key] = span{batch.end, awaited.end}
 	default:
