@@ -2,6 +2,7 @@ package fakebroker
 
 import (
 	"errors"
+	"slices"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
@@ -24,19 +25,14 @@ func (b *Broker) callBefore(h *kafka.RequestHeader, req kwire.Message) error {
 	if b.Before == nil {
 		return nil
 	}
-	topics := topicRefs(req)
-	for i := range topics {
-		b.addName(&topics[i])
-	}
+	shown := b.addNames(req)
 	if err := b.Before(h, req); err != nil {
 		if produce, isProduce := req.(*kafka.ProduceRequest); isProduce && isRetriable(err) {
 			b.awaitAll(produce)
 		}
 		return err
 	}
-	for _, t := range topics {
-		t.followEdit()
-	}
+	followEdits(req, shown)
 	return nil
 }
 
@@ -49,14 +45,17 @@ func isRetriable(err error) bool {
 type topicRef struct {
 	name *string
 	id   *kwire.UUID
+}
 
-	shownName string // the values that Before got
-	shownID   kwire.UUID
+// A topicLabel has the values of those fields.
+type topicLabel struct {
+	name string
+	id   kwire.UUID
 }
 
 // topicRefs returns the topics of req, if recent versions identify them only by ID.
 func topicRefs(req kwire.Message) (refs []topicRef) {
-	add := func(name *string, id *kwire.UUID) { refs = append(refs, topicRef{name: name, id: id}) }
+	add := func(name *string, id *kwire.UUID) { refs = append(refs, topicRef{name, id}) }
 	switch req := req.(type) {
 	case *kafka.ProduceRequest:
 		for i := range req.TopicData {
@@ -80,24 +79,42 @@ func topicRefs(req kwire.Message) (refs []topicRef) {
 	return refs
 }
 
-// addName names a topic that the client has identified by ID.
-func (b *Broker) addName(ref *topicRef) {
-	if t := b.requested(*ref.name, *ref.id); t != nil {
-		*ref.name = t.name
+// addNames names the topics that the client has identified by ID, and returns all labels.
+func (b *Broker) addNames(req kwire.Message) (labels []topicLabel) {
+	for _, ref := range topicRefs(req) {
+		if t := b.requested(*ref.name, *ref.id); t != nil {
+			*ref.name = t.name
+		}
+		labels = append(labels, topicLabel{*ref.name, *ref.id})
 	}
-	ref.shownName, ref.shownID = *ref.name, *ref.id
+	return labels
 }
 
-// followEdit lets Before redirect a request: if it has edited the name or the ID, the other
-// one is cleared. An unedited request is not written to, because Before may have shared it.
-func (ref topicRef) followEdit() {
-	goesByID := ref.shownID != kwire.UUID{} && *ref.name == ref.shownName
-	switch {
-	case goesByID && *ref.id != ref.shownID:
-		*ref.name = ""
-	case !goesByID && *ref.name != "" && *ref.id != kwire.UUID{}:
-		*ref.id = kwire.UUID{}
+// followEdits lets Before redirect a request. If an edited topic has both a name and an ID,
+// the name decides, unless it is from addNames; the other field is cleared. A topic with a
+// label that Before was shown is not written to, because Before may have shared the request.
+func followEdits(req kwire.Message, shown []topicLabel) {
+	for i, ref := range topicRefs(req) {
+		label := topicLabel{*ref.name, *ref.id}
+		switch {
+		case label.name == "", label.id == kwire.UUID{}, slices.Contains(shown, label):
+		case hasAddedName(label, i, shown):
+			*ref.name = ""
+		default:
+			*ref.id = kwire.UUID{}
+		}
 	}
+}
+
+// hasAddedName reports whether the edited topic at index i still has its name from addNames.
+// Before may have moved the topic, so the index decides only if the label has the name of
+// one shown topic and the ID of another.
+func hasAddedName(label topicLabel, i int, shown []topicLabel) bool {
+	addedName := func(l topicLabel) bool { return l.name == label.name && l.id != kwire.UUID{} }
+	if slices.ContainsFunc(shown, func(l topicLabel) bool { return l.id == label.id }) {
+		return i < len(shown) && addedName(shown[i])
+	}
+	return slices.ContainsFunc(shown, addedName)
 }
 
 // failure returns the code with which BeforePartition fails a partition, if it exists.

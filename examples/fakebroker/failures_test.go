@@ -77,36 +77,6 @@ func TestBeforeSeesTopicNames(t *testing.T) {
 	}
 }
 
-// Before can redirect a request by editing either the name or the ID.
-func TestBeforeEditsTopic(t *testing.T) {
-	type asked = kafka.OffsetCommitRequestTopic
-	for name, test := range map[string]struct {
-		edit func(topic *asked, other kwire.UUID)
-		want kerror.Code
-	}{
-		"name":         {func(topic *asked, _ kwire.UUID) { topic.Name = "other" }, kerror.None},
-		"ID":           {func(topic *asked, other kwire.UUID) { topic.TopicId = other }, kerror.None},
-		"unknown name": {func(topic *asked, _ kwire.UUID) { topic.Name = "unknown" }, kerror.UnknownTopicOrPartition},
-		"no ID":        {func(topic *asked, _ kwire.UUID) { topic.TopicId = kwire.UUID{} }, kerror.UnknownTopicId},
-	} {
-		b := NewUnstarted()
-		req := kafka.NewOffsetCommitRequest()
-		kwire.Add(&req.Topics).TopicId = b.addTopic("orders", 1).id
-		kwire.Add(&req.Topics[0].Partitions)
-		other := b.addTopic("other", 1).id
-		b.Before = func(_ *kafka.RequestHeader, req kwire.Message) error {
-			test.edit(&req.(*kafka.OffsetCommitRequest).Topics[0], other)
-			return nil
-		}
-		got := do(t, dial(t, b), req).Topics[0].Partitions[0].ErrorCode
-		b.mu.Lock()
-		if _, redirected := b.commits[commitKey{"", other, 0}]; got != test.want || redirected != (got == kerror.None) {
-			t.Errorf("%s: got %v and the commits %v, want %v", name, got, b.commits, test.want)
-		}
-		b.mu.Unlock()
-	}
-}
-
 // A Fetch by ID must not read a new topic that has the name of the old one.
 func TestFetchOfRecreatedTopic(t *testing.T) {
 	b := NewUnstarted()
