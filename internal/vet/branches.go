@@ -162,11 +162,29 @@ func (x *syntaxIndex) isNegated(test ast.Expr) (negated bool) {
 	}
 }
 
-// takesFoundKeys reports whether a condition of b contains a test that is not negated.
+// isNarrowed reports whether && combines test with a condition on a field of a generated struct,
+// as in "ok && len(t.Partitions) > 100". Such a condition holds only for some of the found keys.
+func (x *syntaxIndex) isNarrowed(test ast.Expr) (narrowed bool) {
+	if comparison, ok := x.parent(test).(*ast.BinaryExpr); ok && comparison.Op != token.LAND {
+		test = comparison
+	}
+	and, ok := x.parent(test).(*ast.BinaryExpr)
+	if !ok || and.Op != token.LAND || !contains(and.X, test) {
+		return false
+	}
+	ast.Inspect(and.Y, func(n ast.Node) bool {
+		field, isField := n.(*ast.SelectorExpr)
+		narrowed = narrowed || isField && x.structOf(x.info.TypeOf(field.X)) != nil
+		return !narrowed
+	})
+	return narrowed
+}
+
+// takesFoundKeys reports whether a condition of b contains a test that is neither negated nor narrowed.
 func (x *syntaxIndex) takesFoundKeys(o *outline, b branch) bool {
 	for _, condition := range b.conditions {
 		for _, test := range o.tests.between(condition.Pos(), condition.End()) {
-			if !x.isNegated(test) {
+			if !x.isNegated(test) && !x.isNarrowed(test) {
 				return true
 			}
 		}
@@ -266,8 +284,8 @@ func (u *useIndex) refreshes(statement ast.Stmt, path accessPath) bool {
 //   - a test before the choice
 //   - another change to target before write
 //   - an exit between the choice and write, on whatever condition
-//   - a statement around write but not around the choice, except for a block, or a range loop
-//     whose operand has not changed since the start of the choice
+//   - a statement around write but not around the choice, except for a block, or a loop whose
+//     header has no test and uses nothing that has changed since the start of the choice
 func (u *useIndex) reachesWrite(assignment ast.Node, target ast.Expr, from token.Pos, write ast.Expr) bool {
 	c, ok := assignment.(partialChoice)
 	if !ok || len(c.outline.tests.between(from, c.Pos())) > 0 || c.outline.hasExit(c.End(), write.Pos()) {
@@ -279,8 +297,13 @@ func (u *useIndex) reachesWrite(assignment ast.Node, target ast.Expr, from token
 	}
 	for outer := u.parents[write]; !contains(outer, c); outer = u.parents[outer] {
 		switch outer := outer.(type) {
-		case *ast.IfStmt, *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt, *ast.ForStmt:
+		case *ast.IfStmt, *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt:
 			return false
+		case *ast.ForStmt:
+			hasTest := len(c.outline.tests.between(outer.Pos(), outer.Body.Pos())) > 0
+			if hasTest || u.headerChangedSince(outer, c.Pos()) {
+				return false
+			}
 		case *ast.RangeStmt:
 			if u.nextChange(outer.X, c.Pos(), outer.Pos()) < outer.Pos() {
 				return false
@@ -288,6 +311,17 @@ func (u *useIndex) reachesWrite(assignment ast.Node, target ast.Expr, from token
 		}
 	}
 	return true
+}
+
+// headerChangedSince reports whether a variable or field in the header of loop changes between from and loop.
+func (u *useIndex) headerChangedSince(loop *ast.ForStmt, from token.Pos) (changed bool) {
+	ast.Inspect(loop, func(n ast.Node) bool {
+		if is[*ast.Ident](n) || is[*ast.SelectorExpr](n) {
+			changed = changed || u.nextChange(n.(ast.Expr), from, loop.Pos()) < loop.Pos()
+		}
+		return n != loop.Body
+	})
+	return changed
 }
 
 // hasExit reports whether an exit ends in (from, to].
