@@ -117,6 +117,12 @@ func (s *Summary) Remark(text string) {
 	s.report(text)
 }
 
+// Note is Remark for a [capture.Handler]. The error is always nil.
+func (s *Summary) Note(text string) error {
+	s.Remark(text)
+	return nil
+}
+
 // Call counts a call with its errors and batches. The error is always nil.
 func (s *Summary) Call(c *capture.Call) error {
 	counted := s.countersFor(c)

@@ -2,6 +2,7 @@ package inspectcmd
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -21,13 +22,7 @@ func printCapture(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, 
 	if err := capture.Read(r, catalog, p); err != nil {
 		return err
 	}
-	if err := out.Flush(); err != nil {
-		return err
-	}
-	if p.found {
-		return base.ErrFound
-	}
-	return nil
+	return cmp.Or(out.Flush(), errIfFound(p.found))
 }
 
 // A capturePrinter prints a line for each call and, with -v, the trees of the request
@@ -62,9 +57,8 @@ func (p *capturePrinter) Call(c *capture.Call) error {
 	if err != nil {
 		return err
 	}
-	for _, d := range []*layout.Decoded{request, response} {
-		p.check(c, d)
-	}
+	p.check(c, request)
+	p.check(c, response)
 	if p.opts.format == base.FormatJSON {
 		return p.json(c, request, response)
 	}

@@ -44,7 +44,7 @@ func printMessages(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio,
 			}
 		}
 	}
-	return p.result()
+	return errIfFound(p.found)
 }
 
 // selectParts returns the parts that the flags -header and -frame select.
@@ -65,14 +65,6 @@ type printer struct {
 	std     base.Stdio
 	printed int
 	found   bool
-}
-
-// result returns ErrFound if a message was corrupt.
-func (p *printer) result() error {
-	if p.found {
-		return base.ErrFound
-	}
-	return nil
 }
 
 // report prints a problem of a message.

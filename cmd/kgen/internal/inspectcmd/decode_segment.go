@@ -2,6 +2,7 @@ package inspectcmd
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -25,24 +26,26 @@ func decodeFile(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, in
 	out := bufio.NewWriter(std.Out)
 	p := &segmentPrinter{opts: opts, catalog: catalog, std: std, palette: palette(opts.color, std.Out), topic: opts.topic}
 	p.std.Out = out
-	var err error
-	switch in.kind {
-	case datadir.Segment, datadir.MetadataSnapshot:
-		err = p.segment(in.kind, in.name, in)
-	case datadir.ProducerState:
-		err = p.producerState(in)
-	default:
-		err = p.entries(in.kind, in.name, in)
+	if err := p.file(in); err != nil {
+		return err
 	}
+	return cmp.Or(out.Flush(), errIfFound(p.found))
+}
+
+// file prints a file of any kind. Only batches are streamed.
+func (p *segmentPrinter) file(in *source) error {
+	if in.kind == datadir.Segment || in.kind == datadir.MetadataSnapshot {
+		return p.segment(in.kind, in.name, in)
+	}
+	data, err := io.ReadAll(in)
 	if err != nil {
 		return err
 	}
-	if err := out.Flush(); err != nil {
-		return err
+	if in.kind == datadir.ProducerState {
+		return p.producerState(data)
 	}
-	if p.found {
-		return base.ErrFound
-	}
+	printEntry := func(text string) { fmt.Fprintln(p.std.Out, text) } // of an index or a checkpoint
+	datadir.Lines(in.kind, in.name, data, printEntry, p.report)
 	return nil
 }
 
@@ -60,11 +63,7 @@ func (p *segmentPrinter) segment(kind datadir.Kind, name string, r io.Reader) er
 }
 
 // producerState prints a producer state snapshot as a tree.
-func (p *segmentPrinter) producerState(r io.Reader) error {
-	data, err := io.ReadAll(r)
-	if err != nil {
-		return err
-	}
+func (p *segmentPrinter) producerState(data []byte) error {
 	t, err := p.catalog.Versioned(data, "ProducerSnapshot", layout.Options{Full: p.opts.full})
 	if err != nil {
 		return err
@@ -73,16 +72,6 @@ func (p *segmentPrinter) producerState(r io.Reader) error {
 		p.report(t.Problem())
 	}
 	return t.WriteText(p.std.Out, p.palette)
-}
-
-// entries prints the entries of an index or a checkpoint.
-func (p *segmentPrinter) entries(kind datadir.Kind, name string, r io.Reader) error {
-	data, err := io.ReadAll(r)
-	if err != nil {
-		return err
-	}
-	datadir.Lines(kind, name, data, func(text string) { fmt.Fprintln(p.std.Out, text) }, p.report)
-	return nil
 }
 
 // A segmentPrinter prints a line for each batch and for each of its records or, with

@@ -1,6 +1,7 @@
 package inspectcmd
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 
@@ -19,7 +20,7 @@ func summarize(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, in 
 		defer base.Announce(std.Err, "reading "+printable.Line(in.name))()
 	}
 	var err error
-	s := &summaryPrinter{summary.New(catalog, func(text string) { fmt.Fprintln(std.Err, text) })}
+	s := summary.New(catalog, func(text string) { fmt.Fprintln(std.Err, text) })
 	s.WholeOnly = opts.format == base.FormatJSON
 	if in.kind == datadir.Capture {
 		err = capture.Read(in, catalog, s)
@@ -45,17 +46,5 @@ func summarize(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, in 
 	default:
 		err = r.WriteText(std.Out)
 	}
-	if err == nil && r.Notes > 0 {
-		err = base.ErrFound
-	}
-	return err
-}
-
-// A summaryPrinter adds the calls of a capture to the summary.
-type summaryPrinter struct{ *summary.Summary }
-
-// Note implements capture.Handler.
-func (s *summaryPrinter) Note(text string) error {
-	s.Remark(text)
-	return nil
+	return cmp.Or(err, errIfFound(r.Notes > 0))
 }

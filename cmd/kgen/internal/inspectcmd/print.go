@@ -45,6 +45,14 @@ func (opts *printOptions) decodeOptions() layout.Options {
 	return layout.Options{Full: opts.full, Values: opts.format == base.FormatJSON}
 }
 
+// errIfFound returns the result of a command that has reported corrupt data if found is set.
+func errIfFound(found bool) error {
+	if found {
+		return base.ErrFound
+	}
+	return nil
+}
+
 // palette returns the colors for output to w.
 func palette(when string, w io.Writer) layout.Palette {
 	if when != colorAuto {

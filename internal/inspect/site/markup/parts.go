@@ -14,9 +14,6 @@ import (
 	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
-// rowLength is the number of bytes in a row.
-const rowLength = 16
-
 // escape returns text as one line of HTML with control characters made visible.
 func escape(text string) string { return html.EscapeString(printable.Line(text)) }
 
@@ -33,13 +30,13 @@ func byteGrid(d *layout.Tree) string {
 	painted := d.Paint()
 	owners := owners(d)
 	b.WriteString(`<span class="o"></span>`)
-	for i := range rowLength {
+	for i := range layout.RowLength {
 		fmt.Fprintf(&b, `<span class="o">%X</span>`, i)
 	}
 	b.WriteString(`<span class="t"></span>`)
-	for start := 0; start < len(d.Bytes); start += rowLength {
+	for start := 0; start < len(d.Bytes); start += layout.RowLength {
 		fmt.Fprintf(&b, "\n<span class=\"o\">%04x</span>", start)
-		row := d.Bytes[start:min(start+rowLength, len(d.Bytes))]
+		row := d.Bytes[start:min(start+layout.RowLength, len(d.Bytes))]
 		for i, v := range row {
 			focus := "-1"
 			if start+i == 0 {
