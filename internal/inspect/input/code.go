@@ -31,8 +31,8 @@ var (
 	inQuotes = regexp.MustCompile(`"|(?:^|[(=\s])b'`)
 	// comment matches a comment between numbers.
 	comment = regexp.MustCompile(`//[^\n]*|/\*(?s:.*?)\*/|#[^\n]*`)
-	// base64Cut matches a line of base64 up to what looks like a comment.
-	base64Cut = regexp.MustCompile(`(?m)^[ \t]*/?[\w+-][\w+/-]*(?://|#)`)
+	// base64Cut matches a line of base64 up to two slashes, which look like a comment.
+	base64Cut = regexp.MustCompile(`(?m)^[ \t]*/?[\w+-][\w+/-]*//`)
 	// character matches a byte in single quotes.
 	character = regexp.MustCompile(`'(?:[^'\\]|\\[^x]|\\x[0-9a-fA-F]{2})'`)
 )
@@ -69,8 +69,8 @@ func unwrapCode(text string) string {
 	return text
 }
 
-// withoutComments removes comments, unless that would cut base64 short. A comment that directly
-// follows the first word of a line counts only in a list, or in hex that has a zero.
+// withoutComments removes comments, unless that would cut base64 short. A // that directly
+// follows the first word of a line starts a comment only in a list, or in hex that has a zero.
 func withoutComments(text string) string {
 	code := strings.TrimSpace(comment.ReplaceAllString(text, ""))
 	_, err := readHex(code)

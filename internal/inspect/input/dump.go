@@ -146,8 +146,9 @@ func readRows(lines []dumpLine, base int) ([]byte, error) {
 }
 
 var (
-	// byteColumn matches groups of digits up to a detached bar or the end of the line, or another row.
-	byteColumn = regexp.MustCompile(`^[|> ]*[[:xdigit:]]{1,4}( +[[:xdigit:]]{2,4})*( +\|| *$)|\|[[:xdigit:]]{8}\| `)
+	// byteColumn matches groups of digits up to a text column or the end of the line, or another row.
+	// A bar that ends the line closes a text column, which may be stale if the bytes were edited.
+	byteColumn = regexp.MustCompile(`^[|> ]*[[:xdigit:]]{1,4}( +[[:xdigit:]]{2,4})*( +\|.| *$)|\|[[:xdigit:]]{8}\| `)
 	notDigit   = regexp.MustCompile(`[^[:xdigit:]]`)
 )
 
