@@ -312,7 +312,7 @@ func (c *conversation) canRead(data []byte, size int, t model.MessageType, call 
 		return no
 	}
 	d, _ := call.Decode(c.out.catalog, data[:size], t, layout.Options{NoTree: true})
-	if d != nil && (d.Fault != nil || d.Leftover > 0) {
+	if d != nil && !d.WellFormed() {
 		return no
 	}
 	return yes

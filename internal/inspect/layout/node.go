@@ -29,7 +29,10 @@ type Tree struct {
 }
 
 // OK reports whether all bytes were decoded without an error.
-func (t *Tree) OK() bool { return t.Fault == nil && t.Leftover == 0 && len(t.RecordFaults) == 0 }
+func (t *Tree) OK() bool { return t.WellFormed() && len(t.RecordFaults) == 0 }
+
+// WellFormed is like OK, but allows errors within records.
+func (t *Tree) WellFormed() bool { return t.Fault == nil && t.Leftover == 0 }
 
 // Problem describes the first error in a few words. Call it only if OK returns
 // false.

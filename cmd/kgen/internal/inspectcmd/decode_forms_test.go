@@ -139,9 +139,10 @@ func emptyRecords(v any) {
 	}
 }
 
-// randomHeader returns a header as Kafka's protocol guide lays it out. Most correlation IDs are small.
+// randomHeader returns a header as Kafka's protocol guide lays it out. Most correlation IDs are small,
+// and many read as an API key and a version.
 func randomHeader(rnd *rand.Rand, m *model.Message, version int16) []byte {
-	id := binary.BigEndian.AppendUint32(nil, rnd.Uint32()>>[]int{1, 16, 27, 29}[rnd.IntN(4)])
+	id := binary.BigEndian.AppendUint32(nil, rnd.Uint32()>>[]int{1, 13, 16, 27, 29}[rnd.IntN(5)])
 	if m.Type == model.Response {
 		return append(id, make([]byte, m.HeaderVersion(version))...) // version 1 has tagged fields
 	}
@@ -161,12 +162,15 @@ func storedPrefix(m *model.Message, version int16) []byte {
 	return []byte{0, byte(version)}
 }
 
-// checkSample decodes s with only -message and, if it is a request, without flags. It returns the
-// class of s if decode has reported two readings.
+// checkSample decodes s with only -message and, if it is a request or a response, without flags.
+// It returns the class of s if decode has reported two readings.
 func checkSample(t *testing.T, catalog *layout.Catalog, s sample) (class string) {
 	t.Helper()
 	if s.m.Type == model.Request {
 		checkWithoutFlags(t, catalog, s)
+	}
+	if s.m.Type == model.Response {
+		checkResponseWithoutFlags(t, catalog, s)
 	}
 	r := decodeBytes(catalog, s.src, "-message", s.message)
 	valid, hinted := validReadings(catalog, s.m, s.src), r.hinted(s.message)
@@ -194,7 +198,7 @@ func checkSample(t *testing.T, catalog *layout.Catalog, s sample) (class string)
 }
 
 // checkWithoutFlags checks a request. A body does not identify itself, so it may be valid as too
-// many messages to list, be the start of another request, or start with its own size like a frame.
+// many messages to list, or start with its own size like a frame.
 func checkWithoutFlags(t *testing.T, catalog *layout.Catalog, s sample) {
 	t.Helper()
 	r := decodeBytes(catalog, s.src)
@@ -205,13 +209,21 @@ func checkWithoutFlags(t *testing.T, catalog *layout.Catalog, s sample) {
 	case "header":
 		ok = strings.Contains(r.stderr, "a valid "+s.message+" with -header")
 	case "body":
-		_, _, err := catalog.Identify(s.src, layout.WholeFrame)
-		looksFramed := errors.Is(err, layout.ErrRemoved) || (err == nil && layout.ClaimedSize(s.src) > int64(len(s.src)))
-		looksFramed = looksFramed || layout.ClaimedSize(s.src) == int64(len(s.src))
+		looksFramed := layout.ClaimedSize(s.src) == int64(len(s.src))
 		ok = slices.Contains(r.hinted(""), s.reading) || strings.Contains(r.stderr, "use -message") || (looksFramed && r.status != 0)
 	}
 	if !ok {
 		t.Errorf("%v: decode of %x gives neither the value nor its flags: %+v", s.reading, s.src, r)
+	}
+}
+
+// checkResponseWithoutFlags checks that a response gets its flags, or the advice to use -message if
+// it is valid as too many messages to list. It may get neither only if it is also a valid request.
+func checkResponseWithoutFlags(t *testing.T, catalog *layout.Catalog, s sample) {
+	t.Helper()
+	r := decodeBytes(catalog, s.src)
+	if r.status != 0 && !slices.Contains(r.hinted(""), s.reading) && !strings.Contains(r.stderr, "use -message") {
+		t.Errorf("%v: decode of %x does not give its flags: %+v", s.reading, s.src, r)
 	}
 }
 
@@ -284,6 +296,16 @@ func (r result) hinted(message string) (list []reading) {
 		}
 	}
 	return list
+}
+
+// Trying every schema is slow, so it is done once, for the first frame that is in doubt.
+func TestOnlyOneFrameIsSearched(t *testing.T) {
+	const apiVersions = "\x00\x00\x00\x0a\x00\x12\x00\x00\x00\x00\x00\x01\xff\xff"
+	const heartbeatResponse = "\x00\x00\x00\x06\x00\x00\x00\x05\x00\x1b" // reads as Produce v5
+	r := decodeBytes(builtIn(t), []byte(apiVersions+strings.Repeat(heartbeatResponse, 3)))
+	if got := strings.Count(r.stderr, "-message HeartbeatResponse"); got != 1 {
+		t.Errorf("decode of a request and three other responses gives %d hints, want 1: %s", got, r.stderr)
+	}
 }
 
 // Searches for hints stop at 64 KiB, but the choice of a prefix does not depend on the size.
