@@ -180,16 +180,17 @@ func (x *syntaxIndex) isNarrowed(test ast.Expr) (narrowed bool) {
 	return narrowed
 }
 
-// takesFoundKeys reports whether a condition of b contains a test that is neither negated nor narrowed.
-func (x *syntaxIndex) takesFoundKeys(o *outline, b branch) bool {
+// takesFoundKeys reports whether a condition of b contains a test that is not negated. It takes all
+// of those keys, unless it is narrowed.
+func (x *syntaxIndex) takesFoundKeys(o *outline, b branch) (some, all bool) {
 	for _, condition := range b.conditions {
 		for _, test := range o.tests.between(condition.Pos(), condition.End()) {
-			if !x.isNegated(test) && !x.isNarrowed(test) {
-				return true
+			if !x.isNegated(test) {
+				some, all = true, all || !x.isNarrowed(test)
 			}
 		}
 	}
-	return false
+	return some, all
 }
 
 // addChoice records c as an assignment to each path that one of its branches assigns. It records
@@ -205,7 +206,7 @@ func (u *useIndex) addChoice(c choice) {
 	staying := 0                      // the branches that take a pointer from a map to the end of c
 	assigning := map[accessPath]int{} // those of them that assign each path
 	endsCase := false                 // a branch breaks out of a switch or select around c
-	foundKeysTaken := false
+	foundKeysTaken, someKeysTaken := false, false
 	for _, b := range c.branches {
 		stays := false
 		switch target := u.caseBreakTarget(b.body); {
@@ -226,7 +227,10 @@ func (u *useIndex) addChoice(c choice) {
 			}
 			assigning[path] = count
 		}
-		foundKeysTaken = foundKeysTaken || u.takesFoundKeys(c.outline, b)
+		some, all := u.takesFoundKeys(c.outline, b)
+		takesTheRest := some && someKeysTaken // two narrowed conditions may complement each other
+		foundKeysTaken = foundKeysTaken || all || takesTheRest
+		someKeysTaken = someKeysTaken || some
 	}
 	hasTest := len(c.outline.tests.between(c.statement.Pos(), c.statement.End())) > 0
 	if hasTest && !c.hasDefault && !foundKeysTaken {

@@ -101,6 +101,7 @@ var groupingIdioms = []groupingIdiom{
 	{"counting loop only for a new key", `if ok { hits++ } else { ADD }; for i := 0; i < 1 && !ok; i++ { WRITE }`, false},
 	{"write in a counting loop", `n := 1; if ok { hits++ } else { ADD }; for i := 0; i < n; i++ { WRITE }`, true},
 	{"case for a full topic leaves", `switch { case ok && len(t.Partitions) >= 100: return; case !ok: ADD }`, true},
+	{"two cases share the found keys", `switch { case ok && t.Name == name: continue; case ok && t.Name != name: return; case !ok: ADD }`, false},
 	{"else-if after a full topic", `if t != nil && len(t.Partitions) >= 100 { return } else if t == nil { ADD }`, true},
 	{"write in an inner loop", `n := 1; if ok { hits++ } else { ADD }; for range n { WRITE }`, true},
 	{"nil != t", `if nil != t { continue } else if name != "" { ADD }`, false},

@@ -299,12 +299,15 @@ func (r result) hinted(message string) (list []reading) {
 }
 
 // Trying every schema is slow, so it is done once, for the first frame that is in doubt.
-func TestOnlyOneFrameIsSearched(t *testing.T) {
+func TestOnlyTheFirstFramesAreSearched(t *testing.T) {
 	const apiVersions = "\x00\x00\x00\x0a\x00\x12\x00\x00\x00\x00\x00\x01\xff\xff"
 	const heartbeatResponse = "\x00\x00\x00\x06\x00\x00\x00\x05\x00\x1b" // reads as Produce v5
-	r := decodeBytes(builtIn(t), []byte(apiVersions+strings.Repeat(heartbeatResponse, 3)))
-	if got := strings.Count(r.stderr, "-message HeartbeatResponse"); got != 1 {
-		t.Errorf("decode of a request and three other responses gives %d hints, want 1: %s", got, r.stderr)
+	catalog := builtIn(t)
+	for responses, want := range map[int]int{3: 3, 100: 32} {
+		r := decodeBytes(catalog, []byte(apiVersions+strings.Repeat(heartbeatResponse, responses)))
+		if got := strings.Count(r.stderr, "-message HeartbeatResponse"); got != want {
+			t.Errorf("decode of a request and %d other responses gives %d hints, want %d: %s", responses, got, want, r.stderr)
+		}
 	}
 }
 
