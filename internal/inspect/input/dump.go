@@ -2,7 +2,6 @@ package input
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -18,7 +17,8 @@ type dumpLine struct {
 	number int    // line number, from 1
 	offset string // digits of the offset of the first byte
 	rest   string // the bytes, and perhaps the same bytes as text
-	column string // the text, if the line is a row of a table
+	boxed  bool   // the line is a row of a table with a text column
+	spills bool   // that column satisfies isMoreBytes
 	colon  bool   // a colon follows the offset
 	repeat bool   // an asterisk: the previous line is repeated up to the next offset
 }
@@ -121,7 +121,7 @@ func readRows(lines []dumpLine, base int) ([]byte, error) {
 		b, text, separate := rowBytes(line.rest, want)
 		text = withoutGap(text, len(b))
 		// The offsets miss bytes that are taken for text in the last line, or if another base fits.
-		losesBytes := (line.column != "" || (isLast && !hasText)) && isMoreBytes(cmp.Or(text, line.column), b)
+		losesBytes := (line.boxed || (isLast && !hasText)) && isMoreBytes(text, b)
 		hasText = hasText || text != ""
 		switch {
 		// Only xxd, which puts a colon after the offset, keeps groups in their original
@@ -133,7 +133,7 @@ func readRows(lines []dumpLine, base int) ([]byte, error) {
 			return nil, fmt.Errorf("line %d: found %d bytes, but the next offset is %d higher", line.number, len(b), want)
 		case isLast && len(b) == 0 && strings.TrimSpace(line.rest) != "":
 			return nil, fmt.Errorf("line %d: no bytes after the offset", line.number)
-		case !separate, losesBytes, len(strings.Trim(text, "|<> ")) > len(b): // there is one character for each byte
+		case !separate, losesBytes, line.spills && text == "", len(strings.Trim(text, "|<> ")) > len(b): // there is one character for each byte
 			return nil, fmt.Errorf("line %d: cannot separate the bytes from the text after them", line.number)
 		}
 		last = b
@@ -145,12 +145,10 @@ func readRows(lines []dumpLine, base int) ([]byte, error) {
 	return dst, nil
 }
 
-var (
-	// byteColumn matches groups of digits up to a text column or the end of the line, or another row.
-	// A bar that ends the line closes a text column, which may be stale if the bytes were edited.
-	byteColumn = regexp.MustCompile(`^[|> ]*[[:xdigit:]]{1,4}( +[[:xdigit:]]{2,4})*( +\|.| *$)|\|[[:xdigit:]]{8}\| `)
-	notDigit   = regexp.MustCompile(`[^[:xdigit:]]`)
-)
+// byteColumn matches groups of digits up to a text column or the end of the line, or another row.
+// A bar that ends the line closes a text column, which may be stale if the bytes were edited.
+var byteColumn = regexp.MustCompile(`^[|> ]*[[:xdigit:]]{1,4}( +[[:xdigit:]]{2,4})*( +\|.| *$)|\|[[:xdigit:]]{8}\| `)
+var notDigit = regexp.MustCompile(`[^[:xdigit:]]`)
 
 // isMoreBytes reports whether the text after the bytes b is really more bytes, behind a stray
 // bar or gap: it is written like bytes, and b does not contain those digits as characters.

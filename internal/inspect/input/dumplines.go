@@ -24,13 +24,15 @@ func dumpLines(text string) (lines []dumpLine, packets bool, err error) {
 			continue
 		}
 		offset, rest, _ := strings.Cut(strings.Replace(trimmed, "\t", "  ", 1), " ")
-		var column string
+		var boxed, spills bool
 		if strings.HasPrefix(trimmed, "|") { // Netty prints a table
 			columns := strings.SplitN(trimmed, "|", 4)
 			if len(columns) < 4 {
 				return nil, false, fmt.Errorf("line %d does not have three columns", number)
 			}
-			offset, rest, column = columns[1], strings.Join(strings.Fields(columns[2]), " "), columns[3]
+			offset, rest = columns[1], strings.Join(strings.Fields(columns[2]), " ")
+			b, _, _ := rowBytes(rest, len(rest))
+			boxed, spills = columns[3] != "", isMoreBytes(columns[3], b)
 		}
 		if bytes, found := strings.CutPrefix(strings.TrimLeft(rest, " "), "|"); found {
 			rest = bytes // a bar after the offset
@@ -51,7 +53,7 @@ func dumpLines(text string) (lines []dumpLine, packets bool, err error) {
 			}
 			return nil, false, fmt.Errorf("line %d does not begin with an offset of at least four digits", number)
 		}
-		lines = append(lines, dumpLine{number: number, offset: offset, rest: rest, column: column, colon: colon})
+		lines = append(lines, dumpLine{number: number, offset: offset, rest: rest, boxed: boxed, spills: spills, colon: colon})
 	}
 	if len(lines) == 0 {
 		return nil, false, errors.New("no line begins with an offset")
