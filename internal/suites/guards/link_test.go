@@ -2,9 +2,11 @@ package guards
 
 import (
 	"bytes"
+	"go/version"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -38,7 +40,13 @@ func TestUnusedMessagesAreNotLinked(t *testing.T) {
 	}
 }
 
-const maxClientSize = 6_000_000
+// maxClientSize allows for the standard library of Go 1.27, which adds 340 KB to the same program.
+func maxClientSize() int {
+	if version.Compare(runtime.Version(), "go1.27") >= 0 {
+		return 6_340_000
+	}
+	return 6_000_000
+}
 
 // A program that only calls kapi.Dial must not link other messages, TLS, SASL or the server.
 func TestClientLinksOnlyItsMessages(t *testing.T) {
@@ -47,8 +55,8 @@ func TestClientLinksOnlyItsMessages(t *testing.T) {
 	}
 	binary := build(t, "client", "-ldflags=") // with symbols, as go build leaves it
 	t.Logf("the client has %d bytes", len(binary))
-	if len(binary) > maxClientSize {
-		t.Errorf("the client has %d bytes, limit %d", len(binary), maxClientSize)
+	if len(binary) > maxClientSize() {
+		t.Errorf("the client has %d bytes, limit %d", len(binary), maxClientSize())
 	}
 	for _, key := range kafka.Keys() {
 		want := key == kafka.KeyMetadata || key == kafka.KeyApiVersions
