@@ -311,6 +311,14 @@ func TestOnlyTheFirstFramesAreSearched(t *testing.T) {
 	}
 }
 
+// With its own four bytes, this size overflows a 32-bit int.
+func TestLargestFrameSizeIsTruncated(t *testing.T) {
+	r := decodeBytes(builtIn(t), []byte("\x7f\xff\xff\xff\x00\x12\x00\x00\x00\x00\x00\x01\xff\xff"))
+	if r.status != 1 || !strings.Contains(r.stdout+r.stderr, "truncated frame") {
+		t.Errorf("decode of a frame that claims 2 GiB = %+v, want a truncated frame and status 1", r)
+	}
+}
+
 // Searches for hints stop at 64 KiB, but the choice of a prefix does not depend on the size.
 func TestHintsStopAt64KiB(t *testing.T) {
 	catalog := builtIn(t)
