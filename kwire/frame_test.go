@@ -200,7 +200,7 @@ func TestReadFrameGrows(t *testing.T) {
 		if alloc.Race {
 			limit *= 2 // slices.Grow allocates twice
 		}
-		if int(allocated) > limit {
+		if int(allocated) > min(limit, 3<<20+4*sent) {
 			t.Errorf("allocated %d bytes for a frame of which only %d bytes arrived", allocated, sent)
 		}
 	}
