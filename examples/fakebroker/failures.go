@@ -96,8 +96,9 @@ func (b *Broker) addNames(req kwire.Message) (labels []topicLabel) {
 func followEdits(req kwire.Message, shown []topicLabel) {
 	for i, ref := range topicRefs(req) {
 		label := topicLabel{*ref.name, *ref.id}
+		isUnchanged := i < len(shown) && shown[i] == label // the usual case needs no search
 		switch {
-		case label.name == "", label.id == kwire.UUID{}, slices.Contains(shown, label):
+		case isUnchanged, label.name == "", label.id == kwire.UUID{}, slices.Contains(shown, label):
 		case hasAddedName(label, i, shown):
 			*ref.name = ""
 		default:

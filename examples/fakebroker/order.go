@@ -65,6 +65,9 @@ func (b *Broker) awaitAll(req *kafka.ProduceRequest) {
 
 // admit rejects a batch that would overtake an awaited one. The caller must store any other batch.
 func (b *Broker) admit(p *records.Log, data []byte) kerror.Code {
+	if len(b.awaited) == 0 {
+		return kerror.None
+	}
 	key, batch, _ := sequencesOf(p, data)
 	awaited, isWaiting := b.awaited[key]
 	switch {
