@@ -1,6 +1,10 @@
 package records
 
-import "slices"
+import (
+	"bytes"
+	"slices"
+	"sync"
+)
 
 // Build returns a batch with the given records. If o is nil, it uses the
 // defaults. It returns the errors of [NewBuilder] and [Builder.Append].
@@ -13,27 +17,51 @@ func Build(o *BuilderOptions, recs ...Record) ([]byte, error) {
 		return b.buildCompressed(recs)
 	}
 	b.reserve(recs)
-	return b.finishWith(recs)
+	if err := b.appendAll(recs); err != nil {
+		return nil, err
+	}
+	return b.Finish()
 }
 
-// buildCompressed builds a batch in pooled memory and returns a copy, because the
+// A workspace is the memory in which Build compresses a batch. It holds data of earlier
+// batches, so only copies may leave it.
+type workspace struct {
+	records, batch []byte
+}
+
+var workspaces = sync.Pool{New: func() any { return new(workspace) }}
+
+// release returns w to the pool, unless it is far larger than the size of the last
+// records. Otherwise a series of small batches would keep the memory of a burst alive.
+func (w *workspace) release(size int) {
+	const small = 64 << 10
+	if cap(w.records) <= min(maxScratch, max(small, 8*size)) {
+		workspaces.Put(w)
+	}
+}
+
+// buildCompressed builds a batch in a workspace and returns a copy, because the
 // compressed size is not known in advance.
 func (b *Builder) buildCompressed(recs []Record) ([]byte, error) {
-	plain, compressed := pooledScratch(), pooledScratch()
-	defer compressed.release()
-	defer plain.release()
-	b.records, b.dst = plain.buf, compressed.buf
-	// A buffer that stays in the pool soon has the right size, which saves a pass over recs.
-	isNew, mayBeDropped := cap(plain.buf) == 0, b.options.MaxBytes > maxScratch/2
-	if isNew || mayBeDropped {
+	w := workspaces.Get().(*workspace)
+	b.records, b.dst = w.records[:0], w.batch[:0]
+	// A workspace that stays in the pool soon has the right size, which saves a pass over
+	// recs. Its capacity can be twice the size of the batch that made it grow.
+	isNew, mayOutgrowPool := w.records == nil, b.options.MaxBytes > maxScratch/2
+	if isNew || mayOutgrowPool {
 		b.reserve(recs)
 	}
-	batch, err := b.finishWith(recs)
+	if err := b.appendAll(recs); err != nil {
+		return nil, err
+	}
+	size := b.Size()
+	batch, err := b.Finish()
 	if err != nil {
 		return nil, err
 	}
-	plain.buf, compressed.buf = b.records, batch
-	return compressed.result(), nil
+	w.records, w.batch = b.records, batch
+	defer w.release(size)
+	return bytes.Clone(batch), nil
 }
 
 // reserve makes room for recs in an empty batch. Growing record by record would
@@ -43,14 +71,13 @@ func (b *Builder) reserve(recs []Record) {
 	*dst = slices.Grow(*dst, builtSize(recs, b.options.MaxBytes))
 }
 
-// finishWith appends recs and finishes the batch.
-func (b *Builder) finishWith(recs []Record) ([]byte, error) {
+func (b *Builder) appendAll(recs []Record) error {
 	for _, rec := range recs {
 		if err := b.Append(rec); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	return b.Finish()
+	return nil
 }
 
 // builtSize returns the size of a batch of recs before compression, or 0 if there are

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// Build shares its memory with other calls and with decompression. A new Builder does not.
+// Build shares its memory with other calls. A new Builder does not.
 func TestBuildIsIndependentOfOtherBatches(t *testing.T) {
 	random := Record{Value: noise(1000)}
 	plain, err := Build(nil, random)
@@ -20,6 +20,7 @@ func TestBuildIsIndependentOfOtherBatches(t *testing.T) {
 		recs     []Record
 	}{
 		{"large", 0, slices.Repeat([]Record{random}, 200)},
+		{"smaller", 0, slices.Repeat([]Record{random}, 100)},
 		{"small", 0, []Record{{Key: []byte("k")}}},
 		{"left uncompressed", len(plain), []Record{random}},
 		{"too large to pool", 2 * maxScratch, []Record{{Value: make([]byte, maxScratch+1)}}},
@@ -34,15 +35,10 @@ func TestBuildIsIndependentOfOtherBatches(t *testing.T) {
 					t.Fatalf("%s: Build: %v", test.name, err)
 				}
 				batches = append(batches, batch)
-				for _, err := range Iterate(batch, nil) {
-					if err != nil {
-						t.Fatalf("%s: Iterate: %v", test.name, err)
-					}
-				}
-				full := &BuilderOptions{Codec: codec, MaxBytes: len(plain)}
-				if batch, err := Build(full, random, random); batch != nil || !errors.Is(err, ErrFull) {
-					t.Fatalf("Build of too many records returns %d bytes and %v, want ErrFull", len(batch), err)
-				}
+			}
+			full := &BuilderOptions{Codec: codec, MaxBytes: len(plain)}
+			if batch, err := Build(full, random, random); batch != nil || !errors.Is(err, ErrFull) {
+				t.Fatalf("Build of too many records returns %d bytes and %v, want ErrFull", len(batch), err)
 			}
 			for i, test := range tests {
 				got, want := batches[i], withNewBuilder(t, &BuilderOptions{Codec: codec, MaxBytes: test.maxBytes}, test.recs)

@@ -2,6 +2,7 @@ package records_test
 
 import (
 	"errors"
+	"runtime"
 	"slices"
 	"testing"
 
@@ -38,16 +39,59 @@ func TestBuildAllocatesOnlyTheCompressedBatch(t *testing.T) {
 	}
 }
 
-func TestBuildReservesRecordsThatAreTooLargeToPool(t *testing.T) {
-	const size = 8 << 20
-	recs := slices.Repeat([]records.Record{{Value: make([]byte, 1<<10)}}, size>>10)
-	options := &records.BuilderOptions{Codec: records.LZ4, MaxBytes: 2 * size}
-	if _, err := records.Build(options, similarRecords...); err != nil { // leaves small buffers in the pool
-		t.Fatal(err)
+func TestBuildReservesRecordsThatThePoolCannotHold(t *testing.T) {
+	if alloc.Race {
+		t.Skip("the race detector allocates, too")
 	}
-	var err error
-	if allocated := alloc.Bytes(func() { _, err = records.Build(options, recs...) }); err != nil || allocated > 3*size {
-		t.Errorf("Build allocates %d bytes for values of %d, and returns %v", allocated, size, err)
+	tests := []struct {
+		name           string
+		size, maxBytes int
+		earlier        []records.Record
+	}{
+		{name: "empty pool", size: 900 << 10},
+		{name: "too large to pool", size: 8 << 20, maxBytes: 16 << 20, earlier: similarRecords},
+	}
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			options := &records.BuilderOptions{Codec: records.LZ4, MaxBytes: test.maxBytes}
+			emptyPools()
+			mustBuild(t, options, test.earlier)
+			recs := recordsOf(test.size)
+			if allocated := int(alloc.Bytes(func() { mustBuild(t, options, recs) })); allocated > 2*test.size {
+				t.Errorf("Build allocates %d bytes for values of %d", allocated, test.size)
+			}
+		})
+	}
+}
+
+func TestSmallBatchesDoNotKeepTheMemoryOfLargeOnes(t *testing.T) {
+	const size = 900 << 10
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // each processor has its own pool
+	options := &records.BuilderOptions{Codec: records.Snappy}
+	emptyPools()
+	before := alloc.InUse()
+	mustBuild(t, options, recordsOf(size))
+	mustBuild(t, options, similarRecords[:1])
+	if kept := alloc.InUse() - before; kept > size {
+		t.Errorf("after a small batch, Build keeps %d bytes", kept)
+	}
+}
+
+// emptyPools collects garbage twice, because a sync.Pool keeps its items for one cycle.
+func emptyPools() {
+	runtime.GC()
+	runtime.GC()
+}
+
+// recordsOf returns records whose values add up to size bytes.
+func recordsOf(size int) []records.Record {
+	return slices.Repeat([]records.Record{{Value: make([]byte, 1<<10)}}, size>>10)
+}
+
+func mustBuild(t *testing.T, o *records.BuilderOptions, recs []records.Record) {
+	t.Helper()
+	if _, err := records.Build(o, recs...); err != nil {
+		t.Fatalf("Build: %v", err)
 	}
 }
 

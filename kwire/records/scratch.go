@@ -6,8 +6,8 @@ import (
 	"sync"
 )
 
-// A scratch receives decompressed data, or a batch that Build compresses. Its spare capacity
-// holds data of earlier batches, so buf may leave only through the method result.
+// A scratch receives decompressed data. Its spare capacity holds data of earlier
+// batches, so buf may leave only through the method result.
 type scratch struct {
 	buf      []byte
 	isPooled bool // shared by all goroutines, in turn
@@ -17,9 +17,6 @@ type scratch struct {
 const maxScratch = 4 << 20
 
 var scratches = sync.Pool{New: func() any { return &scratch{buf: []byte{}, isPooled: true} }}
-
-// pooledScratch returns an empty scratch, which the caller must release.
-func pooledScratch() *scratch { return scratches.Get().(*scratch) }
 
 func (s *scratch) release() {
 	if s.isPooled && cap(s.buf) <= maxScratch {
