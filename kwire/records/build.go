@@ -46,7 +46,7 @@ func (b *Builder) buildCompressed(recs []Record) ([]byte, error) {
 	w := workspaces.Get().(*workspace)
 	b.records, b.dst = w.records[:0], w.batch[:0]
 	// A workspace that stays in the pool soon has the right size, which saves a pass over
-	// recs. Its capacity can be twice the size of the batch that made it grow.
+	// recs. Half the limit of the pool leaves room for the spare capacity that append adds.
 	isNew, mayOutgrowPool := w.records == nil, b.options.MaxBytes > maxScratch/2
 	if isNew || mayOutgrowPool {
 		b.reserve(recs)

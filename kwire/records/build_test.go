@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"slices"
+	"sync"
 	"testing"
 )
 
@@ -51,6 +52,26 @@ func TestBuildIsIndependentOfOtherBatches(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestBuildConcurrently(t *testing.T) {
+	options := &BuilderOptions{Codec: Snappy}
+	var wg sync.WaitGroup
+	for i := range 8 {
+		rec := Record{Timestamp: int64(i), Value: noise(10_000 + i)}
+		want := withNewBuilder(t, options, []Record{rec})
+		wg.Add(1)
+		go func() {
+			defer wg.Done()
+			for range 200 {
+				if got, err := Build(options, rec); err != nil || !bytes.Equal(got, want) {
+					t.Errorf("goroutine %d: Build returns another batch than a new Builder, and error %v", i, err)
+					return
+				}
+			}
+		}()
+	}
+	wg.Wait()
 }
 
 func withNewBuilder(t *testing.T, o *BuilderOptions, recs []Record) []byte {

@@ -64,16 +64,27 @@ func TestBuildReservesRecordsThatThePoolCannotHold(t *testing.T) {
 	}
 }
 
-func TestSmallBatchesDoNotKeepTheMemoryOfLargeOnes(t *testing.T) {
-	const size = 900 << 10
+func TestBuildReleasesLargeBuffers(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // each processor has its own pool
-	options := &records.BuilderOptions{Codec: records.Snappy}
-	emptyPools()
-	before := alloc.InUse()
-	mustBuild(t, options, recordsOf(size))
-	mustBuild(t, options, similarRecords[:1])
-	if kept := alloc.InUse() - before; kept > size {
-		t.Errorf("after a small batch, Build keeps %d bytes", kept)
+	tests := []struct {
+		name  string
+		size  int
+		later []records.Record
+	}{
+		{name: "followed by a small batch", size: 900 << 10, later: similarRecords[:1]},
+		{name: "too large to pool", size: 8 << 20},
+	}
+	options := &records.BuilderOptions{Codec: records.Snappy, MaxBytes: 16 << 20}
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			emptyPools()
+			before := alloc.InUse()
+			mustBuild(t, options, recordsOf(test.size))
+			mustBuild(t, options, test.later)
+			if kept := alloc.InUse() - before; kept > test.size {
+				t.Errorf("Build keeps %d bytes after values of %d", kept, test.size)
+			}
+		})
 	}
 }
 
@@ -97,7 +108,9 @@ func mustBuild(t *testing.T, o *records.BuilderOptions, recs []records.Record) {
 
 func TestBuildReservesNothingInVain(t *testing.T) {
 	for _, codec := range []records.Codec{records.None, records.Gzip} {
-		if batch, err := records.Build(&records.BuilderOptions{Codec: codec}); batch != nil || err != nil {
+		options := &records.BuilderOptions{Codec: codec}
+		mustBuild(t, options, similarRecords[:1]) // leaves a buffer in the pool
+		if batch, err := records.Build(options); batch != nil || err != nil {
 			t.Errorf("%v without records: got %#v, %v, want nil", codec, batch, err)
 		}
 	}
