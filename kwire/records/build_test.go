@@ -65,7 +65,7 @@ func TestBuildConcurrently(t *testing.T) {
 			defer wg.Done()
 			for range 200 {
 				if got, err := Build(options, rec); err != nil || !bytes.Equal(got, want) {
-					t.Errorf("goroutine %d: Build returns another batch than a new Builder, and error %v", i, err)
+					t.Errorf("goroutine %d: the batch of Build differs from that of a new Builder; error %v", i, err)
 					return
 				}
 			}
@@ -76,18 +76,11 @@ func TestBuildConcurrently(t *testing.T) {
 
 func withNewBuilder(t *testing.T, o *BuilderOptions, recs []Record) []byte {
 	t.Helper()
-	b, err := NewBuilder(nil, o)
-	if err != nil {
-		t.Fatalf("NewBuilder: %v", err)
-	}
+	b := newBuilder(t, o)
 	for _, rec := range recs {
 		if err := b.Append(rec); err != nil {
 			t.Fatalf("Append: %v", err)
 		}
 	}
-	batch, err := b.Finish()
-	if err != nil {
-		t.Fatalf("Finish: %v", err)
-	}
-	return batch
+	return finish(t, b)
 }

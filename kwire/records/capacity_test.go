@@ -107,6 +107,9 @@ func mustBuild(t *testing.T, o *records.BuilderOptions, recs []records.Record) {
 }
 
 func TestBuildReservesNothingInVain(t *testing.T) {
+	if batch, err := records.Build(nil); batch != nil || err != nil {
+		t.Errorf("without records: got %#v, %v, want nil", batch, err)
+	}
 	for _, codec := range []records.Codec{records.None, records.Gzip} {
 		options := &records.BuilderOptions{Codec: codec}
 		mustBuild(t, options, similarRecords[:1]) // leaves a buffer in the pool

@@ -148,6 +148,7 @@ func readRows(lines []dumpLine, base int) ([]byte, error) {
 // byteColumn matches groups of digits up to a text column or the end of the line, or another row.
 // A bar that ends the line closes a text column, which may be stale if the bytes were edited.
 var byteColumn = regexp.MustCompile(`^[|> ]*[[:xdigit:]]{1,4}( +[[:xdigit:]]{2,4})*( +\|.| *$)|\|[[:xdigit:]]{8}\| `)
+
 var notDigit = regexp.MustCompile(`[^[:xdigit:]]`)
 
 // isMoreBytes reports whether the text after the bytes b is really more bytes, behind a stray
