@@ -53,6 +53,7 @@ func TestRelease(t *testing.T) {
 	}
 	t.Parallel()
 	m := newMachine(t, t.TempDir())
+	m.env = append(m.env, "GOARCH=") // go install rejects GOBIN when it cross-compiles
 	repository := filepath.Join(m.home, "kgen")
 	gitrepo.Publish(t, root, repository)
 
