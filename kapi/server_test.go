@@ -50,6 +50,7 @@ func TestServer(t *testing.T) {
 		if len(req.Topics) == 0 {
 			return kerror.InvalidTopicException.Err()
 		}
+		resp.Topics = nil
 		for _, topic := range req.Topics {
 			resp.Topics = append(resp.Topics, kafka.MetadataResponseTopic{Name: topic.Name})
 		}
