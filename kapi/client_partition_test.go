@@ -1,12 +1,14 @@
 package kapi_test
 
 import (
+	"context"
 	"errors"
 	"testing"
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -78,5 +80,37 @@ func TestBrokerTimesOutBeforeProduce(t *testing.T) {
 		if sent != want {
 			t.Errorf("Timeout %v: TimeoutMs is %v, want %v", timeout, sent, want)
 		}
+	}
+}
+
+func TestErrorCodesNameThePartition(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, _ *kafka.FetchRequest, resp *kafka.FetchResponse) error {
+		resp.Responses[0].Partitions[0].ErrorCode = kerror.OffsetOutOfRange
+		return nil
+	})
+	on(n, func(_ int32, _ *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+		p := &resp.Responses[0].PartitionResponses[0]
+		p.ErrorCode, p.ErrorMessage = kerror.InvalidRecord, kwire.StringOf("no key")
+		return nil
+	})
+	c := n.connect(t, 0)
+	_, err := c.Fetch(t.Context(), "t", 2, 99)
+	if want := "t-2: " + kerror.OffsetOutOfRange.Err().Error(); err == nil || err.Error() != want {
+		t.Errorf("Fetch: got error %v, want %s", err, want)
+	}
+	if _, ok := errors.Unwrap(err).(*kerror.Error); !ok {
+		t.Errorf("Fetch: the error wraps a %T, want the code itself", errors.Unwrap(err))
+	}
+	_, err = c.Produce(t.Context(), "t", 2, nil)
+	code := kerror.InvalidRecord.Err()
+	if want := "t-2: " + code.Error() + ": no key"; !errors.Is(err, code) || err.Error() != want {
+		t.Errorf("Produce: got error %v, want %s", err, want)
+	}
+
+	canceled, cancel := context.WithCancel(t.Context())
+	cancel()
+	if _, err := c.Fetch(canceled, "t", 2, 0); err != context.Canceled {
+		t.Errorf("Fetch with a canceled context: got error %v, want context.Canceled itself", err)
 	}
 }
