@@ -27,9 +27,7 @@ func TestStandaloneModule(t *testing.T) {
 		dir := t.TempDir()
 		const goMod = "module " + appPath + "\n\ngo 1.23\n"
 		writeFile(t, filepath.Join(dir, "go.mod"), goMod)
-		// A kgen that was built with -trimpath looks for its source in the working directory.
-		_, err := output(released.dir, string(released.kgen(t)),
-			"init", filepath.Join(dir, "legacy"), "-standalone", "-only", "ListOffsets", "-history", "-omit-absent")
+		_, err := output(dir, string(released.kgen(t)), "init", "legacy", "-standalone", "-only", "ListOffsets", "-history", "-omit-absent")
 		check(t, err)
 		const test = "legacy/legacy_test.go"
 		writeFile(t, filepath.Join(dir, test), readFile(t, filepath.Join(r.newModule(t, released), test)))
