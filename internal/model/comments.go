@@ -22,11 +22,15 @@ func (f *fieldSpec) comments() []string {
 }
 
 // memberComments returns the comments of the members of v, with a group for
-// each position: before the key, before the value and after it.
+// each position that has any: before the key, before the value and after it.
 func memberComments(v *schema.Value) [][]schema.Comment {
 	var groups [][]schema.Comment
 	for _, m := range v.Members {
-		groups = append(groups, m.Comments, m.Value.Comments, m.Value.Trailing)
+		for _, group := range [...][]schema.Comment{m.Comments, m.Value.Comments, m.Value.Trailing} {
+			if len(group) > 0 {
+				groups = append(groups, group)
+			}
+		}
 	}
 	return groups
 }

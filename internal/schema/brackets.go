@@ -8,13 +8,17 @@ import (
 
 // object parses the members of v and the closing bracket.
 func (p *parser) object(v *Value) *syntaxError {
-	return p.list(v, '}', func() (*Value, *syntaxError) {
+	err := p.list(v, '}', func() (*Value, *syntaxError) {
 		m, err := p.member(v)
 		if err != nil {
 			return nil, err
 		}
 		return m.Value, nil
 	})
+	for _, m := range v.Members {
+		delete(p.keys, objectKey{v, m.Key}) // keeps the map small
+	}
+	return err
 }
 
 // array parses the elements of v and the closing bracket.
