@@ -1,6 +1,7 @@
 // Package guards tests what makes generated code fast, apart from the time
 // itself: how often and how much it allocates, and how much a program links to
-// use it. The benchmarks in interop/bench measure the time.
+// use it. The benchmarks in interop/bench measure the time. It also
+// tests that the Makefile does not hide failures.
 package guards
 
 import (
