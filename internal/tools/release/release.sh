@@ -47,7 +47,7 @@ edit CHANGELOG.md '
 	END { exit !found }'
 
 edit docs/upgrade-steps.md '
-	!found && /^## From / { print "## From " version " (" today ")\n\nNo change needs action from you.\n"; found = 1 }
+	!found && /^## From / { print "## From " version "\n\nThat release is from " today ".\n\nNo change needs action from you.\n"; found = 1 }
 	{ print }
 	END { exit !found }'
 
