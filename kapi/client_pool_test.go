@@ -374,7 +374,8 @@ func TestIdleConnWithClosedTLSSessionIsReplaced(t *testing.T) {
 	}
 }
 
-// After a broker crashes, its idle connections may still look open.
+// After a broker crashes, its idle connections may still look open. The test ignores the
+// other brokers, because one of the concurrent calls may look up the coordinator there.
 func TestBrokenConnClosesIdleConnsToSameBroker(t *testing.T) {
 	n, g := gatedNetwork(t)
 	on(n, func(int32, *kafka.OffsetDeleteRequest, *kafka.OffsetDeleteResponse) error { return errHangUp })
@@ -383,8 +384,12 @@ func TestBrokenConnClosesIdleConnsToSameBroker(t *testing.T) {
 	g.await(t, 3)
 	g.open()
 	wait()
+	coordinator := n.coordinator("g0")
+	if open := n.connsTo(coordinator); open < 3 {
+		t.Fatalf("after 3 concurrent calls, %d connections to the coordinator are open, want at least 3", open)
+	}
 	wantError(t, errOf(kapi.Ask(t.Context(), c, &kafka.OffsetDeleteRequest{GroupId: "g0"})), io.EOF)
-	if open, _ := n.conns(); open != 0 {
-		t.Errorf("%d connections are open, want 0", open)
+	if open := n.connsTo(coordinator); open != 0 {
+		t.Errorf("after it hung up, %d connections to the coordinator are open, want 0", open)
 	}
 }

@@ -141,6 +141,13 @@ func (n *network) conns() (open, peak int) {
 	return slices.Max(n.open[:]), slices.Max(n.peak[:])
 }
 
+// connsTo returns the current number of connections to a broker.
+func (n *network) connsTo(node int32) int {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.open[node]
+}
+
 func (n *network) allClosed() bool {
 	open, _ := n.conns()
 	return open == 0
