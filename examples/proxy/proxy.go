@@ -44,7 +44,8 @@ type Proxy struct {
 	// MaxVersions lowers the highest version that the proxy advertises for an API, and
 	// hides the features that need a higher one. Requests are not checked against it.
 	// A cap on Metadata below version 10 also hides the versions of Produce, Fetch,
-	// OffsetCommit, OffsetFetch and TxnOffsetCommit that need topic IDs.
+	// OffsetCommit, OffsetFetch and TxnOffsetCommit that need topic IDs, and all of
+	// ConsumerGroupHeartbeat and ShareGroupHeartbeat.
 	MaxVersions map[kafka.Key]int16
 
 	// The hooks, if set, return the content to forward, or an error to close the connection.

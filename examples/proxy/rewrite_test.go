@@ -171,3 +171,33 @@ func TestCapOnMetadataHidesTopicIDs(t *testing.T) {
 		})
 	}
 }
+
+// The assignments of the new consumer protocol and of share groups have only topic IDs.
+func TestCapOnMetadataHidesHeartbeatsThatNeedTopicIDs(t *testing.T) {
+	all := []kafka.Key{kafka.KeyHeartbeat, kafka.KeyConsumerGroupHeartbeat, kafka.KeyShareGroupHeartbeat}
+	offered := kafka.NewApiVersionsResponse()
+	for _, key := range all {
+		offered.ApiKeys = append(offered.ApiKeys, kafka.ApiVersionsResponseApiVersion{ApiKey: int16(key), MaxVersion: 1})
+	}
+	for name, test := range map[string]struct {
+		caps map[kafka.Key]int16
+		want []kafka.Key
+	}{
+		"no cap":       {nil, all},
+		"Metadata v10": {map[kafka.Key]int16{kafka.KeyMetadata: 10}, all},
+		"Metadata v9":  {map[kafka.Key]int16{kafka.KeyMetadata: 9}, []kafka.Key{kafka.KeyHeartbeat}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, content := exchange(t, &Proxy{MaxVersions: test.caps}, kafka.NewApiVersionsRequest(), offered, 3)
+			var resp kafka.ApiVersionsResponse
+			orPanic(kafka.DecodeResponse(content, &resp, 3))
+			var got []kafka.Key
+			for _, a := range resp.ApiKeys {
+				got = append(got, kafka.Key(a.ApiKey))
+			}
+			if !slices.Equal(got, test.want) {
+				t.Errorf("the proxy advertises %v, want %v", got, test.want)
+			}
+		})
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kframe"
+	"github.com/kgen-go/kgen/kwire"
 )
 
 // allowed maps each permitted API to its highest permitted version. Before you extend it,
@@ -21,7 +22,10 @@ var allowed = map[kafka.Key]int16{
 	kafka.KeyOffsetCommit: 9, kafka.KeyOffsetFetch: 9, kafka.KeyTxnOffsetCommit: 5,
 
 	// Later versions accept regular expressions.
-	kafka.KeyConsumerGroupHeartbeat: 0, kafka.KeyListTransactions: 1,
+	kafka.KeyListTransactions: 1,
+
+	// librdkafka needs version 1. checkAllowed rejects the regular expression that it adds.
+	kafka.KeyConsumerGroupHeartbeat: 1,
 
 	// Topics.
 	kafka.KeyCreateTopics: 7, kafka.KeyCreatePartitions: 3, kafka.KeyDescribeTopicPartitions: 0,
@@ -46,12 +50,22 @@ func limitToAllowed(a *api) bool {
 	return found
 }
 
+// topicPatterns selects a subscription by regular expression. An empty one subscribes to nothing.
+var topicPatterns = kframe.Must(
+	kframe.Fields[kwire.NullString](&kafka.ConsumerGroupHeartbeatRequest{}, "SubscribedTopicRegex"),
+).Where(func(pattern *kwire.NullString) bool { return pattern.Value != "" })
+
+// checkAllowed returns an error if a tenant must not send the request.
 func checkAllowed(request kframe.Frame) error {
 	key := kafka.Key(request.Message.Info().APIKey)
 	if highest, found := allowed[key]; !found || request.Version > highest {
 		return fmt.Errorf("%v v%d is not allowed", key, request.Version)
 	}
-	return nil
+	_, hasPattern, err := topicPatterns.First(request)
+	if hasPattern {
+		return fmt.Errorf("%v with a regular expression is not allowed", key)
+	}
+	return err
 }
 
 var subscriptions = kframe.Must(kframe.Fields[[]byte](&kafka.JoinGroupRequest{}, "Protocols.Metadata"))

@@ -109,7 +109,8 @@ func walk(m kwire.Message, version int16, grow bool, visit func(parent string, f
 	fields("", must(kreflect.Of(m)).Body, reflect.ValueOf(m).Elem())
 }
 
-// fill sets every string to name, and every resource type to that of topics.
+// fill sets every string to name, and every resource type to that of topics. It sets no
+// pattern in a heartbeat, which TestTenantHeartbeat covers.
 func fill(m kwire.Message, version int16, name string) kwire.Message {
 	walk(m, version, true, func(_ string, f *kreflect.Field, v reflect.Value) {
 		switch {
@@ -121,6 +122,9 @@ func fill(m kwire.Message, version int16, name string) kwire.Message {
 			v.SetInt(2)
 		}
 	})
+	if heartbeat, isHeartbeat := m.(*kafka.ConsumerGroupHeartbeatRequest); isHeartbeat {
+		heartbeat.SubscribedTopicRegex = kwire.NullString{}
+	}
 	return m
 }
 
@@ -132,7 +136,9 @@ func checkNames(t *testing.T, m kwire.Message, version int16, want string) {
 		isHarmless := slices.ContainsFunc(harmless, func(entry string) bool {
 			return entry == f.GoName || entry == api+"."+f.GoName || entry == parent+"."+f.GoName
 		})
-		if got := v.Interface(); isName && !isHarmless && got != want && got != kwire.StringOf(want) {
+		got := v.Interface()
+		isUnsetPattern := f.GoName == "SubscribedTopicRegex" && got == kwire.NullString{}
+		if isName && !isHarmless && !isUnsetPattern && got != want && got != kwire.StringOf(want) {
 			t.Errorf("%s v%d: %s.%s = %v, want %q", m.Info().Name, version, parent, f.GoName, got, want)
 		}
 	})
@@ -179,6 +185,58 @@ func TestTenantRejects(t *testing.T) {
 			t.Errorf("%v reaches the broker", kreflect.Log(m))
 		}
 	}
+}
+
+// librdkafka sends no heartbeat unless version 1 is advertised, which can have a pattern.
+func TestTenantHeartbeat(t *testing.T) {
+	for name, test := range map[string]struct {
+		pattern   kwire.NullString
+		isAllowed bool
+	}{
+		"null pattern":            {kwire.NullString{}, true},
+		"empty pattern":           {kwire.StringOf(""), true},
+		"pattern":                 {kwire.StringOf(".*"), false},
+		"pattern with the prefix": {kwire.StringOf(`red\..*`), false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			seen := make(chan *kafka.ConsumerGroupHeartbeatRequest, 1)
+			conn := dialThrough(t, must(ForTenant("red")), brokerWithHeartbeats(t, seen))
+			if got := conn.Versions()[kafka.KeyConsumerGroupHeartbeat]; got.Highest != 1 {
+				t.Fatalf("the proxy advertises ConsumerGroupHeartbeat %v, want up to version 1", got)
+			}
+			req := kafka.NewConsumerGroupHeartbeatRequest()
+			req.GroupId, req.MemberId = "g", "m"
+			req.SubscribedTopicNames, req.SubscribedTopicRegex = []string{"orders"}, test.pattern
+			_, err := kapi.DoContext(t.Context(), conn, req)
+			if !test.isAllowed {
+				if err == nil || len(seen) > 0 {
+					t.Errorf("DoContext returned %v and the broker got %d heartbeats, want an error and none", err, len(seen))
+				}
+				return
+			}
+			if err != nil {
+				t.Fatalf("DoContext: %v", err)
+			}
+			got := <-seen
+			if got.GroupId != "red.g" || !slices.Equal(got.SubscribedTopicNames, []string{"red.orders"}) || got.SubscribedTopicRegex != test.pattern {
+				t.Errorf("the broker got %v, want group red.g, topic red.orders and pattern %v", kreflect.Log(got), test.pattern)
+			}
+		})
+	}
+}
+
+// brokerWithHeartbeats starts a broker that passes each ConsumerGroupHeartbeat request to seen.
+func brokerWithHeartbeats(t *testing.T, seen chan<- *kafka.ConsumerGroupHeartbeatRequest) *fakebroker.Broker {
+	b := fakebroker.NewUnstarted()
+	kapi.Handle(&b.Server, func(_ *kafka.RequestHeader, req *kafka.ConsumerGroupHeartbeatRequest, _ *kafka.ConsumerGroupHeartbeatResponse) error {
+		seen <- req
+		return nil
+	})
+	if err := b.Start("127.0.0.1:0"); err != nil {
+		t.Fatalf("Start: %v", err)
+	}
+	t.Cleanup(func() { b.Close() })
+	return b
 }
 
 func TestTenantCursor(t *testing.T) {

@@ -27,6 +27,10 @@ var withoutTopicIDs = map[kafka.Key]int16{
 	kafka.KeyOffsetCommit: 9, kafka.KeyOffsetFetch: 9, kafka.KeyTxnOffsetCommit: 5,
 }
 
+// needsTopicIDs has the APIs whose assignments identify topics only by ID. Without Metadata
+// v10, a consumer would join its group and take partitions that it cannot read.
+var needsTopicIDs = map[kafka.Key]bool{kafka.KeyConsumerGroupHeartbeat: true, kafka.KeyShareGroupHeartbeat: true}
+
 // limitVersions lowers the versions in an ApiVersions response, and hides the features
 // that clients cannot use with the remaining ones.
 func (p *Proxy) limitVersions(f kframe.Frame) (content []byte, err error) {
@@ -51,7 +55,11 @@ func (p *Proxy) advertise(a *api) bool {
 		a.MaxVersion = min(a.MaxVersion, limit)
 	}
 	metadata, isCapped := p.MaxVersions[kafka.KeyMetadata]
-	if limit, found := withoutTopicIDs[a.ApiKey]; found && isCapped && metadata < 10 {
+	hidesTopicIDs := isCapped && metadata < 10
+	if hidesTopicIDs && needsTopicIDs[a.ApiKey] {
+		return false
+	}
+	if limit, found := withoutTopicIDs[a.ApiKey]; found && hidesTopicIDs {
 		a.MaxVersion = min(a.MaxVersion, limit)
 	}
 	ours, found := known[a.ApiKey]
