@@ -133,6 +133,40 @@ func ExampleHandle() {
 	// CreateTopicsResponse: Topics[0].ErrorCode: Kafka error 44, POLICY_VIOLATION: this cluster is read-only
 }
 
+// DoContext uses one connection, and leaves it to the caller to check the error codes.
+func ExampleDoContext() {
+	broker, err := fakebroker.New() // stands in for Kafka
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer broker.Close()
+	broker.AddTopic("orders", 2)
+	ctx := context.Background()
+
+	conn, err := kapi.Dial(ctx, broker.Addr().String(), "my-client")
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer conn.Close()
+
+	req := kafka.NewMetadataRequest()
+	req.AllowAutoTopicCreation = false
+	kwire.Add(&req.Topics).Name = kwire.StringOf("orders")
+	kwire.Add(&req.Topics).Name = kwire.StringOf("bills")
+	resp, err := kapi.DoContext(ctx, conn, req) // a *kafka.MetadataResponse
+	if err != nil {
+		log.Fatal(err) // there is no usable response
+	}
+	for _, topic := range resp.Topics {
+		fmt.Println(topic.Name.Value, len(topic.Partitions), topic.ErrorCode)
+	}
+	fmt.Println(kapi.Err(resp))
+	// Output:
+	// orders 2 NONE
+	// bills 0 UNKNOWN_TOPIC_OR_PARTITION
+	// MetadataResponse: Topics[1].ErrorCode: Kafka error 3, UNKNOWN_TOPIC_OR_PARTITION
+}
+
 func ExampleRoute() {
 	fmt.Println(kapi.Route(kafka.KeyCreateTopics), "-", kapi.Route(kafka.KeyFetch), "-", kapi.Route(kafka.KeyMetadata))
 	// Output: controller - partition leader - any broker

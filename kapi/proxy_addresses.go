@@ -23,7 +23,7 @@ type Address struct {
 // and ShareAcknowledge.
 //
 // Responses of controllers have ports of another type. [Brokers] finds all addresses, and
-// needs no decoded response.
+// needs no decoded response. Its comment says which of them a proxy must not expose.
 //
 // Addresses without a host or port are skipped; a response has them if a broker
 // is not known. The version must be that of the response.

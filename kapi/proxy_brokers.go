@@ -15,6 +15,10 @@ type Broker struct {
 
 // Brokers selects the addresses of all brokers in responses, including those of
 // controllers. It skips coordinators that are not known.
+//
+// A proxy must not apply this selection to DescribeQuorum responses, which list the KRaft
+// controllers. Forwarding to one of those would let clients reach an internal listener,
+// which may have weaker authentication.
 func Brokers() *kframe.Selection[Broker] { return brokers.get(selectBrokers) }
 
 var brokers lazy[*kframe.Selection[Broker]]

@@ -45,6 +45,21 @@ func ExampleOf() {
 	// Output: int32 1-13 brokerId -1
 }
 
+// Equal compares what the version encodes, not the Go values.
+func ExampleEqual() {
+	a, b := kafka.NewFetchRequest(), kafka.NewFetchRequest()
+	a.Topics, b.Topics = nil, []kafka.FetchRequestTopic{}
+	fmt.Println("nil and empty:", kreflect.Equal(a, b, 11)) // Topics is not nullable
+
+	b.RackId = "east" // an ignorable field, since version 11
+	fmt.Println("other rack in v10:", kreflect.Equal(a, b, 10))
+	fmt.Println("other rack in v11:", kreflect.Equal(a, b, 11))
+	// Output:
+	// nil and empty: true
+	// other rack in v10: true
+	// other rack in v11: false
+}
+
 func ExampleDiff() {
 	before, after := cluster(), kreflect.Clone(cluster())
 	after.Topics[1].ErrorCode = 0
@@ -145,4 +160,29 @@ func ExampleErrorResponse() {
 	p := resp.Responses[0].PartitionResponses[0]
 	fmt.Println(p.Index, p.ErrorCode, p.BaseOffset)
 	// Output: 3 NOT_LEADER_OR_FOLLOWER -1
+}
+
+// A server starts with a successful result for each partition, and fills in those results
+// instead of appending its own.
+func ExampleOutline() {
+	req := kafka.NewDeleteRecordsRequest()
+	topic := kwire.Add(&req.Topics)
+	topic.Name = "orders"
+	kwire.Add(&topic.Partitions).PartitionIndex = 0
+	kwire.Add(&topic.Partitions).PartitionIndex = 7
+
+	resp := kafka.NewDeleteRecordsResponse()
+	kreflect.Outline(resp, req, 2)
+	for _, t := range resp.Topics {
+		for i := range t.Partitions {
+			p := &t.Partitions[i]
+			if p.PartitionIndex > 0 { // this server has only partition 0
+				p.ErrorCode = kerror.UnknownTopicOrPartition
+			}
+			fmt.Println(t.Name, p.PartitionIndex, p.ErrorCode)
+		}
+	}
+	// Output:
+	// orders 0 NONE
+	// orders 7 UNKNOWN_TOPIC_OR_PARTITION
 }
