@@ -2,6 +2,7 @@ package gogen
 
 import (
 	"encoding/json"
+	"fmt"
 	"strconv"
 	"strings"
 	"text/template"
@@ -25,4 +26,5 @@ var TemplateFuncs = template.FuncMap{
 	"join":    strings.Join,
 	"replace": strings.ReplaceAll,
 	"prefix":  strings.HasPrefix,
+	"fail":    func(format string, args ...any) (string, error) { return "", fmt.Errorf(format, args...) },
 }

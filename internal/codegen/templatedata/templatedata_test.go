@@ -73,6 +73,10 @@ func TestDescribe(t *testing.T) {
 	if m.Go != "ThingRequest" || m.File != "thing_request" || m.Key != 1007 || m.Body.Fields[2].GoType != "ThingRequestPart" {
 		t.Errorf("got message %+v", m)
 	}
+	got := []string{m.Body.Fields[0].Condition, m.Body.Fields[1].Condition, m.Structs[0].Fields[0].Condition}
+	if d := cmp.Diff([]string{"", "version >= 1", "version <= 0"}, got); d != "" {
+		t.Errorf("conditions (-want +got):\n%s", d)
+	}
 }
 
 // Empty lists must be [] in JSON and not null, so that programs can always

@@ -4,6 +4,7 @@ package releases
 import (
 	_ "embed" // for the table
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -55,6 +56,22 @@ func Names() []string { return read().names }
 
 // APIs returns all APIs, sorted by name. Callers must not change the result.
 func APIs() []API { return read().apis }
+
+// First returns the oldest release in the table that has a version of an API, possibly under
+// an earlier name. It returns "" if there is none, or if Kafka has no API with this name and key.
+func First(name string, key, version int16) string {
+	if !slices.ContainsFunc(APIs(), func(api API) bool { return api.Name == name && api.Key == key }) {
+		return ""
+	}
+	for i, release := range Names() {
+		for _, api := range APIs() {
+			if r := api.Ranges[i]; api.Key == key && r.Lowest <= version && version <= r.Highest {
+				return release
+			}
+		}
+	}
+	return ""
+}
 
 func parse(text string) (table, error) {
 	var t table

@@ -50,3 +50,23 @@ func TestParse(t *testing.T) {
 		}
 	}
 }
+
+func TestFirst(t *testing.T) {
+	for _, test := range []struct {
+		name, api    string
+		key, version int16
+		want         string
+	}{
+		{"older than the table", "Metadata", 3, 0, "2.3"},
+		{"added later", "Metadata", 3, 12, "3.1"},
+		{"under an earlier name", "ListConfigResources", 74, 0, "3.7"},
+		{"unknown version", "Metadata", 3, 1000, ""},
+		{"private API with Kafka's key", "Private", 3, 0, ""},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			if got := First(test.api, test.key, test.version); got != test.want {
+				t.Errorf("First(%q, %d, %d) = %q, want %q", test.api, test.key, test.version, got, test.want)
+			}
+		})
+	}
+}
