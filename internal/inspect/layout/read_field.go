@@ -202,11 +202,12 @@ func (r *reader) array(n *Node, f *model.Field, elem model.Type) any {
 
 // truncatedArray shows the elements that are present of an array whose count, at the offset
 // start, exceeds the input. The fault is about that count, but marks the node where reading ends.
+// In a whole frame, the count itself is wrong, so there are no elements to show.
 func (r *reader) truncatedArray(start, count int, read func(i int)) {
 	atCount := &reader{src: r.src, at: r.at}
 	atCount.failCount(start, "array length", int64(count), "a valid number of elements")
 	atCount.fault.Short = true
-	if r.hidden == 0 {
+	if r.hidden == 0 && !r.isWholeFrame {
 		r.elements(r.left()+1, read)
 	}
 	r.fail(start, "", "", "") // in case no element has failed

@@ -346,3 +346,16 @@ func TestHintsStopAt64KiB(t *testing.T) {
 		}
 	}
 }
+
+// The general advice needs no search, so it has no limit.
+func TestLargeResponseGetsTheGeneralAdvice(t *testing.T) {
+	// FetchResponse v0 with correlation ID 5, which reads as Produce v5. It has 20,000 empty topics.
+	const topics, topicSize = 20_000, 6
+	frame := binary.BigEndian.AppendUint32(nil, 8+topics*topicSize)
+	frame = binary.BigEndian.AppendUint32(frame, 5)
+	frame = binary.BigEndian.AppendUint32(frame, topics)
+	frame = append(frame, make([]byte, topics*topicSize)...)
+	if r := decodeBytes(builtIn(t), frame); !strings.Contains(r.stderr, "use -message") {
+		t.Errorf("decode of a response of %d bytes prints %q, want the advice to use -message", len(frame), r.stderr)
+	}
+}
