@@ -82,6 +82,8 @@ type Difference struct {
 	Former string
 	// NewField is the field that was added, for the kind FieldAdded.
 	NewField *model.Field
+	// InOldVersion is set if NewField exists in a version that the old set has too.
+	InOldVersion bool
 	// GoDefault is a Go expression for the default of NewField, unless that is the zero
 	// value. Package upgrade sets it.
 	GoDefault string

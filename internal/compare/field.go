@@ -39,7 +39,8 @@ func (c *comparer) structs(from, to *model.Struct, path string, in, omittable sc
 			class = Source // code that uses the name still compiles
 		}
 		c.addIn(s, Difference{Kind: FieldAdded, Class: s.class(class), Struct: to.Name, Field: join(path, f.Name),
-			Former: former, NewField: f, New: &Location{c.new.Path, f.Pos, describeField(f, c.new)}})
+			Former: former, NewField: f, InOldVersion: !in.within(f.Versions).all.Empty(),
+			New: &Location{c.new.Path, f.Pos, describeField(f, c.new)}})
 	}
 	for _, f := range removed {
 		s := in.within(inlineVersions(f)) // tagged fields become unknown tags

@@ -41,6 +41,7 @@ func (c *comparer) add(d Difference) {
 			known.Class = worse(known.Class, d.Class)
 			known.Versions = known.Versions.Hull(d.Versions)
 			known.Unstable = known.Unstable && d.Unstable
+			known.InOldVersion = known.InOldVersion || d.InOldVersion
 			if d.Field != known.Field && !slices.Contains(known.Others, d.Field) {
 				known.Others = append(known.Others, d.Field)
 			}
@@ -117,10 +118,14 @@ func (c *comparer) message() {
 
 // validClass returns the class for a change of validVersions.
 func (c *comparer) validClass() Class {
+	needed := c.oldUsed.Intersect(c.oldStable)
+	removesVersions := !c.new.Valid.ContainsAll(c.oldUsed)
 	switch {
-	case !c.new.Valid.ContainsAll(c.oldUsed.Intersect(c.oldStable)):
+	case !c.new.Valid.ContainsAll(needed):
 		return Drops
-	case !c.new.Valid.ContainsAll(c.oldUsed): // an unstable version was removed
+	case removesVersions && !c.newStable.ContainsAll(needed): // the new latest version was stable, and no longer is
+		return Drops
+	case removesVersions: // only an unstable one
 		return Source
 	case !c.old.Valid.ContainsAll(c.newUsed):
 		return Added

@@ -23,11 +23,12 @@ type Section struct {
 // Each kind of difference that calls for a major version or fails the command has a line.
 func (r *Report) Sections() []Section {
 	rest := r.unmentioned()
+	otherAdditions := slices.DeleteFunc(rest[compare.Added], func(d compare.Difference) bool { return d.InOldVersion })
 	sections := []Section{
 		{"What no longer works with other programs", append(r.peers(), r.explained(rest[compare.Drops])...)},
 		{"What no longer compiles", r.broken()},
 		{"What compiles, but means something else", append(r.meaning(), r.explained(rest[compare.Source])...)},
-		{"What is new", append(r.news(), byKind(rest[compare.Added])...)},
+		{"What is new", slices.Concat(r.news(), r.newFields(), byKind(otherAdditions))},
 	}
 	if metadata := rest[compare.Descriptive]; len(metadata) > 0 {
 		sections = append(sections, Section{"What changes only metadata", byKind(metadata)})
@@ -201,6 +202,20 @@ func (r *Report) news() []string {
 		}
 	}
 	return append(messages.lines(), functions.lines()...)
+}
+
+// newFields lists the fields that were added to existing versions. A new version implies its fields.
+// They are not among the news, because naming a field does not explain what it breaks; see [Report.mentions].
+func (r *Report) newFields() []string {
+	var all listing
+	for _, v := range r.Verdicts {
+		for _, d := range v.Differences {
+			if d.InOldVersion {
+				all.add("Fields", goName(d))
+			}
+		}
+	}
+	return all.lines()
 }
 
 // addVersions adds the new versions of a message to the list. A response has the

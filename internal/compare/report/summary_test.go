@@ -187,6 +187,45 @@ func TestSummaryCoversWhatFailsTheCommand(t *testing.T) {
 	}
 }
 
+func TestSummaryNamesFieldsOfExistingVersions(t *testing.T) {
+	lease := func(versions, top, nested string) *upgrade.Package {
+		return packageOf(t, fmt.Sprintf(`{"type": "data", "name": "Lease", "validVersions": "%s", "flexibleVersions": "0+", "fields": [
+			{"name": "Shards", "type": "[]Shard", "versions": "0+", "fields": [
+				{"name": "Replicas", "type": "[]Replica", "versions": "0+", "fields": [{"name": "Id", "type": "int8", "versions": "0+"}%s]}]}%s]}`,
+			versions, nested, top))
+	}
+	const (
+		tagged      = `, {"name": "Rack", "type": "string", "versions": "0+", "taggedVersions": "0+", "tag": 0}`
+		untagged    = `, {"name": "Rack", "type": "string", "versions": "0+"}`
+		inNew       = `, {"name": "Rack", "type": "string", "versions": "2+"}`
+		wholeStruct = `, {"name": "Site", "type": "Site", "versions": "0+", "taggedVersions": "0+", "tag": 0, "fields": [{"name": "Id", "type": "int8", "versions": "0+"}]}`
+	)
+	for name, test := range map[string]struct {
+		current  *upgrade.Package
+		breaking compare.Class
+		want     []string
+	}{
+		"tagged":                {lease("0-1", tagged, ""), "", []string{"Fields: Lease.Rack"}},
+		"not tagged":            {lease("0-1", untagged, ""), "", []string{"Fields: Lease.Rack"}},
+		"nested":                {lease("0-1", "", tagged), "", []string{"Fields: LeaseReplica.Rack"}},
+		"a whole struct":        {lease("0-1", wholeStruct, ""), "", []string{"Fields: Lease.Site"}},
+		"only in a new version": {lease("0-2", inNew, inNew), "", []string{"Versions: Lease 2"}},
+		"named once if additions fail the command": {
+			lease("0-2", tagged, inNew), compare.Added,
+			[]string{"Versions: Lease 2", "Fields: Lease.Rack", "Field added: Lease.Shards.Replicas.Rack"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			old := lease("0-1", "", "")
+			r := New("", old, test.current, upgrade.Compare(old, test.current))
+			r.Breaking = test.breaking
+			if d := cmp.Diff(test.want, r.Sections()[3].Lines); d != "" {
+				t.Errorf("What is new (-want +got):\n%s", d)
+			}
+		})
+	}
+}
+
 func TestHistoryIsSuggestedOnlyWhereItHelps(t *testing.T) {
 	from, to := packageOf(t, request("Fetch", 1, "0-17", `"fields": []`)), packageOf(t, request("Fetch", 1, "4-17", `"fields": []`))
 	for flags, want := range map[string]bool{
