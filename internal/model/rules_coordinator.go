@@ -5,8 +5,8 @@ package model
 func coordinatorRules() []Rule {
 	return []Rule{
 		{
-			ID: "reserved-message", message: checkReserved,
-			Purpose: "A message with validVersions \"none\" cannot have headerVersions.",
+			ID: "reserved-message", Warning: true, message: checkReserved,
+			Purpose: "A message with validVersions \"none\" should not have headerVersions, which are ignored.",
 		},
 		{
 			ID: "coordinator-key", message: checkCoordinatorKey,
@@ -29,7 +29,7 @@ func coordinatorRules() []Rule {
 
 func checkReserved(c *checker, m *messageSpec) {
 	if m.reserved() && m.headersPos.IsValid() {
-		c.report(m.headersPos, "%s has no versions, so it cannot have headerVersions", m)
+		c.report(m.headersPos, "%s has no versions, so its headerVersions are ignored", m)
 	}
 }
 
