@@ -7,6 +7,7 @@
 //     [ConfigType]
 //   - ACLs and users: [ResourceType], [PatternType], [ACLOperation],
 //     [ACLPermission], [ScramMechanism]
+//   - client quotas: [QuotaMatchType]
 //   - leader elections: [ElectionType]
 //
 // Schemas declare these fields with plain types such as int8, so a conversion

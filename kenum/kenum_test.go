@@ -26,6 +26,9 @@ func TestNames(t *testing.T) {
 		{kenum.ConfigType(9), "PASSWORD"},
 		{kenum.CoordinatorType(2), "SHARE"},
 		{kenum.ScramMechanism(2), "SCRAM_SHA_512"},
+		{kenum.QuotaMatchType(0), "EXACT"},
+		{kenum.QuotaMatchType(1), "DEFAULT"},
+		{kenum.QuotaMatchType(2), "SPECIFIED"},
 		{kenum.Acks(7), "UNKNOWN(7)"},
 	} {
 		if got := c.value.String(); got != c.want {

@@ -484,6 +484,33 @@ func ParseScramMechanism(name string) (ScramMechanism, error) {
 	return valueOf(scramMechanismNames, "ScramMechanism", name)
 }
 
+// QuotaMatchType defines which entities a component of a quota filter matches.
+// It is used in these fields:
+//   - DescribeClientQuotasRequest.Components.MatchType
+type QuotaMatchType int8
+
+// The values of [QuotaMatchType].
+const (
+	QuotaMatchTypeExact     QuotaMatchType = 0
+	QuotaMatchTypeDefault   QuotaMatchType = 1
+	QuotaMatchTypeSpecified QuotaMatchType = 2
+)
+
+var quotaMatchTypeNames = []namedValue[QuotaMatchType]{
+	{0, "EXACT"},
+	{1, "DEFAULT"},
+	{2, "SPECIFIED"},
+}
+
+// String returns Kafka's name for the value, or "UNKNOWN(n)" if it has none.
+func (v QuotaMatchType) String() string { return nameOf(quotaMatchTypeNames, v) }
+
+// ParseQuotaMatchType returns the value with the given Kafka name,
+// ignoring case. It returns an error for an unknown name.
+func ParseQuotaMatchType(name string) (QuotaMatchType, error) {
+	return valueOf(quotaMatchTypeNames, "QuotaMatchType", name)
+}
+
 // GroupState is the state of a group.
 // It is used in these fields:
 //   - DescribeGroupsResponse.Groups.GroupState

@@ -9,6 +9,7 @@ import org.apache.kafka.common.config.ConfigDef;
  *
  * <p>The arguments are groups of three. "numbers CLASS MEMBER" prints the constants of an enumeration with the
  * value of a method or field. "constants CLASS SUFFIX" prints the static fields whose names have the suffix.
+ * "prefixed CLASS PREFIX" prints those whose names have the prefix.
  * "configs CLASS MEMBER" prints the configurations that a static method or field defines, with their types.
  */
 public final class ListTool {
@@ -28,7 +29,8 @@ public final class ListTool {
                 continue;
             }
             for (Field f : type.getDeclaredFields()) {
-                if (Modifier.isStatic(f.getModifiers()) && f.getName().endsWith(args[i + 2])) {
+                boolean matches = args[i].equals("prefixed") ? f.getName().startsWith(args[i + 2]) : f.getName().endsWith(args[i + 2]);
+                if (Modifier.isStatic(f.getModifiers()) && matches) {
                     print(type, f.getName(), open(f).get(null));
                 }
             }

@@ -55,9 +55,9 @@ type enum struct {
 	// member is the method or field of an enumeration that returns the number or
 	// text of a constant.
 	member string
-	// suffix is set if the class is not an enumeration. The values are then its
-	// static fields with this suffix.
-	suffix string
+	// prefix or suffix is set if the class is not an enumeration. The values are
+	// then its static fields with this prefix or suffix.
+	prefix, suffix string
 	// renamed maps names in the class to the names in Kafka's documentation,
 	// which kenum uses.
 	renamed map[string]string
@@ -79,6 +79,7 @@ var enums = map[string]enum{
 	"ConfigOperation": {class: admin + "AlterConfigOp$OpType", member: "id"},
 	"ElectionType":    {class: common + "ElectionType", member: "value"},
 	"ScramMechanism":  {class: admin + "ScramMechanism", member: "type"},
+	"QuotaMatchType":  {class: requests + "DescribeClientQuotasRequest", prefix: "MATCH_TYPE_"},
 	"GroupState":      {class: common + "GroupState", member: "toString"},
 	// Brokers have one more state, Dead, which the clients' enumeration does
 	// not have.
@@ -100,9 +101,12 @@ func kafkaLists(t *testing.T) map[string]map[string]string {
 		"configs", brokerConfig, "configDef", "configs", topicConfig, "configDefCopy", "configs", groupConfig, "CONFIG_DEF",
 	}
 	for _, e := range enums {
-		if e.suffix != "" {
+		switch {
+		case e.prefix != "":
+			args = append(args, "prefixed", e.class, e.prefix)
+		case e.suffix != "":
 			args = append(args, "constants", e.class, e.suffix)
-		} else {
+		default:
 			args = append(args, "numbers", e.class, e.member)
 		}
 	}
@@ -210,6 +214,7 @@ func checkEnums(t *testing.T, lists map[string]map[string]string) {
 			if value == "Unknown" {
 				continue // clients use it for values that they do not know
 			}
+			name = strings.TrimPrefix(name, e.prefix)
 			name = strings.TrimSuffix(name, e.suffix)
 			if documented := e.renamed[name]; documented != "" {
 				name = documented
