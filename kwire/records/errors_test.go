@@ -213,6 +213,21 @@ func TestErrorText(t *testing.T) {
 	}
 }
 
+// A partition without new data has empty Records.
+func TestReadBatchSaysThatInputIsEmpty(t *testing.T) {
+	for name, src := range map[string][]byte{"nil": nil, "empty": {}} {
+		t.Run(name, func(t *testing.T) {
+			_, _, err := ReadBatch(src, nil)
+			if _, isError := err.(*Error); !isError || !errors.Is(err, kwire.ErrShortBuffer) {
+				t.Fatalf("ReadBatch returned %v (%T), want an *Error that wraps ErrShortBuffer", err, err)
+			}
+			if want := "records: batch at byte 0: byte 0: input too short: the input is empty"; err.Error() != want {
+				t.Errorf("ReadBatch returned the error %q, want %q", err, want)
+			}
+		})
+	}
+}
+
 // ReadBatch must return an error for an incomplete batch, unlike a Reader.
 func TestReadBatchShort(t *testing.T) {
 	src := seal(0, 1, []byte("\x0c\x00\x00\x00\x01\x01\x00"))
