@@ -1,5 +1,8 @@
 // Command offsets shows how to read an internal topic. It commits an offset for the group
 // billing in the topic orders, and prints the commits that it finds in __consumer_offsets.
+//
+// It prints every commit, including those that were replaced or deleted later and those of
+// aborted transactions. For a program that finds the current offsets, see docs/logs.md.
 package main
 
 import (
