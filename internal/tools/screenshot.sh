@@ -14,5 +14,5 @@ set -- --headless --disable-gpu --disable-quic --no-first-run --disable-backgrou
 if [ "$(id -u)" = 0 ]; then
 	set -- "$@" --no-sandbox # Chromium does not start as root otherwise
 fi
-"${CHROMIUM:-chromium}" "$@" --hide-scrollbars --disable-lcd-text --window-size=760,611 \
+"${CHROMIUM:-chromium}" "$@" --hide-scrollbars --disable-lcd-text --window-size=760,830 \
 	--screenshot="$PWD/docs/layout.png" "file://$tmp/site/DeleteRecords.html"

@@ -15,8 +15,8 @@ type comparison struct {
 
 var (
 	consume = []comparison{
-		{"franz-go", "Consume", "kgen", "franz-go"},
-		{"sarama", "Consume", "kgen", "sarama"},
+		{"kgen / franz-go", "Consume", "kgen", "franz-go"},
+		{"kgen / sarama", "Consume", "kgen", "sarama"},
 	}
 	consumeReused = []comparison{
 		{"kgen collects / franz-go collects", "Consume", "kgen-buffer", "franz-go-pools"},
