@@ -37,6 +37,7 @@ func TestStandalonePinSurvivesABot(t *testing.T) {
 	run(app, "go", "mod", "init", "example.com/app")
 	run(root, "kgen", "init", filepath.Join(app, "wire"), "-standalone", "-only", "Heartbeat")
 	tool := filepath.Join(app, "internal", "kgen", "tool")
+	run(tool, "go", "mod", "tidy", "-diff")
 
 	// Dependabot skips indirect requirements by default.
 	if got := run(tool, "go", "list", "-m", "-f", "{{.Indirect}}", gomod.KgenModule); got != "false" {
