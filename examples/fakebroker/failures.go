@@ -27,7 +27,7 @@ func (b *Broker) callBefore(h *kafka.RequestHeader, req kwire.Message) error {
 	}
 	shown := b.addNames(req)
 	if err := b.Before(h, req); err != nil {
-		if produce, isProduce := req.(*kafka.ProduceRequest); isProduce && isRetriable(err) {
+		if produce, isProduce := req.(*kafka.ProduceRequest); isProduce && causesResend(err) {
 			b.awaitAll(produce)
 		}
 		return err
@@ -36,9 +36,14 @@ func (b *Broker) callBefore(h *kafka.RequestHeader, req kwire.Message) error {
 	return nil
 }
 
-func isRetriable(err error) bool {
+// causesResend reports whether an idempotent producer resends a batch that fails with err.
+// Besides the retriable codes, it recovers from two that concern its own state.
+func causesResend(err error) bool {
 	var coded *kerror.Error
-	return errors.As(err, &coded) && coded.Code.Retriable()
+	if !errors.As(err, &coded) {
+		return false
+	}
+	return coded.Code.Retriable() || coded.Code == kerror.UnknownProducerId || coded.Code == kerror.OutOfOrderSequenceNumber
 }
 
 // A topicRef points to the fields that identify a topic in a request.

@@ -185,6 +185,14 @@ func TestFailedBatchIsNotOvertaken(t *testing.T) {
 		{3, 0, 0, 0, ok, ok},
 		{3, 0, 1, 0, ok, ok},
 		{3, 0, 9, 0, ok, ok}, // all have been resent, so sequence numbers are ignored again
+		{3, 1, 9, 0, ok, ok}, // also in a new epoch
+		{4, 0, 5, 0, failed, failed},
+		{4, 1, 6, 0, ok, early}, // franz-go can bump its epoch before it renumbers its batches
+		{4, 1, 6, 1, ok, ok},    // nothing has failed in this partition
+		{4, 2, 7, 0, ok, early},
+		{4, 2, 0, 0, ok, ok},
+		{4, 2, 1, 0, ok, ok},
+		{4, 0, 6, 0, ok, early}, // a late batch of the old epoch
 	} {
 		injected <- step.inject
 		req := producing(t, id, &records.Producer{ID: step.producer, Epoch: step.epoch, BaseSequence: step.sequence}, step.partition)
@@ -195,13 +203,15 @@ func TestFailedBatchIsNotOvertaken(t *testing.T) {
 }
 
 // Before fails the first batch of two partitions. The second batch then arrives before its retry.
-func TestBeforeHoldsBackOnlyAfterRetriableCode(t *testing.T) {
+func TestBeforeHoldsBackOnlyIfProducersResend(t *testing.T) {
 	for name, test := range map[string]struct {
 		failure error
 		want    kerror.Code
 	}{
 		"retriable code":         {kerror.NotLeaderOrFollower.Err(), kerror.OutOfOrderSequenceNumber},
 		"wrapped retriable code": {fmt.Errorf("injected: %w", kerror.RequestTimedOut.Err()), kerror.OutOfOrderSequenceNumber},
+		"unknown producer ID":    {kerror.UnknownProducerId.Err(), kerror.OutOfOrderSequenceNumber},
+		"out-of-order sequence":  {kerror.OutOfOrderSequenceNumber.Err(), kerror.OutOfOrderSequenceNumber},
 		"other code":             {kerror.MessageTooLarge.Err(), kerror.None},
 		"closed connection":      {errors.New("injected"), kerror.None},
 	} {
@@ -232,6 +242,51 @@ func TestBeforeHoldsBackOnlyAfterRetriableCode(t *testing.T) {
 					if p.ErrorCode != step.want {
 						t.Errorf("step %d: Produce to partition %d returned %v, want %v", i, p.Index, p.ErrorCode, step.want)
 					}
+				}
+			}
+		})
+	}
+}
+
+// A producer has its second and third batch in flight when the second fails. It then resends
+// both from sequence number 0, under a new ID or epoch.
+func TestProducerStartsOverAfterBeforeFails(t *testing.T) {
+	for name, test := range map[string]struct {
+		code    kerror.Code
+		renewed records.Producer
+	}{
+		"unknown producer ID, then new ID":      {kerror.UnknownProducerId, records.Producer{ID: 2}},
+		"out-of-order sequence, then new epoch": {kerror.OutOfOrderSequenceNumber, records.Producer{ID: 1, Epoch: 1}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := NewUnstarted()
+			id := b.addTopic("orders", 1).id
+			requests := 0
+			b.Before = func(*kafka.RequestHeader, kwire.Message) error {
+				requests++
+				if requests == 2 {
+					return test.code.Err()
+				}
+				return nil
+			}
+			conn := dial(t, b)
+			first := records.Producer{ID: 1}
+			for i, step := range []struct {
+				from       records.Producer
+				sequence   int32
+				wantCode   kerror.Code
+				wantOffset int64
+			}{
+				{first, 0, kerror.None, 0},
+				{first, 1, test.code, -1},
+				{first, 2, kerror.OutOfOrderSequenceNumber, -1},
+				{test.renewed, 0, kerror.None, 1},
+				{test.renewed, 1, kerror.None, 2},
+			} {
+				step.from.BaseSequence = step.sequence
+				got := do(t, conn, producing(t, id, &step.from, 0)).Responses[0].PartitionResponses[0]
+				if got.ErrorCode != step.wantCode || got.BaseOffset != step.wantOffset {
+					t.Errorf("step %d: Produce returned %v and offset %d, want %v and %d", i, got.ErrorCode, got.BaseOffset, step.wantCode, step.wantOffset)
 				}
 			}
 		})

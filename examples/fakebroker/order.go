@@ -10,13 +10,19 @@ import (
 
 // An idempotent producer has several batches in flight. If one fails, it relies on the broker
 // to reject those behind it; otherwise they would be stored out of order, or twice. So after an
-// injected failure, the broker checks sequence numbers until every rejected batch is stored.
+// injected failure, the broker checks sequence numbers until every rejected batch is stored,
+// or the producer starts over in a new epoch.
 
-// A producerKey identifies an idempotent producer's series of batches for a partition.
-type producerKey struct {
+// A writer is an idempotent producer that writes to a partition.
+type writer struct {
 	partition *records.Log
 	id        int64
-	epoch     int16
+}
+
+// A producerKey identifies a writer's series of batches. Each epoch starts a new series.
+type producerKey struct {
+	writer
+	epoch int16
 }
 
 // A span has the sequence numbers from start up to, but not including, end.
@@ -35,7 +41,7 @@ func sequencesOf(p *records.Log, data []byte) (key producerKey, s span, isIdempo
 		return producerKey{}, span{}, false
 	}
 	end := (batch.BaseSequence + batch.Count) & math.MaxInt32
-	return producerKey{p, batch.ProducerID, batch.ProducerEpoch}, span{batch.BaseSequence, end}, true
+	return producerKey{writer{p, batch.ProducerID}, batch.ProducerEpoch}, span{batch.BaseSequence, end}, true
 }
 
 // await notes that the producer must resend a rejected batch before any later one.
@@ -44,6 +50,7 @@ func (b *Broker) await(p *records.Log, data []byte) {
 	if !isIdempotent {
 		return
 	}
+	b.failedIn[key.writer] = max(b.failedIn[key.writer], key.epoch)
 	awaited, isWaiting := b.awaited[key]
 	if !isWaiting {
 		b.awaited[key] = rejected
@@ -69,6 +76,12 @@ func (b *Broker) admit(p *records.Log, data []byte) kerror.Code {
 		return kerror.None
 	}
 	key, batch, _ := sequencesOf(p, data)
+	if epoch, hasFailed := b.failedIn[key.writer]; hasFailed && key.epoch > epoch {
+		if batch.start != 0 {
+			return kerror.OutOfOrderSequenceNumber // it was numbered before the producer started over
+		}
+		delete(b.failedIn, key.writer)
+	}
 	awaited, isWaiting := b.awaited[key]
 	switch {
 	case !isWaiting:
@@ -81,6 +94,7 @@ func (b *Broker) admit(p *records.Log, data []byte) kerror.Code {
 		b.awaited[key] = span{batch.end, awaited.end}
 	default:
 		delete(b.awaited, key)
+		delete(b.failedIn, key.writer)
 	}
 	return kerror.None
 }
