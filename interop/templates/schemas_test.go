@@ -92,6 +92,11 @@ func TestUnsupportedSchemasFail(t *testing.T) {
 			"VoteRequest.F is a UUID with a default",
 		},
 		{
+			"array of bytes",
+			voteWith(t, `{"name": "F", "type": "[]bytes", "versions": "0+"}`),
+			"VoteRequest.F is an array of bytes",
+		},
+		{
 			"throttle time with a default",
 			voteWith(t, `{"name": "ThrottleTimeMs", "type": "int32", "versions": "0+", "default": "100"}`),
 			"VoteRequest.ThrottleTimeMs becomes a time.Duration",

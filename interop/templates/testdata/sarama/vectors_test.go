@@ -94,11 +94,13 @@ func checkVectors(t *testing.T, messages []*message, allocate allocator) {
 			}
 			versions++
 			checkZeroValue(t, newBody)
+			reused := newBody()
 			for _, v := range list {
 				data, err := hex.DecodeString(v.Hex)
 				must(t, err)
 				body := newBody()
 				checkDecoding(t, m, v, data, body)
+				checkDecoding(t, m, v, data, reused) // nothing may remain of the previous vector
 				decoded++
 				if v.Kind == "lowest" {
 					checkTruncation(t, v, data, newBody)
