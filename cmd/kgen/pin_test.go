@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -38,6 +39,7 @@ func TestStandalonePinSurvivesABot(t *testing.T) {
 	run(root, "kgen", "init", filepath.Join(app, "wire"), "-standalone", "-only", "Heartbeat")
 	tool := filepath.Join(app, "internal", "kgen", "tool")
 	run(tool, "go", "mod", "tidy", "-diff")
+	run(tool, "go", "vet", "./...")
 
 	// Dependabot skips indirect requirements by default.
 	if got := run(tool, "go", "list", "-m", "-f", "{{.Indirect}}", gomod.KgenModule); got != "false" {
@@ -56,6 +58,10 @@ func TestStandalonePinSurvivesABot(t *testing.T) {
 	run(tool, "go", "mod", "tidy")
 
 	run(tool, "go", "mod", "edit", "-require", gomod.KgenModule+"@"+newVersion)
+	// The new version may also require new versions of its dependencies, which go.sum lacks.
+	if err := os.Remove(filepath.Join(tool, "go.sum")); err != nil {
+		t.Fatal(err)
+	}
 	run(tool, "go", "get", "-t", "./...")
 	run(tool, "go", "list", "-mod=readonly", "-deps", "tool") // as the launcher loads it
 }
