@@ -347,7 +347,7 @@ func TestHintsStopAt64KiB(t *testing.T) {
 	}
 }
 
-// The general advice needs no search, so it has no limit.
+// The general advice needs no search, so it has no limit of size. It is not repeated for later frames.
 func TestLargeResponseGetsTheGeneralAdvice(t *testing.T) {
 	// FetchResponse v0 with correlation ID 5, which reads as Produce v5. It has 20,000 empty topics.
 	const topics, topicSize = 20_000, 6
@@ -357,5 +357,9 @@ func TestLargeResponseGetsTheGeneralAdvice(t *testing.T) {
 	frame = append(frame, make([]byte, topics*topicSize)...)
 	if r := decodeBytes(builtIn(t), frame); !strings.Contains(r.stderr, "use -message") {
 		t.Errorf("decode of a response of %d bytes prints %q, want the advice to use -message", len(frame), r.stderr)
+	}
+	r := decodeBytes(builtIn(t), slices.Repeat(frame, 3))
+	if n := strings.Count(r.stderr, "use -message"); n != 1 {
+		t.Errorf("decode of three large responses prints the advice %d times, want 1", n)
 	}
 }
