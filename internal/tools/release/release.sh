@@ -46,8 +46,9 @@ edit CHANGELOG.md '
 	{ print }
 	END { exit !found }'
 
+# The table of releases starts with the highest number.
 edit docs/upgrade-steps.md '
-	!found && /^## From / { print "## From " version "\n\nThat release is from " today ".\n\nNo change needs action from you.\n"; found = 1 }
+	!found && /^[|] [0-9]+ [|]/ { print "| " ($2 + 1) " | " version " | " today " |"; found = 1 }
 	{ print }
 	END { exit !found }'
 
