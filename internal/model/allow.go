@@ -50,7 +50,11 @@ func allow(files []*schema.File, diagnostics []schema.Diagnostic) []schema.Diagn
 			}
 			if problem != "" {
 				diagnostics = append(diagnostics, schema.Diagnostic{
-					Path: a.path, Pos: a.pos, Message: problem, Rule: ruleAllow, Warning: true,
+					Path:    a.path,
+					Pos:     a.pos,
+					Message: problem,
+					Rule:    ruleAllow,
+					Warning: true,
 				})
 			}
 		}

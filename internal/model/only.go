@@ -106,11 +106,21 @@ func (s *selection) filter(all []schema.Diagnostic, messages []*messageSpec, unp
 			relevant[path] = byFileName != "" || s.missing(m.name.value) != "" || otherHalf[m] != nil
 		case byFileName != "" && fold(byFileName) != fold(m.name.value):
 			text := fmt.Sprintf("-only selects %s, but this file declares %s", byFileName, m)
-			kept = append(kept, schema.Diagnostic{Path: path, Pos: m.namePos(), Message: text, Rule: SelectionRule})
+			kept = append(kept, schema.Diagnostic{
+				Path:    path,
+				Pos:     m.namePos(),
+				Message: text,
+				Rule:    SelectionRule,
+			})
 		case otherHalf[m] != nil:
 			text := fmt.Sprintf("-only omits %s, although it has the apiKey of %s", m, otherHalf[m])
-			kept = append(kept, schema.Diagnostic{Path: path, Pos: m.namePos(), Message: text,
-				Rule: SelectionRule, Warning: true})
+			kept = append(kept, schema.Diagnostic{
+				Path:    path,
+				Pos:     m.namePos(),
+				Message: text,
+				Rule:    SelectionRule,
+				Warning: true,
+			})
 		}
 	}
 	for _, diagnostic := range all {

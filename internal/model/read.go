@@ -55,7 +55,9 @@ func readMessage(file *schema.File) *messageSpec {
 	m := &messageSpec{
 		objectSpec: objectSpec{level: "message", pos: root.Pos},
 		file:       file,
-		valid:      absent, flexible: absent, deprecated: absent,
+		valid:      absent,
+		flexible:   absent,
+		deprecated: absent,
 	}
 	m.body = &structSpec{message: m}
 	for _, member := range root.Members {
@@ -170,8 +172,11 @@ func readField(parent *structSpec, node *schema.Value) *fieldSpec {
 	f := &fieldSpec{
 		objectSpec: objectSpec{level: "field", pos: node.Pos},
 		parent:     parent,
-		versions:   absent, nullable: absent, tagged: absent, flexible: absent,
-		node: node,
+		versions:   absent,
+		nullable:   absent,
+		tagged:     absent,
+		flexible:   absent,
+		node:       node,
 	}
 	for _, member := range node.Members {
 		switch member.Key {

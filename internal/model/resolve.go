@@ -32,7 +32,13 @@ func (m *messageSpec) resolve() *Message {
 		if s.uses == 0 { // the body, or an unused common struct
 			continue
 		}
-		structs[s] = &Struct{Name: s.name.value, Versions: s.onWire(), Common: s.common, Uses: s.uses, Pos: s.name.pos}
+		structs[s] = &Struct{
+			Name:     s.name.value,
+			Versions: s.onWire(),
+			Common:   s.common,
+			Uses:     s.uses,
+			Pos:      s.name.pos,
+		}
 		message.Structs = append(message.Structs, structs[s])
 	}
 	for _, s := range m.structs {

@@ -177,7 +177,11 @@ func (p *parser) reportDuplicate(m *Member, first keyUse, same bool) {
 		message += " with a different value"
 	}
 	p.diagnostics = append(p.diagnostics, Diagnostic{
-		Path: p.path, Pos: m.KeyPos, Message: message, Rule: RuleRepeatedKey, Warning: same,
-		Also: &Related{Path: p.path, Pos: first.pos, Note: "first used"},
+		Path:    p.path,
+		Pos:     m.KeyPos,
+		Message: message,
+		Rule:    RuleRepeatedKey,
+		Warning: same,
+		Also:    &Related{Path: p.path, Pos: first.pos, Note: "first used"},
 	})
 }

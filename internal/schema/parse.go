@@ -101,7 +101,11 @@ func (p *parser) report(err *syntaxError) {
 	p.errorCount++
 	p.errorLine, p.recovered = err.pos.Line, false
 	p.diagnostics = append(p.diagnostics, Diagnostic{
-		Path: p.path, Pos: err.pos, Message: err.message, Rule: RuleSyntax, Also: err.also,
+		Path:    p.path,
+		Pos:     err.pos,
+		Message: err.message,
+		Rule:    RuleSyntax,
+		Also:    err.also,
 	})
 }
 
@@ -216,7 +220,10 @@ func (p *parser) extraBrackets() *syntaxError {
 		}
 		if !reported {
 			p.diagnostics = append(p.diagnostics, Diagnostic{
-				Path: p.path, Pos: p.pos(), Rule: RuleExtraBracket, Warning: true,
+				Path:    p.path,
+				Pos:     p.pos(),
+				Rule:    RuleExtraBracket,
+				Warning: true,
 				Message: fmt.Sprintf("extra '%c' after the end of the schema; remove it", c),
 			})
 			reported = true

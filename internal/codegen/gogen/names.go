@@ -162,7 +162,9 @@ func CheckNames(set *model.Set) []schema.Diagnostic {
 			return true
 		}
 		f := schema.Diagnostic{
-			Path: d.message.Path, Pos: d.pos, Rule: "go-name-clash",
+			Path:    d.message.Path,
+			Pos:     d.pos,
+			Rule:    "go-name-clash",
 			Message: fmt.Sprintf("Go name %s of %s is already used by %s", name, d.owner, before.owner),
 		}
 		if before.message != nil {
@@ -194,7 +196,9 @@ func CheckNames(set *model.Set) []schema.Diagnostic {
 		file := strings.ToLower(fileName(m.Name))
 		if before, found := files[file]; found {
 			diagnostics = append(diagnostics, schema.Diagnostic{
-				Path: m.Path, Pos: m.Pos, Rule: "go-file-clash",
+				Path:    m.Path,
+				Pos:     m.Pos,
+				Rule:    "go-file-clash",
 				Message: fmt.Sprintf("file %s of %s is already used by %s", file, d.owner, before.owner),
 			})
 		}

@@ -66,7 +66,9 @@ func printSARIF(w io.Writer, diagnostics []schema.Diagnostic, rules []model.Rule
 	}
 	for _, d := range diagnostics {
 		result := sarifResult{
-			RuleID: d.Rule, Level: "error", Message: sarifText{d.Message},
+			RuleID:    d.Rule,
+			Level:     "error",
+			Message:   sarifText{d.Message},
 			Locations: []sarifLocation{newSARIFLocation(d.Path, d.Pos, "")},
 		}
 		if d.Warning {

@@ -20,7 +20,13 @@ func Omissions(set *model.Set, s Selection) []schema.Diagnostic {
 			continue
 		}
 		reported[text] = true
-		warning := schema.Diagnostic{Path: m.Path, Pos: m.Pos, Message: text, Rule: model.SelectionRule, Warning: true}
+		warning := schema.Diagnostic{
+			Path:    m.Path,
+			Pos:     m.Pos,
+			Message: text,
+			Rule:    model.SelectionRule,
+			Warning: true,
+		}
 		warnings = append(warnings, warning)
 	}
 	return warnings
