@@ -1,3 +1,2 @@
-// Package base has what all commands of kgen share: the command type, flags, errors and
-// the loading of schemas.
+// Package base has what all commands of kgen share: the command type, flags and errors.
 package base

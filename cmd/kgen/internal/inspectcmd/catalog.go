@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/cmd/kgen/internal/load"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/diagfmt"
@@ -18,7 +19,7 @@ import (
 )
 
 // catalogFlags adds the flags of commands that read any number of schema sets.
-func catalogFlags(flags *flag.FlagSet, opts *base.ReadOptions) {
+func catalogFlags(flags *flag.FlagSet, opts *load.ReadOptions) {
 	flags.Var(&opts.Sources, "schemas",
 		"load each source in the comma-separated `LIST` as a schema set; may be repeated (default: all built-in sets)")
 	base.AcceptFlag(flags, &opts.Accept)
@@ -28,7 +29,7 @@ func catalogFlags(flags *flag.FlagSet, opts *base.ReadOptions) {
 // LoadCatalog loads each of opts.Sources as a separate set, or all built-in
 // sets by default. It adds the built-in request and response headers if no set
 // defines them.
-func LoadCatalog(opts base.ReadOptions, std base.Stdio) (*layout.Catalog, error) {
+func LoadCatalog(opts load.ReadOptions, std base.Stdio) (*layout.Catalog, error) {
 	// Nearly everything that is allocated here stays in use. Collecting garbage
 	// less often saves a sixth of the CPU time.
 	defer debug.SetGCPercent(debug.SetGCPercent(400))
@@ -60,7 +61,7 @@ func LoadCatalog(opts base.ReadOptions, std base.Stdio) (*layout.Catalog, error)
 	if request != nil && request.Valid.High >= 1 && catalog.Message("ResponseHeader") != nil {
 		return catalog, nil
 	}
-	headers, err := loadSet(base.ReadOptions{Sources: base.List{base.DefaultSchemas}}, std)
+	headers, err := loadSet(load.ReadOptions{Sources: base.List{base.DefaultSchemas}}, std)
 	if err != nil {
 		return nil, err
 	}
@@ -76,7 +77,7 @@ func LoadCatalog(opts base.ReadOptions, std base.Stdio) (*layout.Catalog, error)
 
 // loadForDecoding is like LoadCatalog but adds the versions that Kafka 4 dropped, unless
 // they conflict with the user's schemas.
-func loadForDecoding(opts base.ReadOptions, std base.Stdio) (*layout.Catalog, error) {
+func loadForDecoding(opts load.ReadOptions, std base.Stdio) (*layout.Catalog, error) {
 	withHistory := opts
 	withHistory.History = true
 	var notes strings.Builder // discarded if this attempt fails
@@ -90,10 +91,10 @@ func loadForDecoding(opts base.ReadOptions, std base.Stdio) (*layout.Catalog, er
 
 // loadSet reads the only source of opts. It does not print warnings, which matter
 // only for generated code.
-func loadSet(opts base.ReadOptions, std base.Stdio) (layout.Set, error) {
+func loadSet(opts load.ReadOptions, std base.Stdio) (layout.Set, error) {
 	source := opts.Sources[0]
 	opts.Notes = std.Err
-	set, files, found, err := base.ReadSet(opts)
+	set, files, found, err := load.ReadSet(opts)
 	if err != nil {
 		return layout.Set{}, err
 	}

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/cmd/kgen/internal/load"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/value"
@@ -75,7 +76,7 @@ func TestEveryFormDecodesOrGetsItsFlags(t *testing.T) {
 
 func builtIn(t *testing.T) *layout.Catalog {
 	t.Helper()
-	catalog, err := loadForDecoding(base.ReadOptions{}, base.Stdio{Err: io.Discard})
+	catalog, err := loadForDecoding(load.ReadOptions{}, base.Stdio{Err: io.Discard})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/cmd/kgen/internal/load"
 	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 	"github.com/kgen-go/kgen/internal/inspect/site"
 )
@@ -32,7 +33,7 @@ built-in schemas. Its input never leaves the user's machine.
 
 // docsOptions are the options of docs.
 type docsOptions struct {
-	schemas base.ReadOptions
+	schemas load.ReadOptions
 	out     string
 	decoder bool
 }

@@ -11,6 +11,7 @@ import (
 	"io"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/cmd/kgen/internal/load"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model/value"
 )
@@ -35,7 +36,7 @@ version that Kafka 4 dropped, add -history.
 
 // encodeOptions are the options of encode.
 type encodeOptions struct {
-	schemas base.ReadOptions
+	schemas load.ReadOptions
 	message string
 	version base.VersionFlag
 	frame   bool

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/cmd/kgen/internal/load"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/inspect/site"
 	"github.com/kgen-go/kgen/internal/model"
@@ -33,7 +34,7 @@ and bytes are empty, arrays have one element, and records are one empty batch.
 
 // layoutOptions are the options of layout.
 type layoutOptions struct {
-	schemas base.ReadOptions
+	schemas load.ReadOptions
 	version base.VersionFlag
 	kind    string
 	value   string

@@ -12,6 +12,7 @@ import (
 	"syscall"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/cmd/kgen/internal/load"
 	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 	"github.com/kgen-go/kgen/internal/inspect/capture"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
@@ -39,7 +40,7 @@ calls and reports the number of bytes skipped; see docs/limits.md.
 
 // tapOptions are the options of tap.
 type tapOptions struct {
-	schemas    base.ReadOptions
+	schemas    load.ReadOptions
 	print      printOptions
 	listen, to string
 	only       base.List

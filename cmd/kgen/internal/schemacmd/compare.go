@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/cmd/kgen/internal/load"
 	"github.com/kgen-go/kgen/internal/compare"
 	"github.com/kgen-go/kgen/internal/compare/report"
 	"github.com/kgen-go/kgen/internal/compare/upgrade"
@@ -156,8 +157,8 @@ func (opts *compareOptions) load(i int, stderr io.Writer) (*model.Set, error) {
 	if err := sources.Set(opts.sources[i]); err != nil {
 		return nil, base.Usagef("%w", err)
 	}
-	read := base.ReadOptions{Sources: sources, Overlay: opts.overlays[i], Accept: opts.accept, Notes: stderr}
-	set, _, found, err := base.ReadSet(read)
+	read := load.ReadOptions{Sources: sources, Overlay: opts.overlays[i], Accept: opts.accept, Notes: stderr}
+	set, _, found, err := load.ReadSet(read)
 	if err != nil {
 		return nil, err
 	}
