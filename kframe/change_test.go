@@ -3,6 +3,7 @@ package kframe_test
 import (
 	"bytes"
 	"errors"
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -23,181 +24,311 @@ func decode[M kwire.Message](t *testing.T, m M, version int16, front, rest []byt
 	return m
 }
 
+func wantContent(t *testing.T, f kframe.Frame, front, rest, want []byte) {
+	t.Helper()
+	if got := slices.Concat(front, rest); !bytes.Equal(got, want) {
+		t.Fatalf("%T v%d:\ngot  %x\nwant %x", f.Message, f.Version, got, want)
+	}
+}
+
+func wantErrorText(t *testing.T, err error, want string) {
+	t.Helper()
+	if err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("got error %v, want %q", err, want)
+	}
+}
+
 // Several fields of a struct must change together, also if they are tagged, missing in
 // the frame, or set to their defaults.
 func TestReplaceStruct(t *testing.T) {
 	type features struct {
-		FinalizedFeaturesEpoch int64
-		ZkMigrationReady       bool
+		FinalizedFeaturesEpoch int64 // tag 1
+		ZkMigrationReady       bool  // tag 3
 		ThrottleTimeMs         int32
 	}
-	s := kframe.Must(kframe.Fields[features](&kafka.ApiVersionsResponse{}, ""))
-	values := []features{{-1, false, 0}, {7, false, 1}, {-1, true, 0}, {300, true, 5}}
-	for _, before := range values {
-		for _, after := range values {
-			m := kafka.NewApiVersionsResponse()
-			m.FinalizedFeatures = []kafka.ApiVersionsResponseFinalizedFeatureKey{{Name: "f"}} // tag 2, between the others
-			m.UnknownTags.Set(9, []byte("unknown"))
-			m.FinalizedFeaturesEpoch, m.ZkMigrationReady, m.ThrottleTimeMs = before.FinalizedFeaturesEpoch, before.ZkMigrationReady, before.ThrottleTimeMs
-			f := response(t, m, 4)
-			front, rest, err := s.Replace(nil, f, func(v *features) {
-				if *v != before {
-					t.Errorf("got %+v, want %+v", *v, before)
+	selection := kframe.Must(kframe.Fields[features](&kafka.ApiVersionsResponse{}, ""))
+	frameWith := func(t *testing.T, v features) kframe.Frame {
+		m := kafka.NewApiVersionsResponse()
+		m.ThrottleTimeMs = v.ThrottleTimeMs
+		m.FinalizedFeaturesEpoch = v.FinalizedFeaturesEpoch
+		m.FinalizedFeatures = []kafka.ApiVersionsResponseFinalizedFeatureKey{{Name: "f"}} // tag 2
+		m.ZkMigrationReady = v.ZkMigrationReady
+		m.UnknownTags.Set(9, []byte("unknown"))
+		return response(t, m, 4)
+	}
+
+	const defaultEpoch = -1
+	states := []struct {
+		name  string
+		value features
+	}{
+		{"neither tag", features{FinalizedFeaturesEpoch: defaultEpoch}},
+		{"first tag", features{FinalizedFeaturesEpoch: 7, ThrottleTimeMs: 1}},
+		{"last tag", features{FinalizedFeaturesEpoch: defaultEpoch, ZkMigrationReady: true}},
+		{"both tags", features{FinalizedFeaturesEpoch: 300, ZkMigrationReady: true, ThrottleTimeMs: 5}},
+	}
+	for _, before := range states {
+		for _, after := range states {
+			t.Run(before.name+" to "+after.name, func(t *testing.T) {
+				f := frameWith(t, before.value)
+
+				var seen []features
+				front, rest, err := selection.Replace(nil, f, func(v *features) {
+					seen = append(seen, *v)
+					*v = after.value
+				})
+				if err != nil {
+					t.Fatal(err)
 				}
-				*v = after
+
+				if want := []features{before.value}; !slices.Equal(seen, want) {
+					t.Errorf("the function got %+v, want %+v", seen, want)
+				}
+				wantContent(t, f, front, rest, frameWith(t, after.value).Content)
 			})
-			if err != nil {
-				t.Fatal(err)
-			}
-			m.FinalizedFeaturesEpoch, m.ZkMigrationReady, m.ThrottleTimeMs = after.FinalizedFeaturesEpoch, after.ZkMigrationReady, after.ThrottleTimeMs
-			if want := response(t, m, 4).Content; !bytes.Equal(append(front, rest...), want) {
-				t.Errorf("%+v changed to %+v:\ngot  %x%x\nwant %x", before, after, front, rest, want)
-			}
 		}
 	}
 }
 
 // Changing all values of an entity must be the same as kreflect.Replace.
 func TestReplaceEntity(t *testing.T) {
-	replaceEntity(t, kreflect.TopicName, func(s string) string { return "prefix-" + s })
-	replaceEntity(t, kreflect.TopicResource, func(s string) string { return "" })
-	replaceEntity(t, kreflect.BrokerID, func(n int32) int32 { return n ^ 1 })
-	replaceEntity(t, kreflect.ProducerID, func(n int64) int64 { return n / 2 })
+	t.Run("longer string", func(t *testing.T) {
+		replaceEntity(t, kreflect.TopicName, func(s string) string { return "prefix-" + s })
+	})
+	t.Run("empty string", func(t *testing.T) {
+		replaceEntity(t, kreflect.TopicResource, func(string) string { return "" })
+	})
+	t.Run("int32", func(t *testing.T) {
+		replaceEntity(t, kreflect.BrokerID, func(n int32) int32 { return n ^ 1 })
+	})
+	t.Run("int64", func(t *testing.T) {
+		replaceEntity(t, kreflect.ProducerID, func(n int64) int64 { return n / 2 })
+	})
 }
 
 func replaceEntity[T string | int32 | int64](t *testing.T, entity kreflect.Entity, change func(T) T) {
 	s := kframe.Must(kframe.Entity[T](entity))
 	s = kframe.Join(s, s) // must change each value only once
+
 	forRandom(t, func(m kwire.Message, f kframe.Frame) {
 		front, rest, err := s.Replace(nil, f, func(v *T) { *v = change(*v) })
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		kreflect.Replace(m, f.Version, entity, change)
-		if want := encode(t, m, f.Version); !bytes.Equal(append(front, rest...), want) {
-			t.Fatalf("%T v%d: %s:\ngot  %x%x\nwant %x", m, f.Version, entity, front, rest, want)
-		}
+		wantContent(t, f, front, rest, encode(t, m, f.Version))
 	})
 }
 
-// A proxy must be able to remove APIs that it does not know, in front of changes.
+// A proxy must be able to remove the APIs that it does not know, and change the others.
 func TestFilter(t *testing.T) {
 	type api struct{ ApiKey, MinVersion, MaxVersion int16 }
 	apis := kframe.Must(kframe.Fields[api](&kafka.ApiVersionsResponse{}, "ApiKeys"))
 	m := kafka.NewApiVersionsResponse()
-	for key := range int16(200) { // enough for a longer count
+	for key := range int16(200) { // the count shrinks from two bytes to one
 		m.ApiKeys = append(m.ApiKeys, kafka.ApiVersionsResponseApiVersion{ApiKey: key, MaxVersion: 9})
 	}
-	front, rest, err := apis.Filter(nil, response(t, m, 3), func(a *api) bool {
+	f := response(t, m, 3)
+
+	front, rest, err := apis.Filter(nil, f, func(a *api) bool {
 		a.MaxVersion = 5
 		return a.ApiKey%2 == 0
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	got := decode(t, kafka.NewApiVersionsResponse(), 3, front, rest).ApiKeys
-	if len(got) != 100 || got[99].ApiKey != 198 || got[99].MaxVersion != 5 {
-		t.Errorf("got %+v", got)
+
+	got := decode(t, kafka.NewApiVersionsResponse(), f.Version, front, rest).ApiKeys
+	if len(got) != 100 {
+		t.Fatalf("got %d APIs, want 100", len(got))
 	}
-	leader := kframe.Must(kframe.Fields[int32](&kafka.FetchResponse{}, "Responses.Partitions.CurrentLeader.LeaderId"))
-	fetch := kafka.NewFetchResponse()
-	fetch.Responses = []kafka.FetchResponseFetchableTopicResponse{{Partitions: []kafka.FetchResponsePartitionData{{
-		CurrentLeader: &kafka.FetchResponseLeaderIdAndEpoch{LeaderId: 4},
-	}}}}
-	if _, _, err = leader.Filter(nil, response(t, fetch, 16), func(*int32) bool { return false }); err == nil || !strings.Contains(err.Error(), "not in an array") {
-		t.Errorf("removing a leader: got error %v", err)
+	last := got[len(got)-1]
+	if last.ApiKey != 198 || last.MaxVersion != 5 {
+		t.Errorf("the last API is %+v, want key 198 with MaxVersion 5", last)
 	}
+}
+
+func TestFilterNeedsArray(t *testing.T) {
+	partition := kafka.FetchResponsePartitionData{CurrentLeader: &kafka.FetchResponseLeaderIdAndEpoch{LeaderId: 4}}
+	m := kafka.NewFetchResponse()
+	m.Responses = []kafka.FetchResponseFetchableTopicResponse{
+		{Partitions: []kafka.FetchResponsePartitionData{partition}},
+	}
+	leaders := kframe.Must(kframe.Fields[int32](m, "Responses.Partitions.CurrentLeader.LeaderId"))
+
+	_, _, err := leaders.Filter(nil, response(t, m, 16), func(*int32) bool { return false })
+
+	wantErrorText(t, err, "not in an array")
 }
 
 // Fields that a version does not have must be treated as by Encode.
 func TestReplaceMissingField(t *testing.T) {
-	type rack struct {
-		Host string
-		Rack kwire.NullString // ignorable, since version 1
-	}
-	racks := kframe.Must(kframe.Fields[rack](&kafka.MetadataResponse{}, "Brokers"))
-	brokers := kafka.NewMetadataResponse()
-	brokers.Brokers = metadata().Brokers[:1]
-	front, rest, err := racks.Replace(nil, response(t, brokers, 0), func(r *rack) { *r = rack{"new", kwire.StringOf("r")} })
-	if err != nil {
-		t.Fatal(err)
-	}
-	if m := decode(t, kafka.NewMetadataResponse(), 0, front, rest); m.Brokers[0].Host != "new" {
-		t.Errorf("got %+v", m)
-	}
-	ids := kframe.Must(kframe.Fields[kwire.UUID](&kafka.MetadataResponse{}, "Topics.TopicId"))
-	topics := kafka.NewMetadataResponse()
-	topics.Topics = []kafka.MetadataResponseTopic{{Name: kwire.StringOf("t"), TopicAuthorizedOperations: -1 << 31}}
-	if _, _, err := ids.Replace(nil, response(t, topics, 9), func(id *kwire.UUID) { id[0]++ }); err != nil {
-		t.Errorf("TopicId is ignorable, got %v", err)
-	}
-	authorized := kframe.Must(kframe.Fields[int32](&kafka.MetadataResponse{}, "Topics.TopicAuthorizedOperations"))
-	front, rest, err = authorized.Replace(nil, response(t, topics, 7), func(n *int32) { *n = 1 })
-	if !errors.Is(err, kwire.ErrFieldNotInVersion) || front != nil || rest != nil {
-		t.Errorf("got %x, %x, %v, want ErrFieldNotInVersion", front, rest, err)
-	}
+	const (
+		lastWithoutRack       = 0
+		lastWithoutOperations = 7
+		lastWithoutTopicID    = 9
+	)
+	oneTopic := kafka.NewMetadataResponse()
+	oneTopic.Topics = []kafka.MetadataResponseTopic{{
+		Name:                      kwire.StringOf("t"),
+		TopicAuthorizedOperations: math.MinInt32, // the default
+	}}
+
+	t.Run("ignorable, with another change", func(t *testing.T) {
+		type broker struct {
+			Host string
+			Rack kwire.NullString
+		}
+		m := kafka.NewMetadataResponse()
+		m.Brokers = metadata().Brokers[:1]
+		f := response(t, m, lastWithoutRack)
+		brokers := kframe.Must(kframe.Fields[broker](m, "Brokers"))
+
+		front, rest, err := brokers.Replace(nil, f, func(b *broker) {
+			*b = broker{Host: "new", Rack: kwire.StringOf("r")}
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		got := decode(t, kafka.NewMetadataResponse(), f.Version, front, rest)
+		if host := got.Brokers[0].Host; host != "new" {
+			t.Errorf(`got host %q, want "new"`, host)
+		}
+	})
+
+	t.Run("ignorable, alone", func(t *testing.T) {
+		f := response(t, oneTopic, lastWithoutTopicID)
+		ids := kframe.Must(kframe.Fields[kwire.UUID](f.Message, "Topics.TopicId"))
+
+		_, _, err := ids.Replace(nil, f, func(id *kwire.UUID) { id[0]++ })
+
+		if err != nil {
+			t.Error(err)
+		}
+	})
+
+	t.Run("not ignorable", func(t *testing.T) {
+		f := response(t, oneTopic, lastWithoutOperations)
+		operations := kframe.Must(kframe.Fields[int32](f.Message, "Topics.TopicAuthorizedOperations"))
+
+		front, rest, err := operations.Replace(nil, f, func(n *int32) { *n = 1 })
+
+		if !errors.Is(err, kwire.ErrFieldNotInVersion) {
+			t.Errorf("got error %v, want ErrFieldNotInVersion", err)
+		}
+		if front != nil || rest != nil {
+			t.Errorf("got the parts %x and %x, want nil", front, rest)
+		}
+	})
 }
 
 // Values that the message cannot contain must be an error.
 func TestReplaceErrors(t *testing.T) {
-	f := response(t, metadata(), 12)
 	type partition struct {
-		Name string
-		Port int64 `kafka:"PartitionIndex"`
+		Name  string // of the topic
+		Index int64  `kafka:"PartitionIndex"` // an int32 in the message
 	}
+	f := response(t, metadata(), 12)
 	partitions := kframe.Must(kframe.Fields[partition](f.Message, "Topics.Partitions"))
 	hosts := kframe.Must(kframe.Fields[string](f.Message, "Brokers.Host"))
-	nulls := kframe.Must(kframe.Fields[kwire.NullString](f.Message, "Brokers.Host"))
-	replace := func(change func(*partition)) error { return third(partitions.Replace(nil, f, change)) }
-	for want, err := range map[string]error{
-		"Name: the field belongs to an enclosing struct": replace(func(p *partition) { p.Name = "x" }),
-		"PartitionIndex: the value is out of range":      replace(func(p *partition) { p.Port = 1 << 40 }),
-		"Host: null not allowed":                         third(nulls.Replace(nil, f, func(s *kwire.NullString) { s.Valid, s.Value = false, "" })),
-		"Host: bad length":                               third(hosts.Replace(nil, f, func(s *string) { *s = strings.Repeat("x", kwire.MaxStringLen+1) })),
-	} {
-		if err == nil || !strings.Contains(err.Error(), "MetadataResponse v12: "+want) {
-			t.Errorf("got error %v, want %q", err, want)
-		}
-	}
+	nullableHosts := kframe.Must(kframe.Fields[kwire.NullString](f.Message, "Brokers.Host"))
+
+	t.Run("enclosing field", func(t *testing.T) {
+		_, _, err := partitions.Replace(nil, f, func(p *partition) { p.Name = "x" })
+		wantErrorText(t, err, "MetadataResponse v12: Name: the field belongs to an enclosing struct")
+	})
+	t.Run("integer too large", func(t *testing.T) {
+		_, _, err := partitions.Replace(nil, f, func(p *partition) { p.Index = 1 << 40 })
+		wantErrorText(t, err, "MetadataResponse v12: PartitionIndex: the value is out of range")
+	})
+	t.Run("null", func(t *testing.T) {
+		_, _, err := nullableHosts.Replace(nil, f, func(s *kwire.NullString) { *s = kwire.NullString{} })
+		wantErrorText(t, err, "MetadataResponse v12: Host: null not allowed")
+	})
+	t.Run("string too long", func(t *testing.T) {
+		_, _, err := hosts.Replace(nil, f, func(s *string) { *s = strings.Repeat("x", kwire.MaxStringLen+1) })
+		wantErrorText(t, err, "MetadataResponse v12: Host: bad length")
+	})
 }
 
-func third(_, _ []byte, err error) error { return err }
+var hostBytes = kframe.Must(kframe.Fields[[]byte](&kafka.MetadataResponse{}, "Brokers.Host"))
 
-// Replace must not change the frame of the caller, and its result can use the same
-// buffer.
-func TestReplaceMemory(t *testing.T) {
+// A []byte that All yields aliases the frame, but one that Replace passes must not.
+func TestReplaceLeavesFrameUnchanged(t *testing.T) {
 	f := response(t, metadata(), 12)
 	before := slices.Clone(f.Content)
-	hosts := kframe.Must(kframe.Fields[[]byte](f.Message, "Brokers.Host"))
-	front, rest, err := hosts.Replace(nil, f, func(host *[]byte) { (*host)[0] = 'x' })
-	if err != nil || !bytes.Equal(f.Content, before) {
-		t.Errorf("the frame has changed: %v", err)
-	}
-	if m := decode(t, kafka.NewMetadataResponse(), 12, front, rest); m.Brokers[0].Host != "x" {
-		t.Errorf("got host %q", m.Brokers[0].Host)
-	}
-	front, rest, err = hosts.Replace(f.Content[:0], f, func(host *[]byte) { *host = []byte("a longer name") })
+
+	front, rest, err := hostBytes.Replace(nil, f, func(host *[]byte) { (*host)[0] = 'x' })
 	if err != nil {
 		t.Fatal(err)
 	}
-	if m := decode(t, kafka.NewMetadataResponse(), 12, front, rest); m.Brokers[1].Host != "a longer name" || len(m.Topics) != 2 {
-		t.Errorf("in the same buffer: got %+v", m)
+
+	if !bytes.Equal(f.Content, before) {
+		t.Error("the caller's frame has changed")
 	}
+	got := decode(t, kafka.NewMetadataResponse(), f.Version, front, rest)
+	if host := got.Brokers[0].Host; host != "x" {
+		t.Errorf(`got host %q, want "x"`, host)
+	}
+}
+
+func TestReplaceIntoSameBuffer(t *testing.T) {
+	const longer = "a longer name"
+	f := response(t, metadata(), 12)
+
+	front, rest, err := hostBytes.Replace(f.Content[:0], f, func(host *[]byte) { *host = []byte(longer) })
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	got := decode(t, kafka.NewMetadataResponse(), f.Version, front, rest)
+	if host := got.Brokers[1].Host; host != longer {
+		t.Errorf("got host %q, want %q", host, longer)
+	}
+	if len(got.Topics) != 2 {
+		t.Errorf("got %d topics after the brokers, want 2", len(got.Topics))
+	}
+}
+
+func TestBytesDoNotAllocate(t *testing.T) {
 	if alloc.Race {
-		return // sync.Pool drops items at random under the race detector
+		t.Skip("sync.Pool drops items at random under the race detector")
 	}
-	n := 0
-	if allocs := testing.AllocsPerRun(20, func() {
-		for host := range hosts.All(f) {
-			n += len(host)
+	f := response(t, metadata(), 12)
+
+	t.Run("All", func(t *testing.T) {
+		bytesRead := 0
+
+		allocs := testing.AllocsPerRun(20, func() {
+			for host := range hostBytes.All(f) {
+				bytesRead += len(host)
+			}
+		})
+
+		if bytesRead == 0 {
+			t.Error("read no host")
 		}
-	}); allocs > 0 || n == 0 {
-		t.Errorf("%v allocations to read the hosts", allocs)
-	}
-	buf := make([]byte, 0, 2*len(before))
-	if n := testing.AllocsPerRun(20, func() {
-		front, _, _ = hosts.Replace(buf, f, func(host *[]byte) { *host = before[:9] })
-	}); n > 0 || len(front) == 0 {
-		t.Errorf("%v allocations for %d bytes", n, len(front))
-	}
+		if allocs > 0 {
+			t.Errorf("got %v allocations, want 0", allocs)
+		}
+	})
+
+	t.Run("Replace", func(t *testing.T) {
+		buf := make([]byte, 0, 2*len(f.Content))
+		newHost := []byte("localhost")
+		var front []byte
+
+		allocs := testing.AllocsPerRun(20, func() {
+			front, _, _ = hostBytes.Replace(buf, f, func(host *[]byte) { *host = newHost })
+		})
+
+		if len(front) == 0 {
+			t.Error("changed no host")
+		}
+		if allocs > 0 {
+			t.Errorf("got %v allocations, want 0", allocs)
+		}
+	})
 }

@@ -3,7 +3,6 @@ package layout_test
 import (
 	"bytes"
 	"encoding/binary"
-	"encoding/hex"
 	"slices"
 	"strings"
 	"testing"
@@ -12,18 +11,59 @@ import (
 	"github.com/kgen-go/kgen/internal/testing/hextest"
 )
 
-// snapshot decodes a FetchSnapshotResponse that contains slice. It also returns
-// the outline of the tree.
-func snapshot(t *testing.T, slice []byte) (*layout.Decoded, string) {
+// Offsets in the header of a batch.
+const (
+	baseOffsetHighByte = 0
+	lengthHighByte     = 8
+	lengthLowByte      = 11
+	magicByte          = 16
+	checksumHighByte   = 17
+	attributesHighByte = 21
+	attributesLowByte  = 22
+	attributesEnd      = 23
+)
+
+// What the outline of a snapshot shows.
+const (
+	firstBatch   = "RecordBatch[0]"
+	partialBatch = "part of a batch"
+	decodedNoOp  = "NoOpRecord struct"
+)
+
+// noOpBatch returns a batch with one NoOpRecord.
+func noOpBatch(t *testing.T) []byte {
+	t.Helper()
+	return batchOf(t, nil, nil, hextest.Bytes(t, "01 14 00 00")) // frame version, type, version, no tags
+}
+
+// snapshotResponse returns the body of a FetchSnapshotResponse v0 that contains slice.
+func snapshotResponse(t *testing.T, slice []byte) []byte {
+	t.Helper()
+	return slices.Concat(
+		hextest.Bytes(t, "00000000 0000"), // ThrottleTimeMs, ErrorCode
+		hextest.Bytes(t, "02 13"),         // one topic, the length of its name
+		[]byte("__cluster_metadata"),
+		hextest.Bytes(t, "02 00000000 0000"),                  // one partition, Index, ErrorCode
+		hextest.Bytes(t, "0000000000000001 00000001 00"),      // SnapshotId
+		hextest.Bytes(t, "0000000000000001 0000000000000000"), // Size, Position
+		binary.AppendUvarint(nil, uint64(len(slice)+1)),
+		slice,
+		hextest.Bytes(t, "00 00 00"), // no tags in the partition, the topic or the response
+	)
+}
+
+// decodeSnapshot decodes a response that contains slice, and also returns the outline of
+// the tree. Whatever the slice holds, the response itself must have no fault.
+func decodeSnapshot(t *testing.T, slice []byte) (*layout.Decoded, string) {
 	t.Helper()
 	catalog := embedded(t)
-	src := hextest.Bytes(t, "00000000 0000 02 13"+hex.EncodeToString([]byte("__cluster_metadata"))+"02 00000000 0000 0000000000000001 00000001 00 0000000000000001 0000000000000000")
-	src = binary.AppendUvarint(src, uint64(len(slice)+1))
-	src = append(append(src, slice...), 0, 0, 0)
+	src := snapshotResponse(t, slice)
+
 	d, err := catalog.Decode(src, find(t, catalog, "FetchSnapshotResponse"), 0, layout.BodyOnly, layout.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var text strings.Builder
 	outline(&text, "", d.Root)
 	if d.Fault != nil || d.Leftover > 0 {
@@ -33,83 +73,132 @@ func snapshot(t *testing.T, slice []byte) (*layout.Decoded, string) {
 	return d, text.String()
 }
 
-// TestSnapshotSlices cuts slices out of a file with two batches. None may have
-// a fault, and complete batches must be decoded.
+// No slice of a file with two batches may have a fault, and complete batches must be decoded.
 func TestSnapshotSlices(t *testing.T) {
-	one := batchOf(t, nil, nil, hextest.Bytes(t, "01 14 00 00"))
-	file := slices.Concat(one, one)
-	for from := range len(file) + 1 {
-		for _, to := range []int{from, from + 30, len(one) - 1, len(one), len(one) + 1, len(file) - 1, len(file)} {
-			if to < from || to > len(file) {
-				continue
-			}
-			d, text := snapshot(t, file[from:to])
-			whole := 0
-			if from == 0 && to >= len(one) {
-				whole++
-			}
-			if from <= len(one) && to == len(file) {
-				whole++
-			}
-			if got := strings.Count(text, "NoOpRecord struct"); got != whole || !d.OK() {
-				t.Fatalf("%d to %d: found %d decoded batches, want %d; corruption: %v\n%s", from, to, got, whole, d.RecordFaults, text)
+	batch := noOpBatch(t)
+	file := slices.Concat(batch, batch)
+	wholeBatches := func(from, to int) (n int) {
+		for _, start := range []int{0, len(batch)} {
+			if from <= start && start+len(batch) <= to {
+				n++
 			}
 		}
+		return n
+	}
+
+	tests := []struct {
+		name string
+		end  func(from int) int
+	}{
+		{"empty", func(from int) int { return from }},
+		{"shorter than a header", func(from int) int { return from + 30 }},
+		{"ends within the first batch", func(int) int { return len(batch) - 1 }},
+		{"ends with the first batch", func(int) int { return len(batch) }},
+		{"ends early in the second batch", func(int) int { return len(batch) + 1 }},
+		{"ends late in the second batch", func(int) int { return len(file) - 1 }},
+		{"ends with the file", func(int) int { return len(file) }},
+	}
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			for from := range len(file) + 1 {
+				to := test.end(from)
+				if to < from || to > len(file) {
+					continue
+				}
+
+				d, text := decodeSnapshot(t, file[from:to])
+
+				if !d.OK() {
+					t.Fatalf("file[%d:%d]: found corruption: %v\n%s", from, to, d.RecordFaults, text)
+				}
+				if got, want := strings.Count(text, decodedNoOp), wholeBatches(from, to); got != want {
+					t.Fatalf("file[%d:%d]: decoded %d batches, want %d\n%s", from, to, got, want, text)
+				}
+			}
+		})
 	}
 }
 
-// TestSliceBegins: the tree must show whether a slice begins with a batch or
-// within one.
+// The tree must show whether a slice begins with a batch or within one.
 func TestSliceBegins(t *testing.T) {
-	empty := hextest.Bytes(t, emptyBatch)
-	changed := func(at int, to byte) []byte {
-		b := bytes.Clone(empty)
-		b[at] = to
+	smallest := hextest.Bytes(t, emptyBatch)
+	with := func(offset int, value byte) []byte {
+		b := bytes.Clone(smallest)
+		b[offset] = value
 		return b
 	}
-	for name, test := range map[string]struct {
-		slice []byte
-		want  bool
+
+	tests := []struct {
+		name      string
+		slice     []byte
+		wantBatch bool
 	}{
-		"smallest batch":      {empty, true},
-		"less than that":      {changed(11, 0x30), false},
-		"negative offset":     {changed(0, 0x80), false},
-		"greatest offset":     {changed(0, 0x7f), true},
-		"other magic":         {changed(16, 1), false},
-		"all attributes":      {changed(22, 0x7f), true},
-		"one too many":        {changed(22, 0x80), false},
-		"one far too many":    {changed(21, 1), false},
-		"up to attributes":    {empty[:23], true},
-		"without attributes":  {empty[:22], false},
-		"not even its length": {empty[:9], false},
-		"a byte":              {empty[:1], false},
-	} {
-		d, text := snapshot(t, test.slice)
-		if got := strings.Contains(text, "RecordBatch[0]"); got != test.want || strings.Contains(text, "part of a batch = ") == test.want {
-			t.Errorf("%s: begins with a batch: found %v\n%s", name, got, text)
-		}
-		if part := named(d.Root, "part of a batch"); len(part) > 0 && part[0].Category != layout.RecordBatch {
-			t.Errorf("%s: found the category %s, want RecordBatch", name, part[0].Category)
-		}
+		{"smallest batch", smallest, true},
+		{"greatest base offset", with(baseOffsetHighByte, 0x7f), true},
+		{"all known attributes", with(attributesLowByte, 0x7f), true},
+		{"cut after the attributes", smallest[:attributesEnd], true},
+
+		{"length below the smallest", with(lengthLowByte, smallest[lengthLowByte]-1), false},
+		{"negative base offset", with(baseOffsetHighByte, 0x80), false},
+		{"older format", with(magicByte, 1), false},
+		{"unknown attribute bit 7", with(attributesLowByte, 0x80), false},
+		{"unknown attribute bit 8", with(attributesHighByte, 0x01), false},
+		{"cut within the attributes", smallest[:attributesEnd-1], false},
+		{"cut within the length", smallest[:lengthHighByte+1], false},
+		{"one byte", smallest[:1], false},
+	}
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			d, text := decodeSnapshot(t, test.slice)
+
+			if got := strings.Contains(text, firstBatch); got != test.wantBatch {
+				t.Errorf("shows a batch: %v, want %v\n%s", got, test.wantBatch, text)
+			}
+			if got, want := strings.Contains(text, partialBatch+" = "), !test.wantBatch; got != want {
+				t.Errorf("shows a part of a batch: %v, want %v\n%s", got, want, text)
+			}
+			for _, part := range named(d.Root, partialBatch) {
+				if part.Category != layout.RecordBatch {
+					t.Errorf("the part has the category %s, want RecordBatch", part.Category)
+				}
+			}
+		})
 	}
 }
 
 func TestEmptySlice(t *testing.T) {
-	if _, text := snapshot(t, nil); strings.Contains(text, "part of a batch") {
+	_, text := decodeSnapshot(t, nil)
+
+	if strings.Contains(text, partialBatch) {
 		t.Errorf("an empty slice has a part of a batch:\n%s", text)
 	}
 }
 
-// TestFalseBatches: a batch must be found after others with a wrong checksum,
-// but only if these are fewer than 64.
+// The search for the first batch must pass those with a wrong checksum, but only up to a limit.
 func TestFalseBatches(t *testing.T) {
-	one := batchOf(t, nil, nil, hextest.Bytes(t, "01 14 00 00"))
-	wrong := bytes.Clone(one)
-	wrong[17] ^= 1
-	for count, want := range map[int]bool{63: true, 64: false} {
-		_, text := snapshot(t, slices.Concat([]byte{0xff}, bytes.Repeat(wrong, count), one))
-		if got := strings.Contains(text, "NoOpRecord struct"); got != want {
-			t.Errorf("after %d others: found %v, want %v", count, got, want)
-		}
+	const maxChecksums = 64
+	notABatch := []byte{0xff} // starts the search
+	valid := noOpBatch(t)
+	corrupt := bytes.Clone(valid)
+	corrupt[checksumHighByte] ^= 1
+
+	tests := []struct {
+		name       string
+		numCorrupt int
+		wantFound  bool
+	}{
+		{"last attempt", maxChecksums - 1, true},
+		{"no attempt left", maxChecksums, false},
+	}
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			slice := slices.Concat(notABatch, bytes.Repeat(corrupt, test.numCorrupt), valid)
+
+			_, text := decodeSnapshot(t, slice)
+
+			if got := strings.Contains(text, decodedNoOp); got != test.wantFound {
+				t.Errorf("found the valid batch: %v, want %v", got, test.wantFound)
+			}
+		})
 	}
 }
