@@ -26,7 +26,7 @@ func (cfg Config) onlyTemplateFiles(set *model.Set) ([]output.File, error) {
 	if len(files) == 0 {
 		return nil, errors.New("the templates print nothing for these messages, so -templates-only has no file to write")
 	}
-	addLicense(files, cfg.License)
+	files = withLicense(files, cfg.License)
 	if err := checkGoFiles(files); err != nil {
 		return nil, err
 	}

@@ -1,0 +1,77 @@
+package codegen
+
+import (
+	"fmt"
+	"go/ast"
+	"path"
+	"slices"
+
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/gotool/gofile"
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/schema"
+)
+
+// checkHeaders returns an error if an override has left a file without kgen's header.
+func checkHeaders(files []output.File) error {
+	for _, f := range files {
+		if !output.IsOwn(f.Name, f.Content) {
+			return fmt.Errorf(`an override has removed the "Code generated" header of %s`, f.Name)
+		}
+	}
+	return nil
+}
+
+// checkGoFiles returns an error if the go command would reject one of the files.
+func checkGoFiles(files []output.File) error {
+	for _, f := range files {
+		if err := gofile.Check(f.Name, f.Content); err != nil && gofile.IsSource(f.Name) {
+			return fmt.Errorf("the go command would reject %q: %w; see -file, -license and -templates", f.Name, err)
+		}
+	}
+	return nil
+}
+
+// fileNameWarnings warns if -file has a name such as wire_linux.go, which other platforms ignore.
+func (cfg Config) fileNameWarnings() []schema.Diagnostic {
+	if cfg.File == "" || !gofile.HasPlatformSuffix(cfg.File) {
+		return nil
+	}
+	return []schema.Diagnostic{{
+		Path:    path.Join(cfg.Dir, cfg.File),
+		Rule:    PartialRule,
+		Message: "the suffix of this name limits the package to some platforms; change -file",
+		Warning: true,
+	}}
+}
+
+// splitRequestWarnings warns about the omitted schemas that do not parse. They matter only to
+// SplitRequest, which knows the headers of omitted requests too. The schemas, an override and
+// the user's code can each suppress that function, so only the finished files tell if it exists.
+func splitRequestWarnings(unpruned *model.Set, own []output.File) []schema.Diagnostic {
+	if len(unpruned.Unparsed) == 0 || !declaresFunc(own, "SplitRequest") {
+		return nil
+	}
+
+	var warnings []schema.Diagnostic
+	for _, file := range unpruned.Unparsed {
+		warnings = append(warnings, schema.Diagnostic{
+			Path:    file.Path,
+			Rule:    model.SelectionRule,
+			Message: "this omitted schema does not parse, so SplitRequest may lack its API; run kgen lint",
+			Warning: true,
+		})
+	}
+	return warnings
+}
+
+// declaresFunc reports whether one of the Go files declares the named function.
+func declaresFunc(files []output.File, name string) bool {
+	hasName := func(fn *ast.FuncDecl) bool { return qualifiedName(fn) == name }
+	for _, f := range files {
+		if slices.ContainsFunc(parseGo(f.Name, f.Content).functions(), hasName) {
+			return true
+		}
+	}
+	return false
+}
