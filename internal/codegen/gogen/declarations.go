@@ -19,7 +19,7 @@ type Declaration struct {
 // of m, their fields, and their Find methods. The message must have a valid
 // version.
 func Declarations(m *model.Message) []Declaration {
-	g := newMessageGen(m)
+	g := newMessageGen(m, Options{})
 	owners := map[string]*model.Struct{}
 	var all []Declaration
 	for _, s := range append([]*model.Struct{m.Body}, g.structs...) {

@@ -125,7 +125,7 @@ func FieldName(name string) string { return fieldName(name) }
 type Names struct{ g *messageGen }
 
 // NamesOf returns the names for m, which must have a valid version.
-func NamesOf(m *model.Message) Names { return Names{newMessageGen(m)} }
+func NamesOf(m *model.Message) Names { return Names{newMessageGen(m, Options{})} }
 
 // Struct returns the name of a struct of the message, or of its body.
 func (n Names) Struct(s *model.Struct) string { return n.g.structNames[s] }

@@ -46,7 +46,7 @@ func (g *messageGen) defaultOf(f *model.Field) value {
 		}
 		return value{Kind: "validString", Text: d.String}
 	case model.Bytes, model.Array:
-		if isNullable(f) && !d.Null {
+		if defaultsToEmpty(f) {
 			return value{Kind: "list", Type: g.goType(f)}
 		}
 		return value{Kind: "nil", Zero: true}
@@ -131,7 +131,7 @@ func (g *messageGen) differs(f *model.Field, x string) difference {
 		}
 	case model.Bytes, model.Array:
 		d.Kind = "not empty"
-		if isNullable(f) {
+		if defaultsToEmpty(f) {
 			d.Kind = "not an empty list"
 		}
 	case model.StructKind:

@@ -1,0 +1,70 @@
+package gogen
+
+import "github.com/kgen-go/kgen/internal/model"
+
+// slabElem returns the type that decoding takes from a slab for the field f of s, or nil if f
+// gets its own allocation. Slabs serve the arrays outside the body, and the pointers inside arrays.
+func (g *messageGen) slabElem(s *model.Struct, f *model.Field) *model.Type {
+	switch {
+	case s != g.m.Body && f.Type.Kind == model.Array:
+		return f.Type.Elem
+	case g.repeated[s] && isPointer(f):
+		return &f.Type
+	}
+	return nil
+}
+
+// slabName returns the name of the slab for the given type, such as "int32s".
+func (g *messageGen) slabName(elem *model.Type) string {
+	switch elem.Kind {
+	case model.StructKind:
+		return lowerFirst(g.goElem(elem)) + "List"
+	case model.Bytes:
+		return "byteStrings"
+	case model.UUID:
+		return "uuids"
+	}
+	return g.goElem(elem) + "s"
+}
+
+// slabTypes returns the slabs that the message needs: the Go type of their elements, by name.
+func (g *messageGen) slabTypes() map[string]string {
+	types := map[string]string{}
+	for _, s := range g.all() {
+		for _, f := range liveFields(s) {
+			if elem := g.slabElem(s, f); elem != nil {
+				types[g.slabName(elem)] = g.goElem(elem)
+			}
+		}
+	}
+	return types
+}
+
+// structsWithSlabs returns the structs that use a slab, for a field of their own or in a nested
+// struct that is not an array element.
+func (g *messageGen) structsWithSlabs() structSet {
+	needsSlab := func(s *model.Struct, f *model.Field) bool { return g.slabElem(s, f) != nil }
+	isStruct := func(f *model.Field) bool { return f.Type.Kind == model.StructKind }
+	return g.structsWith(needsSlab, isStruct)
+}
+
+// countSharing returns the number of arrays in s that come from the named slab.
+func (g *messageGen) countSharing(s *model.Struct, slab string) int {
+	n := 0
+	for _, f := range liveFields(s) {
+		if f.Type.Kind == model.Array && g.slabName(f.Type.Elem) == slab {
+			n++
+		}
+	}
+	return n
+}
+
+// innerSlab returns the slab for the first array of structs in s, or "" if there is none.
+func (g *messageGen) innerSlab(s *model.Struct) string {
+	for _, f := range liveFields(s) {
+		if isStructArray(f) {
+			return g.slabName(f.Type.Elem)
+		}
+	}
+	return ""
+}
