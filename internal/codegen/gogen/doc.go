@@ -16,7 +16,7 @@
 //	{"name": "GroupInstanceId", "type": "string", "versions": "3+",
 //	 "nullableVersions": "3+", "default": "null"}
 //
-// For decoding, planner.field makes one block of it, with a guard and two steps:
+// For decoding, planner.addField makes one block of it, with a guard and two steps:
 //
 //	block{Guard: version >= 3, Then: stringStep, Else: defaultStep}
 //

@@ -68,3 +68,25 @@ func (g *messageGen) innerSlab(s *model.Struct) string {
 	}
 	return ""
 }
+
+// slabParams returns the additional parameters of the functions that decode s.
+func (g *messageGen) slabParams(s *model.Struct) string {
+	switch {
+	case s == g.m.Body && len(g.slabs) > 0:
+		return ", slabs *" + slabsName(g.m)
+	case g.usesSlabs[s]:
+		return ", slabs *" + slabsName(g.m) + ", groups int"
+	}
+	return ""
+}
+
+// slabArgs returns the arguments for slabParams.
+func (g *messageGen) slabArgs(s *model.Struct, groups remaining) string {
+	switch {
+	case s == g.m.Body && len(g.slabs) > 0:
+		return ", slabs"
+	case g.usesSlabs[s]:
+		return ", slabs, " + groups.expr()
+	}
+	return ""
+}

@@ -2,17 +2,13 @@ package gogen
 
 import (
 	"math"
+	"slices"
 
 	"github.com/kgen-go/kgen/internal/model"
 )
 
 // A variant is one generated pair of functions, which encodes and decodes a
 // struct in some of its versions.
-//
-// A message has up to two layouts, classic and flexible. A struct inside an
-// array gets a variant for each, so that no code in a loop checks the layout or
-// versions of the other one. All other structs get one variant, which checks
-// both.
 type variant struct {
 	// Suffix is appended to the names of the functions.
 	Suffix string
@@ -21,6 +17,7 @@ type variant struct {
 	versions model.Versions
 }
 
+// A layout is one of the two wire formats, or the choice between them at run time.
 type layout uint8
 
 const (
@@ -29,13 +26,31 @@ const (
 	varies // depends on the version
 )
 
-// layoutVariants returns a variant for the classic and one for the flexible
-// versions of m. Either may have no versions.
-func layoutVariants(m *model.Message) []variant {
-	return []variant{
-		{"Classic", classic, versionsBefore(m.Valid, m.Flexible)},
-		{"Flexible", flexible, m.Valid.Intersect(m.Flexible)},
+// layoutOf returns the layout of the versions v, given the flexible ones.
+func layoutOf(v, flexibleVersions model.Versions) layout {
+	switch {
+	case flexibleVersions.ContainsAll(v):
+		return flexible
+	case flexibleVersions.Intersect(v).Empty():
+		return classic
 	}
+	return varies
+}
+
+// classicVariant returns the variant for the classic versions in v. There may be none.
+func (g *messageGen) classicVariant(v model.Versions) variant {
+	return variant{Suffix: "Classic", layout: classic, versions: versionsBefore(v, g.m.Flexible)}
+}
+
+// flexibleVariant returns the variant for the flexible versions in v. There may be none.
+func (g *messageGen) flexibleVariant(v model.Versions) variant {
+	return variant{Suffix: "Flexible", layout: flexible, versions: v.Intersect(g.m.Flexible)}
+}
+
+// layoutVariants returns a variant for each layout that v has, the classic one first.
+func (g *messageGen) layoutVariants(v model.Versions) []variant {
+	both := []variant{g.classicVariant(v), g.flexibleVariant(v)}
+	return slices.DeleteFunc(both, func(va variant) bool { return va.versions.Empty() })
 }
 
 // firstFlexible returns the first flexible version of m. If there is none, it
@@ -49,67 +64,29 @@ func firstFlexible(m *model.Message) int {
 
 func isFlexible(m *model.Message) bool { return firstFlexible(m) <= int(m.Valid.High) }
 
-// limitedTo returns the variant without the versions that are not in v.
-func (va variant) limitedTo(v model.Versions) variant {
-	va.versions = va.versions.Intersect(v)
-	return va
+// variants returns the variants that are generated for s. A struct inside an array gets one
+// for each layout, so that no code in a loop tests the layout. Other structs get a single one.
+func (g *messageGen) variants(s *model.Struct) []variant {
+	layout := layoutOf(s.Versions, g.m.Flexible)
+	if layout == varies && g.repeated[s] {
+		return g.layoutVariants(s.Versions)
+	}
+	return []variant{{layout: layout, versions: s.Versions}}
 }
 
-// variants returns the variants that are generated for s.
-func (g *messageGen) variants(s *model.Struct) []variant {
-	var list []variant
-	for _, va := range layoutVariants(g.m) {
-		va = va.limitedTo(s.Versions)
-		if !va.versions.Empty() {
-			list = append(list, va)
-		}
-	}
-	if len(list) == 1 {
-		list[0].Suffix = ""
-	} else if !g.repeated[s] {
-		list = []variant{{"", varies, s.Versions}}
-	}
-	return list
+// variantsIn returns those variants of s that have a version in v, the classic one first.
+func (g *messageGen) variantsIn(s *model.Struct, v model.Versions) []variant {
+	return slices.DeleteFunc(g.variants(s), func(va variant) bool { return va.versions.Intersect(v).Empty() })
+}
+
+// classicGuard returns the condition that a version in v has the classic layout.
+func (g *messageGen) classicGuard(v model.Versions) guard {
+	return guardOf(g.classicVariant(v).versions, v)
 }
 
 // flexibleIn returns the flexible versions of va.
 func (g *messageGen) flexibleIn(va variant) model.Versions {
 	return va.versions.Intersect(g.m.Flexible)
-}
-
-// A guard is a condition on the version, such as "version >= 3".
-type guard struct {
-	Low, High       int16 // the versions that satisfy the condition
-	HasLow, HasHigh bool  // whether the code compares the version with Low and High
-	Negated         bool  // the condition is satisfied by all other versions instead
-}
-
-// Always reports whether all versions satisfy the condition.
-func (g guard) Always() bool { return !g.HasLow && !g.HasHigh }
-
-// guardOf returns the condition that the version is in v. The code is only
-// reached with versions in all, at least one of which must be in v.
-func guardOf(v, all model.Versions) guard {
-	g := guard{HasLow: v.Low > all.Low, HasHigh: v.High < all.High}
-	if g.HasLow {
-		g.Low = v.Low
-	}
-	if g.HasHigh {
-		g.High = v.High
-	}
-	return g
-}
-
-// Not returns the opposite condition. It must not be used if g is always true.
-func (g guard) Not() guard {
-	switch {
-	case g.HasLow && g.HasHigh:
-		g.Negated = !g.Negated
-		return g
-	case g.HasLow:
-		return guard{High: g.Low - 1, HasHigh: true}
-	}
-	return guard{Low: g.High + 1, HasLow: true}
 }
 
 // versionsBefore returns the versions of v before the first version of w. If w
@@ -121,3 +98,6 @@ func versionsBefore(v, w model.Versions) model.Versions {
 	}
 	return v.Intersect(model.Versions{Low: math.MinInt16, High: w.Low - 1})
 }
+
+// untaggedVersions returns the versions that have f among the regular fields, not in the tag section.
+func untaggedVersions(f *model.Field) model.Versions { return versionsBefore(f.Versions, f.Tagged) }
