@@ -9,6 +9,38 @@
 //  2. A planner (plan*.go) turns the fields of each struct into steps (step.go).
 //  3. A renderer (render.go) passes the steps to package templates.
 //
+// # Terms
+//
+// The body is the outermost struct of a message. All others are nested in it.
+//
+// A layout is one of Kafka's two wire formats. The classic one has fixed-width
+// lengths. The flexible one has compact lengths, and ends each struct with a tag
+// section. Each version of a message has one layout, and the classic ones come
+// first. In code that serves both, the layout "varies".
+//
+// The form of a field says how its length is written, and whether it can be null.
+// It follows the layout, unless the field has flexible versions of its own.
+//
+// A variant is a pair of generated methods, such as encodeClassic and
+// decodeClassic, for a struct in a range of versions. A struct has one variant, or
+// one for each layout.
+//
+// A plan lists the steps of a variant. A step is the data for the code of a field,
+// of a run of fixed-width fields, or of the tag section.
+//
+// A guard is a condition on the version, under which a step runs.
+//
+// A scope is the generated function or loop that contains the steps. In some scopes,
+// each field is a call of package codec, which keeps the code small. In the others,
+// fields are open-coded: the code does more of the work itself, for one layout,
+// which is faster. A struct is inlined if its steps are in the loop over its array.
+//
+// A split body has a plan for each layout within its one variant, so that it can
+// be open-coded.
+//
+// A slab is a codec.Slab, from which decoding takes many small slices of one type
+// with few allocations.
+//
 // # Example
 //
 // HeartbeatRequest has versions 0 to 4, and this field:
@@ -42,13 +74,16 @@
 //	i        the offset in the input, which is negative after an error
 //	j, n     the index in an array, and the decoded length of that array
 //	p        the bytes of a run of fixed-width fields
+//	present  whether the nullable struct that is being decoded is not null
 //	t        the tagged field that is being decoded
 //	form     whether lengths are compact, in a function for both layouts
-//	slabs    the allocators for nested slices; see codec.Slab
+//	slabs    a struct with all slabs of the message
 //	groups   an estimate of how many such structs remain, which sizes the slabs
 //
 // # Compatibility
 //
 // Users' overrides receive the steps. So the exported fields and methods of the
 // types that templates see are released, although the types are not exported.
+// Where a released name does not fit the terms above, the planner uses a better
+// one, and released.go translates.
 package gogen
