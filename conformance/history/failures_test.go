@@ -12,15 +12,15 @@ import (
 
 	"github.com/kgen-go/kgen/conformance/java"
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/internal/suites/vectors"
 	"github.com/kgen-go/kgen/internal/testing/program"
+	"github.com/kgen-go/kgen/internal/testvector"
 )
 
 // kreflect.ErrorResponse must respond like getErrorResponse in the versions that only
 // Kafka 3.9 has; see testdata/failures. Package clients compares the current versions.
 func TestErrorResponses(t *testing.T) {
 	useKafka3(t)
-	stored, err := vectors.ReadFile(storedFile)
+	stored, err := testvector.ReadFile(storedFile)
 	check(t, err)
 	var requests bytes.Buffer
 	apis, versions := map[string]bool{}, map[string]string{}

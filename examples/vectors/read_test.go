@@ -18,7 +18,7 @@ func TestReaders(t *testing.T) {
 		t.Skip("starts the go command")
 	}
 	dir := t.TempDir()
-	write := exec.Command("go", "run", "./internal/suites/vectors/table", dir)
+	write := exec.Command("go", "run", "./cmd/kgen-vectors", dir)
 	write.Dir = "../.."
 	if out, err := write.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)

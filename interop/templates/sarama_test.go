@@ -44,7 +44,7 @@ func TestSarama(t *testing.T) {
 
 	addTwins(t, dir)
 	write(t, filepath.Join(dir, "missing.json"), mustRun(t, ".", kgenPath, "model", "-only", only))
-	vectors := glob(t, root, "internal/suites/vectors/testdata/kafka-*.jsonl.gz")[0]
+	vectors := glob(t, root, "internal/testvector/kafka-*.jsonl.gz")[0]
 	write(t, filepath.Join(dir, "vectors.jsonl.gz"), read(t, vectors))
 	must(t, os.CopyFS(dir, os.DirFS("testdata/sarama")))
 	t.Log(mustRun(t, dir, "go", "test", "-trimpath", "-vet=off", "-count=1", "-v", "."))

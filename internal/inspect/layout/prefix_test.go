@@ -9,12 +9,12 @@ import (
 
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/internal/suites/vectors"
+	"github.com/kgen-go/kgen/internal/testvector"
 )
 
 // TestPrefixOfVectors reads the bodies that Kafka wrote, with and without the prefix with which it stores them.
 func TestPrefixOfVectors(t *testing.T) {
-	stored, err := vectors.All()
+	stored, err := testvector.All()
 	if err != nil {
 		t.Fatal(err)
 	}

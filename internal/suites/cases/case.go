@@ -17,14 +17,14 @@ import (
 
 	"golang.org/x/tools/txtar"
 
-	"github.com/kgen-go/kgen/internal/suites/vectors"
+	"github.com/kgen-go/kgen/internal/testvector"
 )
 
 // Case is the content of an archive.
 type Case struct {
 	ID           string // the name of the archive without its extension
 	Schemas      Schemas
-	Vectors      []vectors.Vector
+	Vectors      []testvector.Vector
 	Expectations Expectations
 }
 
@@ -72,7 +72,7 @@ func Load(dir string) ([]Case, error) {
 // behavior, and can contain these files:
 //
 //   - schemas, named NAME.json
-//   - vectors.jsonl, with a [vectors.Vector] on each line; its message is optional if there is only one schema
+//   - vectors.jsonl, with a [testvector.Vector] on each line; its message is optional if there is only one schema
 //   - expected.json, with [Expectations]
 //
 // Anything else is an error, because it would not be checked.
@@ -86,7 +86,7 @@ func Parse(id string, archive []byte) (Case, error) {
 		var err error
 		switch {
 		case f.Name == "vectors.jsonl":
-			c.Vectors, err = vectors.Parse(bytes.NewReader(f.Data))
+			c.Vectors, err = testvector.Parse(bytes.NewReader(f.Data))
 		case f.Name == "expected.json":
 			err = strict(json.NewDecoder(bytes.NewReader(f.Data)), &c.Expectations)
 		case strings.HasSuffix(f.Name, ".json"):
@@ -118,7 +118,7 @@ func (c *Case) Package() string {
 }
 
 // complete sets the message of v if it is omitted and the case has only one schema.
-func (c *Case) complete(v *vectors.Vector) error {
+func (c *Case) complete(v *testvector.Vector) error {
 	if v.Message == "" && len(c.Schemas) == 1 {
 		for name := range c.Schemas {
 			v.Message = strings.TrimSuffix(name, ".json")

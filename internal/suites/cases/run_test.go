@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kgen-go/kgen/internal/suites/vectors"
 	"github.com/kgen-go/kgen/internal/testing/generated"
 	"github.com/kgen-go/kgen/internal/testing/messages"
+	"github.com/kgen-go/kgen/internal/testvector"
 )
 
 // The runner must detect wrong vectors, and find no problems with correct ones.
@@ -40,7 +40,7 @@ func TestVectorFinds(t *testing.T) {
 		{`{"do": "decode", "version": 4, "hex": "026700000001026d0000"}`, "missing json"},
 		{`{"message": "Heartbeat", "do": "decode", "version": 4}`, "no such message"},
 	} {
-		var v vectors.Vector
+		var v testvector.Vector
 		if err := json.Unmarshal([]byte(test.vector), &v); err != nil {
 			t.Fatal(err)
 		}
@@ -48,7 +48,7 @@ func TestVectorFinds(t *testing.T) {
 			v.Message = "HeartbeatRequest"
 		}
 		r := newRunner(messages.Package("kafka"))
-		r.run(&Case{Vectors: []vectors.Vector{v}})
+		r.run(&Case{Vectors: []testvector.Vector{v}})
 		problems := strings.Join(r.problems, "\n")
 		if !strings.Contains(problems, test.problem) || (test.problem == "") != (problems == "") {
 			t.Errorf("%s\nproblems: %q, want %q", test.vector, problems, test.problem)

@@ -11,6 +11,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/generated"
 	"github.com/kgen-go/kgen/internal/testing/messages"
+	"github.com/kgen-go/kgen/internal/testvector"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -29,9 +30,9 @@ const good = `{"message": "HeartbeatRequest", "type": "request", "version": 4, "
 	"json": {"groupId": "g", "generationId": 1, "memberId": "m", "groupInstanceId": null}}`
 
 // parseVector parses a vector whose digits may have spaces between them.
-func parseVector(t *testing.T, text string) *Vector {
+func parseVector(t *testing.T, text string) *testvector.Vector {
 	t.Helper()
-	var v Vector
+	var v testvector.Vector
 	var fields map[string]any
 	if err := json.Unmarshal([]byte(text), &fields); err != nil {
 		t.Fatal(err)

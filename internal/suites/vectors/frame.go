@@ -6,12 +6,13 @@ import (
 	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/internal/testing/generated"
 	"github.com/kgen-go/kgen/internal/testing/values"
+	"github.com/kgen-go/kgen/internal/testvector"
 	"github.com/kgen-go/kgen/kwire"
 )
 
 // frame writes the frame of m and compares it with the vector's frame. Then it
 // reads the vector's frame.
-func (c *Checker) frame(m kwire.Message, v *Vector, want *value.Struct) {
+func (c *Checker) frame(m kwire.Message, v *testvector.Vector, want *value.Struct) {
 	frames := c.pkg.Frames
 	if frames == nil {
 		c.problem("the package cannot write frames")

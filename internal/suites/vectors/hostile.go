@@ -11,6 +11,7 @@ import (
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/testing/alloc"
 	"github.com/kgen-go/kgen/internal/testing/generated"
+	"github.com/kgen-go/kgen/internal/testvector"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -28,7 +29,7 @@ func (h *hostile) problem(format string, args ...any) {
 }
 
 // attack decodes invalid inputs based on the vector and returns the problems.
-func (h *hostile) attack(v *Vector, m *model.Message) []string {
+func (h *hostile) attack(v *testvector.Vector, m *model.Message) []string {
 	h.problems = nil
 	h.truncate(v)
 	found, length := prefixes(m, v.Version, v.Hex)
@@ -45,7 +46,7 @@ func (h *hostile) attack(v *Vector, m *model.Message) []string {
 
 // truncate decodes every proper prefix of the body. All modes must return an
 // error.
-func (h *hostile) truncate(v *Vector) {
+func (h *hostile) truncate(v *testvector.Vector) {
 	for n := range v.Hex {
 		for _, flags := range []kwire.DecodeFlags{0, kwire.Lenient} {
 			if err := h.decode(v, v.Hex[:n:n], flags); err == nil {
@@ -84,7 +85,7 @@ var nulls = map[form]string{classicString: "ffff", classicLen: "ffffffff", compa
 
 // corrupt replaces each length, count and marker by invalid values. Strict
 // decoding must return an error for each of them.
-func (h *hostile) corrupt(v *Vector, found []prefix) {
+func (h *hostile) corrupt(v *testvector.Vector, found []prefix) {
 	for _, p := range found {
 		for _, c := range corruptions[p.form] {
 			h.decodeCorrupted(v, p, c)
@@ -95,7 +96,7 @@ func (h *hostile) corrupt(v *Vector, found []prefix) {
 	}
 }
 
-func (h *hostile) decodeCorrupted(v *Vector, p prefix, c corruption) {
+func (h *hostile) decodeCorrupted(v *testvector.Vector, p prefix, c corruption) {
 	written, err := hex.DecodeString(c.bytes)
 	if err != nil {
 		panic(err) // a bug in the table above
@@ -115,7 +116,7 @@ func (h *hostile) decodeCorrupted(v *Vector, p prefix, c corruption) {
 
 // overwrite replaces four bytes at every offset with a large number. The result
 // may be valid, but decoding it must not panic or allocate too much.
-func (h *hostile) overwrite(v *Vector) {
+func (h *hostile) overwrite(v *testvector.Vector) {
 	input := bytes.Clone(v.Hex)
 	for i := range input {
 		n := copy(input[i:], []byte{0x7f, 0xff, 0xff, 0xff})
@@ -127,7 +128,7 @@ func (h *hostile) overwrite(v *Vector) {
 
 // flood replaces the count of every array by a large one and appends repeated
 // bytes. This finds elements that need little input but much memory.
-func (h *hostile) flood(v *Vector, found []prefix) {
+func (h *hostile) flood(v *testvector.Vector, found []prefix) {
 	const filler = 4 << 10
 	for _, p := range found {
 		if p.form != classicLen && p.form != compactLen {
@@ -150,7 +151,7 @@ func (h *hostile) flood(v *Vector, found []prefix) {
 
 // decode decodes an input into a new message. It reports a panic or too much
 // allocated memory as a problem.
-func (h *hostile) decode(v *Vector, input []byte, flags kwire.DecodeFlags) (err error) {
+func (h *hostile) decode(v *testvector.Vector, input []byte, flags kwire.DecodeFlags) (err error) {
 	h.inputs++
 	defer func() {
 		if r := recover(); r != nil {

@@ -7,11 +7,12 @@ import (
 
 	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/internal/testing/values"
+	"github.com/kgen-go/kgen/internal/testvector"
 	"github.com/kgen-go/kgen/kwire"
 )
 
 // encodeOnly checks a vector whose value causes an error, or does not come back from its body.
-func (c *Checker) encodeOnly(v *Vector, want *value.Struct) {
+func (c *Checker) encodeOnly(v *testvector.Vector, want *value.Struct) {
 	if v.Error == "" {
 		c.build(v, want)
 		return
@@ -34,7 +35,7 @@ func (c *Checker) encodeOnly(v *Vector, want *value.Struct) {
 }
 
 // decodeOnly decodes into m a body that causes an error, or that encoding the value would not return.
-func (c *Checker) decodeOnly(m kwire.Message, v *Vector, want *value.Struct) {
+func (c *Checker) decodeOnly(m kwire.Message, v *testvector.Vector, want *value.Struct) {
 	var flags kwire.DecodeFlags
 	if v.Lenient {
 		flags = kwire.Lenient

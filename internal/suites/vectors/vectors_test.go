@@ -14,11 +14,12 @@ import (
 	"github.com/kgen-go/kgen/internal/testing/generated"
 	"github.com/kgen-go/kgen/internal/testing/messages"
 	"github.com/kgen-go/kgen/internal/testing/program"
+	"github.com/kgen-go/kgen/internal/testvector"
 )
 
-func all(t *testing.T) []vectors.Vector {
+func all(t *testing.T) []testvector.Vector {
 	t.Helper()
-	list, err := vectors.All()
+	list, err := testvector.All()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,7 +35,7 @@ func TestVectors(t *testing.T) {
 	if testing.Short() {
 		chosen = newest
 	}
-	problems, err := vectors.Run(os.Stdout, messages.Packages, func(p generated.Package) ([]vectors.Vector, error) {
+	problems, err := vectors.Run(os.Stdout, messages.Packages, func(p generated.Package) ([]testvector.Vector, error) {
 		return vectors.Of(p, list), nil
 	}, chosen)
 	if err != nil || problems > 0 {
@@ -49,12 +50,12 @@ func TestVectors(t *testing.T) {
 // firstOfKind selects the vectors for invalid inputs. Other vectors of the same
 // kind only differ in numbers and strings, which the invalid inputs replace.
 // The kind "highest" has long bodies but no other kinds of lengths.
-func firstOfKind(v *vectors.Vector) bool { return v.N == 0 && v.Kind != "highest" }
+func firstOfKind(v *testvector.Vector) bool { return v.N == 0 && v.Kind != "highest" }
 
 // newest is like firstOfKind but only selects the newest version of each
 // message. It skips default values, because the lowest values have the same
 // lengths and more.
-func newest(v *vectors.Vector) bool {
+func newest(v *testvector.Vector) bool {
 	return firstOfKind(v) && v.Kind != "default" && v.Version == messages.Schema(v.Message).Valid.High
 }
 
@@ -114,7 +115,7 @@ func names(dir, ending string) ([]string, error) {
 // packages without vectors.
 func TestRunFindsFaults(t *testing.T) {
 	list := all(t)
-	i := slices.IndexFunc(list, func(v vectors.Vector) bool {
+	i := slices.IndexFunc(list, func(v testvector.Vector) bool {
 		return v.Message == "DeleteRecordsRequest" && v.Version == 2 && v.Kind == "highest"
 	})
 	body, value, header := list[i], list[i], list[i]
@@ -123,7 +124,7 @@ func TestRunFindsFaults(t *testing.T) {
 	value.JSON = []byte(strings.Replace(string(value.JSON), "2147483647", "2147483646", 1))
 	one := int16(1)
 	header.HeaderVersion = &one
-	for what, v := range map[string][]vectors.Vector{
+	for what, v := range map[string][]testvector.Vector{
 		"DeleteRecordsRequest v2 highest 0: decoding: TimeoutMs: got 2147483646, want 2147483647": {body},
 		"PartitionIndex: got 2147483647, want 2147483646":                                         {value},
 		"Info has header version 2, want 1":                                                       {header},
@@ -132,7 +133,7 @@ func TestRunFindsFaults(t *testing.T) {
 	} {
 		var out strings.Builder
 		kafka := []generated.Package{messages.Package("kafka")}
-		problems, err := vectors.Run(&out, kafka, func(generated.Package) ([]vectors.Vector, error) { return v, nil }, firstOfKind)
+		problems, err := vectors.Run(&out, kafka, func(generated.Package) ([]testvector.Vector, error) { return v, nil }, firstOfKind)
 		if err != nil || !strings.Contains(out.String(), what) || (problems == 0) != strings.HasPrefix(what, "1 of") {
 			t.Errorf("%d problems, %v; want %q in the output:\n%s", problems, err, what, &out)
 		}

@@ -1,7 +1,7 @@
 // Command table writes the vectors of Kafka's classes as a table, for tests in
 // other projects and languages. examples/vectors/README.md describes the columns.
 //
-//	go run ./internal/suites/vectors/table bin
+//	go run ./cmd/kgen-vectors bin
 //
 // It must run in the root of the repository. The argument is the directory for the
 // file, whose name has the Kafka release.
@@ -19,8 +19,8 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/model/value"
-	"github.com/kgen-go/kgen/internal/suites/vectors"
 	"github.com/kgen-go/kgen/internal/testing/messages"
+	"github.com/kgen-go/kgen/internal/testvector"
 )
 
 func main() {
@@ -62,7 +62,7 @@ func writeFile(dir, batches string) (path string, err error) {
 
 // writeMessages writes the bodies of messages, and the whole frames of some.
 func writeMessages(out io.Writer) error {
-	list, err := vectors.All()
+	list, err := testvector.All()
 	if err != nil {
 		return err
 	}

@@ -1,8 +1,7 @@
-// Package vectors compares generated packages with vectors: bodies and frames
-// with their values. It has vectors from Kafka's own classes for every
-// message in every version. README.md describes how they are generated, and the
-// format of the files.
-package vectors
+// Package testvector reads test vectors: encoded bodies and frames with their values.
+// It embeds vectors from Kafka's own classes for every message in every version.
+// internal/suites/vectors/README.md describes their format, and how they are generated.
+package testvector
 
 import (
 	"bytes"
@@ -19,7 +18,7 @@ import (
 	"github.com/kgen-go/kgen/internal/model/value"
 )
 
-//go:embed testdata/kafka-4.4.0.jsonl.gz
+//go:embed kafka-4.4.0.jsonl.gz
 var packed []byte
 
 // Vector is a body and its value, or one of them and an error. Optional members
@@ -58,8 +57,8 @@ type Vector struct {
 	EncodeAgain Bytes `json:",omitzero"`
 }
 
-// validate returns an error if v lacks something that its checks need, or has something that they would ignore.
-func (v *Vector) validate() error {
+// Validate returns an error if v lacks something that its checks need, or has something that they would ignore.
+func (v *Vector) Validate() error {
 	isOneWay := v.Error != "" || v.Lenient || v.EncodeAgain != nil
 	switch {
 	case v.Do != "" && v.Do != "encode" && v.Do != "decode":
