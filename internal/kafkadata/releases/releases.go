@@ -28,7 +28,7 @@ var None = Range{0, -1}
 // Empty reports whether the range contains no version.
 func (r Range) Empty() bool { return r.Highest < r.Lowest }
 
-// API has the versions of an API.
+// API has the versions of an API under one of its names.
 type API struct {
 	Name   string // such as "Fetch"
 	Key    int16
@@ -54,20 +54,41 @@ var read = sync.OnceValue(func() table {
 // change the result.
 func Names() []string { return read().names }
 
-// APIs returns all APIs, sorted by name. Callers must not change the result.
+// APIs returns the lines of the table, sorted by name. A renamed API has a line for each
+// name, so use [Lookup] to find the versions of one API. Callers must not change the result.
 func APIs() []API { return read().apis }
+
+// Lookup returns the versions of an API in each release, in the order of [Names], whatever
+// the API was called there. For example, Lookup("ListOffsets", 2) includes the releases
+// up to 2.7, in which key 2 was called ListOffset.
+//
+// It returns nil if no release has an API with both this name and this key, so that
+// a private API is not mistaken for one of Kafka's.
+func Lookup(name string, key int16) []Range {
+	if !slices.ContainsFunc(APIs(), func(api API) bool { return api.Key == key && api.Name == name }) {
+		return nil
+	}
+
+	ranges := slices.Repeat([]Range{None}, len(Names()))
+	for _, api := range APIs() {
+		if api.Key != key {
+			continue
+		}
+		for i, r := range api.Ranges {
+			if !r.Empty() {
+				ranges[i] = r
+			}
+		}
+	}
+	return ranges
+}
 
 // First returns the oldest release in the table that has a version of an API, possibly under
 // an earlier name. It returns "" if there is none, or if Kafka has no API with this name and key.
 func First(name string, key, version int16) string {
-	if !slices.ContainsFunc(APIs(), func(api API) bool { return api.Name == name && api.Key == key }) {
-		return ""
-	}
-	for i, release := range Names() {
-		for _, api := range APIs() {
-			if r := api.Ranges[i]; api.Key == key && r.Lowest <= version && version <= r.Highest {
-				return release
-			}
+	for i, r := range Lookup(name, key) {
+		if r.Lowest <= version && version <= r.Highest {
+			return Names()[i]
 		}
 	}
 	return ""

@@ -1,6 +1,7 @@
 package releases
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -68,5 +69,34 @@ func TestFirst(t *testing.T) {
 				t.Errorf("First(%q, %d, %d) = %q, want %q", test.api, test.key, test.version, got, test.want)
 			}
 		})
+	}
+}
+
+func TestLookupFollowsRenames(t *testing.T) {
+	for _, test := range []struct {
+		api     string
+		key     int16
+		release string
+		want    Range
+	}{
+		{"ListOffsets", 2, "2.7", Range{0, 5}},
+		{"ListOffset", 2, "2.8", Range{0, 6}},
+		{"ElectLeaders", 43, "2.3", Range{0, 0}},
+		{"AlterPartition", 56, "2.6", None},
+		{"AlterPartition", 56, "3.1", Range{0, 0}},
+		{"ListClientMetricsResources", 74, "4.1", Range{0, 1}},
+	} {
+		got := Lookup(test.api, test.key)[slices.Index(Names(), test.release)]
+		if got != test.want {
+			t.Errorf("%s in %s has versions %v, want %v", test.api, test.release, got, test.want)
+		}
+	}
+}
+
+func TestLookupIgnoresPrivateAPIs(t *testing.T) {
+	for name, key := range map[string]int16{"Private": 2, "ListOffsets": 1000, "Fetch": 2} {
+		if got := Lookup(name, key); got != nil {
+			t.Errorf("Lookup(%q, %d) = %v, want nil", name, key, got)
+		}
 	}
 }
