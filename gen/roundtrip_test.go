@@ -1,10 +1,13 @@
 package gen_test
 
 import (
-	"bytes"
 	"fmt"
+	"math"
 	"math/rand/v2"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/value"
@@ -15,70 +18,98 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// valuesPerVersion is how many values each version of each message gets.
+// valuesPerVersion is the number of random values for each version of each message.
 const valuesPerVersion = 20
 
-// TestRoundTrip encodes made-up values of every version of every message and
-// decodes them again. The seed is fixed, so that a failure stays.
+// TestRoundTrip encodes and decodes random values of every version of every message.
+// To run one version:
+//
+//	go test ./gen -run 'TestRoundTrip/kafka/^FetchRequest/v12'
+//
+// A round trip shows only that Encode and Decode agree. The tests in internal/suites/wire
+// and internal/suites/vectors show that the bytes are Kafka's; make roundtrip runs all three.
 func TestRoundTrip(t *testing.T) {
-	for _, p := range messages.Packages {
-		t.Run(p.Name, func(t *testing.T) {
+	for _, pkg := range messages.Packages {
+		t.Run(pkg.Name, func(t *testing.T) {
 			t.Parallel()
-			_, set, err := generated.Load(p.Schemas, model.Options{})
+			_, set, err := generated.Load(pkg.Schemas, model.Options{})
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, m := range set.Messages {
-				versions := 0
-				for version := m.Valid.Low; version <= m.Valid.High; version++ {
-					versions++
-					if err := roundTrips(m, version, p.New); err != nil {
-						t.Errorf("%s v%d: %v", m.Name, version, err)
-					}
-				}
-				if versions > 0 != (p.New(m.Name) != nil) {
-					t.Errorf("%s has %d versions, but the package disagrees", m.Name, versions)
-				}
+
+			for _, schema := range set.Messages {
+				t.Run(schema.Name, func(t *testing.T) { testMessage(t, pkg, schema) })
 			}
 		})
 	}
 }
 
-// roundTrips sends values through one version. The message that they are
-// decoded into is used again, so that it must not keep anything.
-func roundTrips(m *model.Message, version int16, newMessage func(name string) kwire.Message) error {
-	r := rand.New(rand.NewPCG(uint64(m.APIKey), uint64(version)))
-	used := newMessage(m.Name)
+func testMessage(t *testing.T, pkg generated.Package, schema *model.Message) {
+	// A message that Kafka has removed keeps a schema without versions, and gets no Go type.
+	hasVersions := !schema.Valid.Empty()
+	hasType := pkg.New(schema.Name) != nil
+	if hasType != hasVersions {
+		t.Fatalf("message has a Go type: %t, want %t", hasType, hasVersions)
+	}
+
+	for version := schema.Valid.Low; version <= schema.Valid.High; version++ {
+		t.Run(fmt.Sprintf("v%d", version), func(t *testing.T) { testVersion(t, pkg, schema, version) })
+	}
+}
+
+func testVersion(t *testing.T, pkg generated.Package, schema *model.Message, version int16) {
+	// The seed is fixed, so that a failure is reproducible.
+	random := rand.New(rand.NewPCG(uint64(schema.APIKey), uint64(version)))
+
+	// All values are decoded into one message, which must keep nothing of the previous value.
+	received := pkg.New(schema.Name)
+
 	for range valuesPerVersion {
-		s := randomvalue.Message(r, m, version)
-		if err := roundTrip(s, newMessage(m.Name), used, version); err != nil {
-			text, _ := value.JSON(m, s, version)
-			return fmt.Errorf("%w\nvalue: %s", err, text)
+		want := randomvalue.Message(random, schema, version)
+		sent := pkg.New(schema.Name)
+		if err := roundTrip(want, sent, received, version); err != nil {
+			text, _ := value.JSON(schema, want, version)
+			t.Fatalf("%v\nvalue: %s", err, text)
 		}
+	}
+}
+
+// roundTrip sets sent to want, encodes it, and decodes the bytes into received.
+// That message must hold the same value, and encode to the same bytes.
+func roundTrip(want *value.Struct, sent, received kwire.Message, version int16) error {
+	if err := values.Fill(sent, want); err != nil {
+		return err
+	}
+
+	encoded, err := sent.Encode(nil, version)
+	if err != nil {
+		return fmt.Errorf("encoding: %w", err)
+	}
+	if size, err := sent.EncodedSize(version); err != nil || size != len(encoded) {
+		return fmt.Errorf("EncodedSize() = %d, %v, want %d", size, err, len(encoded))
+	}
+
+	if err := received.Decode(encoded, version); err != nil {
+		return fmt.Errorf("decoding %x: %w", encoded, err)
+	}
+	if diff := cmp.Diff(sent, received, cmpopts.EquateEmpty(), cmp.Comparer(sameBits)); diff != "" {
+		return fmt.Errorf("decoding %x (-sent +received):\n%s", encoded, diff)
+	}
+
+	// The diff equates nil and empty slices. Only the schema says where nil means null.
+	if differences := values.Compare(received, want); len(differences) > 0 {
+		return fmt.Errorf("decoding %x: %q", encoded, differences)
+	}
+
+	again, err := received.Encode(nil, version)
+	if err != nil {
+		return fmt.Errorf("encoding again: %w", err)
+	}
+	if diff := cmp.Diff(string(encoded), string(again)); diff != "" {
+		return fmt.Errorf("encoding again (-first +second):\n%s", diff)
 	}
 	return nil
 }
 
-func roundTrip(s *value.Struct, from, to kwire.Message, version int16) error {
-	if err := values.Fill(from, s); err != nil {
-		return err
-	}
-	encoded, err := from.Encode(nil, version)
-	if err != nil {
-		return fmt.Errorf("encode: %w", err)
-	}
-	if size, err := from.EncodedSize(version); err != nil || size != len(encoded) {
-		return fmt.Errorf("encoded in %d bytes, EncodedSize gives %d, %v", len(encoded), size, err)
-	}
-	if err := to.Decode(encoded, version); err != nil {
-		return fmt.Errorf("decode %x: %w", encoded, err)
-	}
-	if differences := values.Compare(to, s); len(differences) > 0 {
-		return fmt.Errorf("decoded from %x: %q", encoded, differences)
-	}
-	again, err := to.Encode(nil, version)
-	if err != nil || !bytes.Equal(again, encoded) {
-		return fmt.Errorf("encoded again: %x, %v, want %x", again, err, encoded)
-	}
-	return nil
-}
+// sameBits is like ==, except that NaN equals itself and 0 differs from -0.
+func sameBits(a, b float64) bool { return math.Float64bits(a) == math.Float64bits(b) }

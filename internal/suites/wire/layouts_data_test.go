@@ -27,8 +27,11 @@ var layouts = []frameLayout{
 	{
 		// Header v2: the length of the client ID still has two bytes, and tagged fields follow.
 		// Lengths in the body are compact: 2 for one element, 1 for "".
-		name: "DeleteRecordsRequest", version: 2, size: 37, headerVersion: 2,
-		smallest: `{"topics": [{"name": "", "partitions": [{"partitionIndex": 0, "offset": 0}]}], "timeoutMs": 0}`,
+		name:          "DeleteRecordsRequest",
+		version:       2,
+		size:          37,
+		headerVersion: 2,
+		smallest:      `{"topics": [{"name": "", "partitions": [{"partitionIndex": 0, "offset": 0}]}], "timeoutMs": 0}`,
 		leaves: []leaf{
 			{0x0000, 4, "frame.size", "int32", `33`, "00000021"},
 			{0x0004, 2, "header.request_api_key", "int16", `21`, "0015"},
@@ -49,8 +52,11 @@ var layouts = []frameLayout{
 	},
 	{
 		// Header v1: a correlation ID and tagged fields.
-		name: "DeleteRecordsResponse", version: 2, size: 33, headerVersion: 1,
-		smallest: `{"throttleTimeMs": 0, "topics": [{"name": "", "partitions": [{"partitionIndex": 0, "lowWatermark": 0, "errorCode": 0}]}]}`,
+		name:          "DeleteRecordsResponse",
+		version:       2,
+		size:          33,
+		headerVersion: 1,
+		smallest:      `{"throttleTimeMs": 0, "topics": [{"name": "", "partitions": [{"partitionIndex": 0, "lowWatermark": 0, "errorCode": 0}]}]}`,
 		leaves: []leaf{
 			{0x0000, 4, "frame.size", "int32", `29`, "0000001d"},
 			{0x0004, 4, "header.correlation_id", "int32", `0`, "00000000"},
@@ -69,8 +75,11 @@ var layouts = []frameLayout{
 	},
 	{
 		// Header v1, and a body without compact lengths and tagged fields.
-		name: "OffsetDeleteRequest", version: 0, size: 30, headerVersion: 1,
-		smallest: `{"groupId": "", "topics": [{"name": "", "partitions": [{"partitionIndex": 0}]}]}`,
+		name:          "OffsetDeleteRequest",
+		version:       0,
+		size:          30,
+		headerVersion: 1,
+		smallest:      `{"groupId": "", "topics": [{"name": "", "partitions": [{"partitionIndex": 0}]}]}`,
 		leaves: []leaf{
 			{0x0000, 4, "frame.size", "int32", `26`, "0000001a"},
 			{0x0004, 2, "header.request_api_key", "int16", `47`, "002f"},
@@ -86,8 +95,11 @@ var layouts = []frameLayout{
 	},
 	{
 		// Header v0: only a correlation ID.
-		name: "OffsetDeleteResponse", version: 0, size: 30, headerVersion: 0,
-		smallest: `{"errorCode": 0, "throttleTimeMs": 0, "topics": [{"name": "", "partitions": [{"partitionIndex": 0, "errorCode": 0}]}]}`,
+		name:          "OffsetDeleteResponse",
+		version:       0,
+		size:          30,
+		headerVersion: 0,
+		smallest:      `{"errorCode": 0, "throttleTimeMs": 0, "topics": [{"name": "", "partitions": [{"partitionIndex": 0, "errorCode": 0}]}]}`,
 		leaves: []leaf{
 			{0x0000, 4, "frame.size", "int32", `26`, "0000001a"},
 			{0x0004, 4, "header.correlation_id", "int32", `0`, "00000000"},

@@ -1,14 +1,10 @@
 package wire
 
 import (
-	"bytes"
 	"encoding/binary"
-	"encoding/hex"
 	"fmt"
 	"os"
-	"path/filepath"
 	"reflect"
-	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -16,12 +12,119 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// frame encodes a message as a whole frame, with correlation ID 0 and an empty
-// client ID.
-func (l frameLayout) frame(t *testing.T, m kwire.Message) []byte {
+// The smallest instance of each message in the table of layouts must encode to the
+// documented bytes, and decode from them.
+func TestLayouts(t *testing.T) {
+	// The documents that the table is based on are not in this repository.
+	if dir := os.Getenv("KGEN_SEEDS"); dir != "" {
+		t.Run("documents", func(t *testing.T) { checkDocuments(t, dir) })
+	}
+
+	forEachLayout(t, func(t *testing.T, l frameLayout) {
+		smallest, _ := fill(t, l.name, l.smallest)
+		documented := l.documentedFrame(t)
+
+		t.Run("encode", func(t *testing.T) {
+			l.compareFrames(t, documented, l.encode(t, smallest))
+		})
+
+		t.Run("decode", func(t *testing.T) {
+			decode := l.decodeResponse
+			if smallest.Info().Kind == kwire.KindRequest {
+				decode = l.decodeRequest
+			}
+			if diff := cmp.Diff(smallest, decode(t, documented)); diff != "" {
+				t.Errorf("body (-want +got):\n%s", diff)
+			}
+		})
+
+		t.Run("header version", func(t *testing.T) {
+			if got := smallest.Info().HeaderVersion(l.version); got != l.headerVersion {
+				t.Errorf("HeaderVersion(%d) = %d, want %d", l.version, got, l.headerVersion)
+			}
+		})
+	})
+}
+
+// A number in a field must change only the bytes at the documented offset.
+// The zeros of the smallest instance would not reveal swapped fields.
+func TestLayoutPlaces(t *testing.T) {
+	// The bytes all differ, and the first has the sign bit.
+	pattern := []byte{0x81, 0x22, 0x43, 0x64, 0x85, 0x26, 0x47, 0x68}
+
+	forEachLayout(t, func(t *testing.T, l frameLayout) {
+		for _, leaf := range l.leaves {
+			if !leaf.isIntegerField() {
+				continue
+			}
+			t.Run(leaf.path, func(t *testing.T) {
+				want := l.documentedFrame(t)
+				copy(want[leaf.offset:], pattern[:leaf.length])
+
+				m, _ := fill(t, l.name, l.smallest)
+				unusedBits := 64 - 8*leaf.length
+				field(t, m, leaf.path).SetInt(int64(binary.BigEndian.Uint64(pattern)) >> unusedBits)
+
+				l.compareFrames(t, want, l.encode(t, m))
+			})
+		}
+	})
+}
+
+// forEachLayout runs test in subtests with names such as DeleteRecordsRequest/v2.
+func forEachLayout(t *testing.T, test func(*testing.T, frameLayout)) {
+	for _, l := range layouts {
+		t.Run(fmt.Sprintf("%s/v%d", l.name, l.version), func(t *testing.T) { test(t, l) })
+	}
+}
+
+// documentedFrame joins the bytes of the leaves, and checks their offsets and lengths.
+func (l frameLayout) documentedFrame(t *testing.T) []byte {
+	t.Helper()
+	var frame []byte
+	for _, leaf := range l.leaves {
+		b := hextest.Bytes(t, leaf.bytes)
+		if len(b) != leaf.length || len(frame) != leaf.offset {
+			t.Fatalf("invalid table: %s has %d bytes at offset %d", leaf.path, len(b), len(frame))
+		}
+		frame = append(frame, b...)
+	}
+
+	if len(frame) != l.size {
+		t.Fatalf("invalid table: the leaves have %d bytes, want %d", len(frame), l.size)
+	}
+	return frame
+}
+
+// compareFrames reports the leaves in which two frames differ.
+func (l frameLayout) compareFrames(t *testing.T, want, got []byte) {
+	t.Helper()
+	if diff := cmp.Diff(l.annotate(want), l.annotate(got)); diff != "" {
+		t.Errorf("frame (-want +got):\n%s", diff)
+	}
+}
+
+// annotate splits a frame at the documented offsets, into lines such as "TimeoutMs at 32: 00000000".
+func (l frameLayout) annotate(frame []byte) []string {
+	var lines []string
+	for _, leaf := range l.leaves {
+		n := min(leaf.length, len(frame))
+		lines = append(lines, fmt.Sprintf("%s at %d: %x", leaf.path, leaf.offset, frame[:n]))
+		frame = frame[n:]
+	}
+
+	if len(frame) > 0 {
+		lines = append(lines, fmt.Sprintf("trailing bytes: %x", frame))
+	}
+	return lines
+}
+
+// encode returns m as a whole frame, with correlation ID 0 and an empty client ID.
+func (l frameLayout) encode(t *testing.T, m kwire.Message) []byte {
 	t.Helper()
 	var frame []byte
 	var err error
@@ -36,106 +139,45 @@ func (l frameLayout) frame(t *testing.T, m kwire.Message) []byte {
 	return frame
 }
 
-// content returns a frame without its size.
-func content(t *testing.T, frame []byte) []byte {
+// decodeRequest checks the header of a request's frame, and returns the body.
+func (l frameLayout) decodeRequest(t *testing.T, frame []byte) kwire.Message {
 	t.Helper()
-	content, rest, err := kwire.SplitFrame(frame)
-	if err != nil || len(rest) > 0 {
-		t.Fatalf("SplitFrame leaves %d bytes, %v", len(rest), err)
+	header, body, err := kafka.DecodeRequest(content(t, frame))
+	if err != nil {
+		t.Fatal(err)
 	}
-	return content
+
+	want := &kafka.RequestHeader{
+		RequestApiKey:     kafka.NewMessage(l.name).Info().APIKey,
+		RequestApiVersion: l.version,
+		ClientId:          kwire.StringOf(""),
+	}
+	if diff := cmp.Diff(want, header); diff != "" {
+		t.Errorf("header (-want +got):\n%s", diff)
+	}
+	return body
 }
 
-// The smallest instance of each message must encode to the documented bytes,
-// and decode from them. If KGEN_SEEDS names the directory with the documents, the
-// table must match them.
-func TestLayouts(t *testing.T) {
-	if seeds := os.Getenv("KGEN_SEEDS"); seeds != "" {
-		t.Run("documents", func(t *testing.T) { checkDocuments(t, seeds) })
+// decodeResponse checks the header of a response's frame, and returns the body.
+func (l frameLayout) decodeResponse(t *testing.T, frame []byte) kwire.Message {
+	t.Helper()
+	body := kafka.NewMessage(l.name)
+	header, err := kafka.DecodeResponse(content(t, frame), body, l.version)
+	if err != nil {
+		t.Fatal(err)
 	}
-	for _, l := range layouts {
-		t.Run(l.name, func(t *testing.T) {
-			m, _ := fill(t, l.name, l.smallest)
-			frame := l.frame(t, m)
-			var want []byte
-			for _, leaf := range l.leaves {
-				b, err := hex.DecodeString(leaf.bytes)
-				if err != nil || len(b) != leaf.length || len(want) != leaf.offset {
-					t.Fatalf("%s: invalid table entry: %d bytes at offset %d, %v", leaf.path, len(b), len(want), err)
-				}
-				want = append(want, b...)
-				if len(frame) < len(want) || !bytes.Equal(frame[leaf.offset:len(want)], b) {
-					t.Errorf("%s at %d: got %x, want %x", leaf.path, leaf.offset, frame[leaf.offset:], b)
-				}
-			}
-			if len(frame) != l.size || !bytes.Equal(frame, want) {
-				t.Fatalf("got %d bytes, want %d\n got %x\nwant %x", len(frame), l.size, frame, want)
-			}
-			if got := m.Info().HeaderVersion(l.version); got != l.headerVersion {
-				t.Errorf("header version %d, want %d", got, l.headerVersion)
-			}
 
-			back := kafka.NewMessage(l.name)
-			if m.Info().Kind == kwire.KindRequest {
-				header, body, err := kafka.DecodeRequest(content(t, want))
-				if err != nil {
-					t.Fatal(err)
-				}
-				if diff := cmp.Diff(kafka.RequestHeader{RequestApiKey: m.Info().APIKey, RequestApiVersion: l.version, ClientId: kwire.StringOf("")}, *header); diff != "" {
-					t.Errorf("header (-want +got):\n%s", diff)
-				}
-				back = body
-			} else if header, err := kafka.DecodeResponse(content(t, want), back, l.version); err != nil || header.CorrelationId != 0 {
-				t.Fatal(header, err)
-			}
-			if diff := cmp.Diff(m, back); diff != "" {
-				t.Errorf("decoded (-want +got):\n%s", diff)
-			}
-		})
+	if diff := cmp.Diff(&kafka.ResponseHeader{CorrelationId: 0}, header); diff != "" {
+		t.Errorf("header (-want +got):\n%s", diff)
 	}
+	return body
 }
 
-// DecodeRequest and AppendRequestHeader must keep the whole header, such as a null
-// client ID and unknown tagged fields.
-func TestRequestIsWrittenAgain(t *testing.T) {
-	for _, frame := range []string{
-		"0000000a" + "0012 0000 00000007 ffff",                    // null client ID
-		"0000000a" + "0012 0000 00000007 0000",                    // empty client ID
-		"00000011" + "0012 0003 00000007 ffff 01 05 01 aa 010100", // a tagged field in the header, and an empty body
-	} {
-		want, err := hex.DecodeString(strings.ReplaceAll(frame, " ", ""))
-		if err != nil {
-			t.Fatal(err)
-		}
-		header, body, err := kafka.DecodeRequest(content(t, want))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got, err := kafka.AppendRequestHeader(nil, header, body, header.RequestApiVersion); !bytes.Equal(got, want) || err != nil {
-			t.Errorf("got  %x, %v\nwant %x", got, err, want)
-		}
-	}
-}
-
-// A number in a field must change only the bytes at the documented offset.
-// Zeros alone would not detect swapped fields.
-func TestLayoutPlaces(t *testing.T) {
-	for _, l := range layouts {
-		for _, leaf := range l.leaves {
-			if !strings.HasPrefix(leaf.kind, "int") || strings.HasSuffix(leaf.path, "length") || strings.Contains(leaf.path, "_") || leaf.path == "frame.size" {
-				continue
-			}
-			m, _ := fill(t, l.name, l.smallest)
-			want := l.frame(t, m)
-			pattern := []byte{0x81, 0x22, 0x43, 0x64, 0x85, 0x26, 0x47, 0x68}[:leaf.length]
-			number := int64(binary.BigEndian.Uint64(append(bytes.Clone(pattern), make([]byte, 8-leaf.length)...))) >> (64 - 8*leaf.length)
-			field(t, m, leaf.path).SetInt(number)
-			copy(want[leaf.offset:], pattern)
-			if got := l.frame(t, m); !bytes.Equal(got, want) {
-				t.Errorf("%s: %s\n got %x\nwant %x", l.name, leaf.path, got, want)
-			}
-		}
-	}
+// isIntegerField reports whether the leaf is an integer field of the message's body.
+func (l leaf) isIntegerField() bool {
+	inBody := l.path != "frame.size" && !strings.HasPrefix(l.path, "header.")
+	isArrayLength := strings.HasSuffix(l.path, ".length")
+	return inBody && !isArrayLength && strings.HasPrefix(l.kind, "int")
 }
 
 // field returns the field with the given path, such as "Topics[0].Name".
@@ -145,6 +187,10 @@ func field(t *testing.T, m kwire.Message, path string) reflect.Value {
 	for step := range strings.SplitSeq(path, ".") {
 		name, index, isElement := strings.Cut(strings.TrimSuffix(step, "]"), "[")
 		v = v.FieldByName(name)
+		if !v.IsValid() {
+			t.Fatalf("unknown field %s", path)
+		}
+
 		if isElement {
 			i, err := strconv.Atoi(index)
 			if err != nil {
@@ -153,40 +199,5 @@ func field(t *testing.T, m kwire.Message, path string) reflect.Value {
 			v = v.Index(i)
 		}
 	}
-	if !v.IsValid() {
-		t.Fatalf("unknown field %s", path)
-	}
 	return v
-}
-
-// checkDocuments compares the table with the documents that it is based on.
-func checkDocuments(t *testing.T, seeds string) {
-	files, err := filepath.Glob(filepath.Join(seeds, "*.txt"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	var text strings.Builder
-	for _, file := range files {
-		b, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		text.Write(b)
-	}
-	node := regexp.MustCompile(`\+-- (\w+) (\w+) = (\S+)([^\[]*)\[0x([0-9a-f]{4}), (\d+)B\]`)
-	var documented, table []string
-	for _, match := range node.FindAllStringSubmatch(text.String(), -1) {
-		if !strings.Contains(match[4], "element") {
-			documented = append(documented, fmt.Sprintf("%s %s %s %s %s", match[5], match[6], match[1], match[2], match[3]))
-		}
-	}
-	for _, l := range layouts {
-		for _, leaf := range l.leaves {
-			name := leaf.path[strings.LastIndexByte(leaf.path, '.')+1:]
-			table = append(table, fmt.Sprintf("%04x %d %s %s %s", leaf.offset, leaf.length, name, leaf.kind, leaf.value))
-		}
-	}
-	if diff := cmp.Diff(documented, table); diff != "" || len(table) == 0 {
-		t.Errorf("%d leaves (-documented +table):\n%s", len(table), diff)
-	}
 }
