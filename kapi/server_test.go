@@ -201,6 +201,33 @@ func TestOldClientOfNewHandler(t *testing.T) {
 	}
 }
 
+func TestOldClientGetsNoUnknownTags(t *testing.T) {
+	top, nested := []byte("tag of the response"), []byte("tag of a broker")
+	shared := make([]kafka.MetadataResponseBroker, 1)
+	shared[0].UnknownTags.Set(1000, nested)
+
+	var s kapi.Server
+	handle(&s, func(_ *kafka.RequestHeader, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+		resp.UnknownTags.Set(1000, top)
+		resp.Brokers = shared
+		return nil
+	})
+
+	// The old client comes first, so the new one shows that the shared list keeps its tag.
+	const firstFlexible = 9
+	for _, version := range []int16{firstFlexible - 1, firstFlexible} {
+		frame, err := s.Answer(frameToAnswer(kafka.NewMetadataRequest(), version))
+		if err != nil {
+			t.Fatalf("version %d: %v", version, err)
+		}
+		for _, tag := range [][]byte{top, nested} {
+			if got, want := bytes.Contains(frame, tag), version == firstFlexible; got != want {
+				t.Errorf("version %d: response contains %q = %v, want %v", version, tag, got, want)
+			}
+		}
+	}
+}
+
 // Kafka 4 lists Produce from version 0 on, although it only accepts versions since 3.
 // Without this, librdkafka before 2.11.1 does not compress.
 func TestOfferedProduceVersions(t *testing.T) {
