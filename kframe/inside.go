@@ -30,9 +30,11 @@ type part[T any] interface {
 	isIn(m kwire.Message, version int16) bool
 	where(match func(*T) bool) part[T]
 	read(f Frame) ([]T, error)
-	// change replaces the values that read returns, and returns the whole frame. It
-	// removes the elements of those that are not kept.
-	change(f Frame, values []T, kept []bool) ([]byte, error)
+	// messages returns the embedded message of each bytes field, and the selection to
+	// apply to them. A field without values has the zero Frame.
+	messages(f Frame) ([]Frame, *Selection[T], error)
+	// withMessages returns the whole frame with new content for those messages.
+	withMessages(f Frame, messages []Frame) ([]byte, error)
 	stream(m kwire.Message, version int16, limit int) (partStream[T], error)
 }
 
@@ -96,29 +98,30 @@ func (p inside[T, O]) appendValues(list []T, message Frame) []T {
 	return list
 }
 
-func (p inside[T, O]) change(f Frame, values []T, kept []bool) ([]byte, error) {
-	var failed error
-	front, rest, err := p.fields.Replace(nil, f, func(o *O) {
-		field, message := p.open(o)
-		if field == nil || failed != nil || p.count(message) == 0 {
-			return
-		}
-		i := -1
-		front, rest, err := p.values.Filter(nil, message, func(v *T) bool {
-			i++
-			*v = values[i]
-			return kept[i]
-		})
+func (p inside[T, O]) messages(f Frame) (list []Frame, values *Selection[T], err error) {
+	var current O // escapes, so it is shared by all iterations
+	for o, err := range p.fields.All(f) {
 		if err != nil {
-			failed = err
-			return
+			return nil, nil, err
 		}
-		values, kept = values[i+1:], kept[i+1:]
-		*field = slices.Concat((*field)[:len(*field)-len(message.Content)], front, rest)
-	})
-	if failed != nil {
-		return nil, failed
+		current = o
+		field, message := p.open(&current)
+		if field == nil || p.count(message) == 0 {
+			message = Frame{}
+		}
+		list = append(list, message)
 	}
+	return list, p.values, nil
+}
+
+func (p inside[T, O]) withMessages(f Frame, messages []Frame) ([]byte, error) {
+	front, rest, err := p.fields.Replace(nil, f, func(o *O) {
+		changed := messages[0]
+		messages = messages[1:]
+		if field, old := p.open(o); field != nil && changed.Message != nil {
+			*field = slices.Concat((*field)[:len(*field)-len(old.Content)], changed.Content)
+		}
+	})
 	return append(front, rest...), err
 }
 
@@ -162,15 +165,21 @@ func (s *Selection[T]) partsIn(m kwire.Message, version int16) (list []part[T]) 
 // filterParts changes the values in the parts of a frame, after everything else.
 func filterParts[T any](parts []part[T], f Frame, keep func(*T) bool) ([]byte, error) {
 	for _, p := range parts {
-		values, err := p.read(f)
+		messages, values, err := p.messages(f)
 		if err != nil {
 			return nil, err
 		}
-		kept := make([]bool, len(values))
-		for i := range values {
-			kept[i] = keep(&values[i])
+		for i, m := range messages {
+			if m.Message == nil {
+				continue
+			}
+			front, rest, err := values.Filter(nil, m, keep)
+			if err != nil {
+				return nil, err
+			}
+			messages[i].Content = append(front, rest...)
 		}
-		f.Content, err = p.change(f, values, kept)
+		f.Content, err = p.withMessages(f, messages)
 		if err != nil {
 			return nil, err
 		}

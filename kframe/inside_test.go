@@ -159,3 +159,30 @@ func TestInsideChange(t *testing.T) {
 		t.Errorf("too long: got error %v", err)
 	}
 }
+
+// A change must reach the value that it was made for, whatever the function does with
+// its memory or to the outcome of Where.
+func TestInsideChangesEachValueAtOnce(t *testing.T) {
+	m := &kafka.ConsumerProtocolSubscription{}
+	var excluded string
+	s := kframe.Inside(
+		kframe.Must(kframe.Fields[[]byte](m, "Topics")),
+		kframe.Must(kframe.Fields[[]byte](&kafka.JoinGroupRequest{}, "Protocols.Metadata")),
+		func(b *[]byte) (*[]byte, kframe.Frame) {
+			return b, kframe.Frame{Message: m, Content: (*b)[min(2, len(*b)):]}
+		},
+	).Where(func(b *[]byte) bool { return (*b)[0] == 'a' && string(*b) != excluded })
+	var buf []byte
+	for name, change := range map[string]func(*[]byte){
+		"in place":      func(b *[]byte) { copy(*b, bytes.ReplaceAll(*b, []byte("a1"), []byte("b1"))) },
+		"reused buffer": func(b *[]byte) { buf = append(buf[:0], strings.ReplaceAll(string(*b), "a1", "b1")...); *b = buf },
+		"Where changes": func(b *[]byte) { excluded, *b = "a1", bytes.ReplaceAll(*b, []byte("a1"), []byte("b1")) },
+	} {
+		excluded = ""
+		want := joinGroup(t, "g", []string{"b1", "a2"}, []string{"a3"}).Content
+		front, rest, err := s.Replace(nil, joinGroup(t, "g", []string{"a1", "a2"}, []string{"a3"}), change)
+		if got := slices.Concat(front, rest); err != nil || !bytes.Equal(got, want) {
+			t.Errorf("%s: got %q, %v, want %q", name, got, err, want)
+		}
+	}
+}
