@@ -15,9 +15,14 @@ import (
 // In a struct that embeds a message, unexported fields are copied by assignment,
 // as are pointers to structs that have any, such as a logger.
 func Clone[M kwire.Message](m M) M {
-	v := reflect.ValueOf(m)
-	if !v.IsValid() || v.IsNil() {
+	if isNil(m) {
 		return m
+	}
+	v := reflect.ValueOf(m)
+	if v.Kind() != reflect.Pointer {
+		c := reflect.New(v.Type()).Elem()
+		cloneInto(c, addressable(v))
+		return c.Interface().(M)
 	}
 	c := reflect.New(v.Type().Elem())
 	cloneInto(c.Elem(), v.Elem())

@@ -61,3 +61,16 @@ func structAt(pointer reflect.Value, index []int) reflect.Value {
 func settable(field reflect.Value) reflect.Value {
 	return reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem()
 }
+
+// addressable returns a copy of v that has an address.
+func addressable(v reflect.Value) reflect.Value {
+	c := reflect.New(v.Type()).Elem()
+	c.Set(v)
+	return c
+}
+
+// isNil reports whether m is nil. A struct that embeds a pointer is a message too.
+func isNil(m kwire.Message) bool {
+	v := reflect.ValueOf(m)
+	return m == nil || (v.Kind() == reflect.Pointer && v.IsNil())
+}

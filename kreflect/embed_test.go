@@ -78,3 +78,15 @@ func TestNilEmbeddedMessageIsNull(t *testing.T) {
 		}
 	}
 }
+
+func TestEmbeddingStructPassedByValue(t *testing.T) {
+	m := embedsPointer{"x", &kafka.HeartbeatResponse{ThrottleTimeMs: 5}}
+	clone := kreflect.Clone(m)
+	m.ThrottleTimeMs = 6
+	if got := kreflect.Log(clone).String(); got != "HeartbeatResponse{ThrottleTimeMs: 5}" || clone.trace != "x" {
+		t.Errorf("Log of the clone = %s, trace = %q", got, clone.trace)
+	}
+	if got := kreflect.Log(embedsPointer{}).String(); got != "null" {
+		t.Errorf("Log without a message = %s, want null", got)
+	}
+}

@@ -60,9 +60,7 @@ func ReplaceAttr(_ []string, a slog.Attr) slog.Attr {
 	}
 	value := a.Value.Any()
 	if v := reflect.ValueOf(value); v.Kind() == reflect.Struct { // only pointers implement kwire.Message
-		p := reflect.New(v.Type())
-		p.Elem().Set(v)
-		value = p.Interface()
+		value = addressable(v).Addr().Interface()
 	}
 	if m, ok := value.(kwire.Message); ok {
 		a.Value = Log(m).LogValue()
@@ -73,8 +71,11 @@ func ReplaceAttr(_ []string, a slog.Attr) slog.Attr {
 // String returns the line. It never fails: if the message has no schema metadata,
 // only its name is shown.
 func (t LogText) String() string {
-	if t.m == nil || reflect.ValueOf(t.m).IsNil() {
+	if isNil(t.m) {
 		return "null"
+	}
+	if v := reflect.ValueOf(t.m); v.Kind() == reflect.Struct { // it may embed a message
+		t.m = addressable(v).Addr().Interface().(kwire.Message)
 	}
 	facts, err := Of(t.m)
 	if err != nil {
