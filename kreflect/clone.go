@@ -13,7 +13,9 @@ import (
 // tagged field. If m is nil, Clone returns nil.
 //
 // In a struct that embeds a message, unexported fields are copied by assignment,
-// as are pointers to structs that have any, such as a logger.
+// as are pointers to structs that have any, such as a logger. The copy also shares
+// maps, the targets of pointers in slices, and the contents of interfaces, even of a
+// [kwire.Message].
 func Clone[M kwire.Message](m M) M {
 	if isNil(m) {
 		return m
