@@ -188,3 +188,22 @@ func TestCopyInsideErrors(t *testing.T) {
 		t.Errorf("version 99: got error %v", err)
 	}
 }
+
+func TestErrorOffsetCountsDroppedInput(t *testing.T) {
+	s := kframe.Must(kframe.Entity[string](kreflect.TopicName))
+	m := &kafka.DeleteTopicsRequest{TopicNames: []string{"orders", "payments", "refunds", "last"}}
+	content := encode(t, m, 1)
+	want := bytes.Index(content, []byte("last")) - 2
+	content[want] = 0x80 // a negative length
+	for range 2 {        // the second call reuses the cursor
+		var in bytes.Buffer
+		if err := kwire.WriteFrame(&in, content); err != nil {
+			t.Fatal(err)
+		}
+		err := s.Copy(io.Discard, bufio.NewReaderSize(&in, 16), m, 1, func(*string) {})
+		var e *kwire.Error
+		if !errors.As(err, &e) || e.Offset != want {
+			t.Errorf("got %v, want an error at byte %d", err, want)
+		}
+	}
+}
