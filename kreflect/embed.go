@@ -72,5 +72,5 @@ func addressable(v reflect.Value) reflect.Value {
 // isNil reports whether m is nil. A struct that embeds a pointer is a message too.
 func isNil(m kwire.Message) bool {
 	v := reflect.ValueOf(m)
-	return m == nil || (v.Kind() == reflect.Pointer && v.IsNil())
+	return m == nil || (v.Kind() != reflect.Struct && v.IsNil())
 }
