@@ -30,12 +30,18 @@ type part[T any] interface {
 	isIn(m kwire.Message, version int16) bool
 	where(match func(*T) bool) part[T]
 	read(f Frame) ([]T, error)
-	// messages returns the embedded message of each bytes field, and the selection to
-	// apply to them. A field without values has the zero Frame.
-	messages(f Frame) ([]Frame, *Selection[T], error)
-	// withMessages returns the whole frame with new content for those messages.
-	withMessages(f Frame, messages []Frame) ([]byte, error)
+	// messages returns the embedded messages of f, and the selection to apply to them.
+	messages(f Frame) ([]embeddedMessage, *Selection[T], error)
+	// withMessages returns the whole frame with the new content of those messages.
+	withMessages(f Frame, messages []embeddedMessage) ([]byte, error)
 	stream(m kwire.Message, version int16, limit int) (partStream[T], error)
+}
+
+// An embeddedMessage is a message in a bytes field of a frame that is being changed.
+type embeddedMessage struct {
+	original  Frame
+	hasValues bool   // it is well-formed, and the selection finds values in it
+	changed   []byte // its new content, if it has values
 }
 
 // A partStream is the [Stream] of a part.
@@ -98,29 +104,41 @@ func (p inside[T, O]) appendValues(list []T, message Frame) []T {
 	return list
 }
 
-func (p inside[T, O]) messages(f Frame) (list []Frame, values *Selection[T], err error) {
+func (p inside[T, O]) messages(f Frame) (list []embeddedMessage, values *Selection[T], err error) {
 	var current O // escapes, so it is shared by all iterations
 	for o, err := range p.fields.All(f) {
 		if err != nil {
 			return nil, nil, err
 		}
 		current = o
-		field, message := p.open(&current)
-		if field == nil || p.count(message) == 0 {
-			message = Frame{}
+		if field, message := p.open(&current); field != nil {
+			list = append(list, embeddedMessage{original: message, hasValues: p.count(message) > 0})
 		}
-		list = append(list, message)
 	}
 	return list, p.values, nil
 }
 
-func (p inside[T, O]) withMessages(f Frame, messages []Frame) ([]byte, error) {
+func (p inside[T, O]) withMessages(f Frame, messages []embeddedMessage) ([]byte, error) {
 	front, rest, err := p.fields.Replace(nil, f, func(o *O) {
-		changed := messages[0]
-		messages = messages[1:]
-		if field, old := p.open(o); field != nil && changed.Message != nil {
-			*field = slices.Concat((*field)[:len(*field)-len(old.Content)], changed.Content)
+		field, old := p.open(o)
+		if field == nil {
+			return
 		}
+
+		// The first message matches, unless open or a Where has changed its answer since
+		// the messages were listed. A field must then not get the content of another.
+		i := slices.IndexFunc(messages, func(m embeddedMessage) bool {
+			return bytes.Equal(m.original.Content, old.Content)
+		})
+		if i < 0 {
+			return
+		}
+		if messages[i].hasValues {
+			*field = slices.Concat((*field)[:len(*field)-len(old.Content)], messages[i].changed)
+		}
+
+		copy(messages[1:], messages[:i]) // unlike slices.Delete, this is free if i is 0
+		messages = messages[1:]
 	})
 	return append(front, rest...), err
 }
@@ -170,14 +188,14 @@ func filterParts[T any](parts []part[T], f Frame, keep func(*T) bool) ([]byte, e
 			return nil, err
 		}
 		for i, m := range messages {
-			if m.Message == nil {
+			if !m.hasValues {
 				continue
 			}
-			front, rest, err := values.Filter(nil, m, keep)
+			front, rest, err := values.Filter(nil, m.original, keep)
 			if err != nil {
 				return nil, err
 			}
-			messages[i].Content = append(front, rest...)
+			messages[i].changed = append(front, rest...)
 		}
 		f.Content, err = p.withMessages(f, messages)
 		if err != nil {

@@ -160,29 +160,67 @@ func TestInsideChange(t *testing.T) {
 	}
 }
 
+var protocolMetadata = kframe.Must(kframe.Fields[[]byte](&kafka.JoinGroupRequest{}, "Protocols.Metadata"))
+
+// topicBytesIn selects the topics of the subscriptions in fields.
+func topicBytesIn(fields *kframe.Selection[[]byte]) *kframe.Selection[[]byte] {
+	m := &kafka.ConsumerProtocolSubscription{}
+	topics := kframe.Must(kframe.Fields[[]byte](m, "Topics"))
+	return kframe.Inside(topics, fields, func(b *[]byte) (*[]byte, kframe.Frame) {
+		return b, kframe.Frame{Message: m, Content: (*b)[min(2, len(*b)):]}
+	})
+}
+
 // A change must reach the value that it was made for, whatever the function does with
 // its memory or to the outcome of Where.
 func TestInsideChangesEachValueAtOnce(t *testing.T) {
-	m := &kafka.ConsumerProtocolSubscription{}
 	var excluded string
-	s := kframe.Inside(
-		kframe.Must(kframe.Fields[[]byte](m, "Topics")),
-		kframe.Must(kframe.Fields[[]byte](&kafka.JoinGroupRequest{}, "Protocols.Metadata")),
-		func(b *[]byte) (*[]byte, kframe.Frame) {
-			return b, kframe.Frame{Message: m, Content: (*b)[min(2, len(*b)):]}
-		},
-	).Where(func(b *[]byte) bool { return (*b)[0] == 'a' && string(*b) != excluded })
+	s := topicBytesIn(protocolMetadata).Where(func(b *[]byte) bool {
+		return (*b)[0] == 'a' && string(*b) != excluded
+	})
+	renamed := func(b *[]byte) []byte { return bytes.ReplaceAll(*b, []byte("a1"), []byte("b1")) }
+
 	var buf []byte
 	for name, change := range map[string]func(*[]byte){
-		"in place":      func(b *[]byte) { copy(*b, bytes.ReplaceAll(*b, []byte("a1"), []byte("b1"))) },
-		"reused buffer": func(b *[]byte) { buf = append(buf[:0], strings.ReplaceAll(string(*b), "a1", "b1")...); *b = buf },
-		"Where changes": func(b *[]byte) { excluded, *b = "a1", bytes.ReplaceAll(*b, []byte("a1"), []byte("b1")) },
+		"in place": func(b *[]byte) { copy(*b, renamed(b)) },
+		"reused buffer": func(b *[]byte) {
+			buf = append(buf[:0], renamed(b)...)
+			*b = buf
+		},
+		"Where narrows": func(b *[]byte) { excluded, *b = "a1", renamed(b) },
+		"Where widens":  func(b *[]byte) { excluded, *b = "", renamed(b) },
 	} {
-		excluded = ""
-		want := joinGroup(t, "g", []string{"b1", "a2"}, []string{"a3"}).Content
-		front, rest, err := s.Replace(nil, joinGroup(t, "g", []string{"a1", "a2"}, []string{"a3"}), change)
-		if got := slices.Concat(front, rest); err != nil || !bytes.Equal(got, want) {
-			t.Errorf("%s: got %q, %v, want %q", name, got, err, want)
-		}
+		t.Run(name, func(t *testing.T) {
+			excluded = "a0"
+			f := joinGroup(t, "g", []string{"a0", "a1", "a2"}, []string{"a3"})
+			want := joinGroup(t, "g", []string{"a0", "b1", "a2"}, []string{"a3"}).Content
+
+			front, rest, err := s.Replace(nil, f, change)
+			if got := slices.Concat(front, rest); err != nil || !bytes.Equal(got, want) {
+				t.Errorf("got %q, %v, want %q", got, err, want)
+			}
+		})
+	}
+}
+
+// The same holds if the selection of the bytes fields changes its answer.
+func TestInsideKeepsMessagesInTheirFields(t *testing.T) {
+	for name, wantedAtStart := range map[string]bool{"Where narrows": true, "Where widens": false} {
+		t.Run(name, func(t *testing.T) {
+			wantsOrders := wantedAtStart
+			s := topicBytesIn(protocolMetadata.Where(func(b *[]byte) bool {
+				return wantsOrders || !bytes.Contains(*b, []byte("orders"))
+			}))
+			f := joinGroup(t, "g", []string{"orders"}, []string{"events"})
+			want := joinGroup(t, "g", []string{"orders"}, []string{"logs"}).Content
+
+			front, rest, err := s.Replace(nil, f, func(b *[]byte) {
+				wantsOrders = !wantedAtStart
+				*b = bytes.ReplaceAll(*b, []byte("events"), []byte("logs"))
+			})
+			if got := slices.Concat(front, rest); err != nil || !bytes.Equal(got, want) {
+				t.Errorf("got %q, %v, want %q", got, err, want)
+			}
+		})
 	}
 }

@@ -195,15 +195,32 @@ func TestErrorOffsetCountsDroppedInput(t *testing.T) {
 	content := encode(t, m, 1)
 	want := bytes.Index(content, []byte("last")) - 2
 	content[want] = 0x80 // a negative length
-	for range 2 {        // the second call reuses the cursor
+
+	check := func(method string, err error) {
+		t.Helper()
+		var e *kwire.Error
+		if !errors.As(err, &e) || e.Offset != want {
+			t.Errorf("%s: got %v, want an error at byte %d", method, err, want)
+		}
+	}
+
+	for range 2 { // the second call reuses the cursor
 		var in bytes.Buffer
 		if err := kwire.WriteFrame(&in, content); err != nil {
 			t.Fatal(err)
 		}
-		err := s.Copy(io.Discard, bufio.NewReaderSize(&in, 16), m, 1, func(*string) {})
-		var e *kwire.Error
-		if !errors.As(err, &e) || e.Offset != want {
-			t.Errorf("got %v, want an error at byte %d", err, want)
+		check("Copy", s.Copy(io.Discard, bufio.NewReaderSize(&in, 16), m, 1, func(*string) {}))
+	}
+
+	stream, err := s.Stream(m, 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var last error
+	for i := range content {
+		for _, err := range stream.Next(content[i : i+1]) {
+			last = err
 		}
 	}
+	check("Stream", last)
 }
