@@ -16,16 +16,17 @@ type Integer interface {
 // The functions below append arrays whose elements are not structs. If the form
 // does not allow null, nil is encoded as empty.
 
-func appendCount[T any](b []byte, form Form, list []T) []byte {
+// count returns the length of list, or -1 for null.
+func count[T any](form Form, list []T) int {
 	if list == nil && form&Nullable != 0 {
-		return AppendLen(b, form, -1)
+		return -1
 	}
-	return AppendLen(b, form, len(list))
+	return len(list)
 }
 
 // AppendInts appends an array of integers.
 func AppendInts[T Integer](b []byte, form Form, list []T) []byte {
-	b = appendCount(b, form, list)
+	b = AppendLen(b, form, count(form, list))
 	i := len(b)
 	switch unsafe.Sizeof(*new(T)) {
 	case 1:
@@ -79,7 +80,7 @@ func AppendCompactInt32s(b []byte, list []int32) []byte {
 
 // AppendBools appends an array of booleans.
 func AppendBools(b []byte, form Form, list []bool) []byte {
-	b = appendCount(b, form, list)
+	b = AppendLen(b, form, count(form, list))
 	for _, v := range list {
 		b = append(b, BoolByte(v))
 	}
@@ -88,7 +89,7 @@ func AppendBools(b []byte, form Form, list []bool) []byte {
 
 // AppendFloats appends an array of float64.
 func AppendFloats(b []byte, form Form, list []float64) []byte {
-	b = appendCount(b, form, list)
+	b = AppendLen(b, form, count(form, list))
 	for _, v := range list {
 		b = binary.BigEndian.AppendUint64(b, math.Float64bits(v))
 	}
@@ -97,7 +98,7 @@ func AppendFloats(b []byte, form Form, list []float64) []byte {
 
 // AppendUUIDs appends an array of UUIDs.
 func AppendUUIDs(b []byte, form Form, list []kwire.UUID) []byte {
-	b = appendCount(b, form, list)
+	b = AppendLen(b, form, count(form, list))
 	for j := range list {
 		b = append(b, list[j][:]...)
 	}
@@ -106,7 +107,7 @@ func AppendUUIDs(b []byte, form Form, list []kwire.UUID) []byte {
 
 // AppendByteStrings appends an array of bytes or records.
 func AppendByteStrings(b []byte, form Form, list [][]byte) []byte {
-	b = appendCount(b, form, list)
+	b = AppendLen(b, form, count(form, list))
 	for _, v := range list {
 		b = append(AppendLen(b, form, len(v)), v...)
 	}
@@ -116,17 +117,23 @@ func AppendByteStrings(b []byte, form Form, list [][]byte) []byte {
 // Strings appends an array of strings. It records an error if one has more than
 // [kwire.MaxStringLen] bytes.
 func (e *Encoder) Strings(b []byte, form Form, list []string, name string) []byte {
-	b = appendCount(b, form, list)
+	// Many requests are just one name, so this avoids AppendLen and tests the form once.
+	if form&Compact == 0 {
+		b = AppendClassicLen(b, count(form, list))
+		for j, s := range list {
+			if len(s) > kwire.MaxStringLen {
+				return e.badStringLen(b, len(s), element(name, j))
+			}
+			b = append(binary.BigEndian.AppendUint16(b, uint16(len(s))), s...)
+		}
+		return b
+	}
+	b = AppendCompactLen(b, count(form, list))
 	for j, s := range list {
 		if len(s) > kwire.MaxStringLen {
 			return e.badStringLen(b, len(s), element(name, j))
 		}
-		if form&Compact != 0 {
-			b = AppendCompactLen(b, len(s))
-		} else {
-			b = append(b, byte(len(s)>>8), byte(len(s)))
-		}
-		b = append(b, s...)
+		b = append(AppendCompactLen(b, len(s)), s...)
 	}
 	return b
 }
