@@ -28,6 +28,7 @@ func (s *Selection[T]) Copy(w io.Writer, r *bufio.Reader, m kwire.Message, versi
 	if p.hasParts {
 		return s.copyWhole(w, r, m, version, change)
 	}
+
 	head, err := r.Peek(4)
 	if err != nil {
 		return err
@@ -40,14 +41,17 @@ func (s *Selection[T]) Copy(w io.Writer, r *bufio.Reader, m kwire.Message, versi
 	if len(p.steps) == 0 {
 		return forward(w, r, len(head)+size)
 	}
+
 	if _, err := r.Discard(4); err != nil {
 		return err
 	}
+
 	walker := s.walker(p, nil)
 	defer s.put(walker)
 	walker.edit = &walker.changes
 	walker.edit.start(p)
 	c := copier{cursor: &walker.cursor, w: w, r: r, left: size}
+
 	for err == nil {
 		ev := s.next(walker)
 		switch {
@@ -93,12 +97,14 @@ func (c *copier) fill() error {
 	if len(c.b) == c.left {
 		return c.short()
 	}
+
 	c.detachRows()
 	if len(c.b) == c.r.Size() {
 		if err := c.makeRoom(); err != nil || c.left == 0 {
 			return err
 		}
 	}
+
 	// Do not wait for more bytes than necessary.
 	if _, err := c.r.Peek(len(c.b) + 1); err != nil {
 		return noEOF(err)
@@ -118,6 +124,7 @@ func (c *copier) makeRoom() error {
 	if err := c.write(n); err != nil || len(c.b) > 0 {
 		return err
 	}
+
 	skipped := min(c.i, c.left)
 	c.left -= skipped
 	c.rebase(skipped)
@@ -144,15 +151,18 @@ func (c *copier) write(n int) error {
 		out = binary.BigEndian.AppendUint32(out, uint32(size))
 		e.hasFixedSize = true
 	}
+
 	out = e.render(out, c.b, 0, n)
 	e.out = out
 	e.discard(n)
+
 	if _, err := c.w.Write(out); err != nil {
 		return err
 	}
 	if _, err := c.r.Discard(n); err != nil {
 		return err
 	}
+
 	c.left -= n
 	c.b = c.b[n:]
 	c.rebase(n)
@@ -169,6 +179,7 @@ func forward(w io.Writer, r *bufio.Reader, n int) error {
 		if _, err := w.Write(b); err != nil {
 			return err
 		}
+
 		n -= len(b)
 		if _, err := r.Discard(len(b)); err != nil {
 			return err

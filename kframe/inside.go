@@ -16,15 +16,17 @@ import (
 //
 // In a [Join], embedded values come last. [Selection.Copy] buffers the whole frame of a
 // message that can contain them.
-func Inside[T, O any](values *Selection[T], fields *Selection[O], open func(*O) (field *[]byte, message Frame)) *Selection[T] {
+func Inside[T, O any](values *Selection[T], fields *Selection[O],
+	open func(*O) (field *[]byte, message Frame)) *Selection[T] {
 	s := newSelection[T](values.columns, nil, nil)
 	s.parts = []part[T]{inside[T, O]{fields, values, open}}
 	s.maxBuffer = tighter(values.maxBuffer, fields.maxBuffer)
 	return s
 }
 
-// A part is a part of a selection that needs its own pass over the frame. Its methods
-// take no functions, because the functions of all callers would then be allocated.
+// A part selects the values in embedded messages, which takes a separate pass over the
+// frame. The other values of a selection are called the frame's own. The methods that
+// run for each frame take no functions, which would then escape to the heap in all callers.
 type part[T any] interface {
 	// isIn reports whether the version can have values of this part.
 	isIn(m kwire.Message, version int16) bool
@@ -110,6 +112,7 @@ func (p inside[T, O]) messages(f Frame) (list []embeddedMessage, values *Selecti
 		if err != nil {
 			return nil, nil, err
 		}
+
 		current = o
 		if field, message := p.open(&current); field != nil {
 			list = append(list, embeddedMessage{original: message, hasValues: p.count(message) > 0})
@@ -187,6 +190,7 @@ func filterParts[T any](parts []part[T], f Frame, keep func(*T) bool) ([]byte, e
 		if err != nil {
 			return nil, err
 		}
+
 		for i, m := range messages {
 			if !m.hasValues {
 				continue
@@ -197,6 +201,7 @@ func filterParts[T any](parts []part[T], f Frame, keep func(*T) bool) ([]byte, e
 			}
 			messages[i].changed = append(front, rest...)
 		}
+
 		f.Content, err = p.withMessages(f, messages)
 		if err != nil {
 			return nil, err

@@ -31,6 +31,7 @@ func skip(steps []step, b []byte, i int) int {
 				continue
 			}
 		}
+
 		i = s.pass(b, i)
 		if i < 0 {
 			return -1
@@ -56,10 +57,12 @@ func (s *step) pass(b []byte, i int) int {
 	case section:
 		return skipTags(b, i)
 	}
+
 	n, i := s.kind.length(b, i)
 	if i < 0 || n < -1 {
 		return -1
 	}
+
 	if s.body != nil {
 		i, n = skipAll(s.body, b, i, n)
 		if n > 0 {
@@ -67,6 +70,7 @@ func (s *step) pass(b []byte, i int) int {
 		}
 		return i
 	}
+
 	if n > 0x7f && n > (farthest-i)/max(s.width, 1) {
 		return -1
 	}

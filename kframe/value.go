@@ -105,7 +105,8 @@ func (s *binding) append(b []byte, row unsafe.Pointer, version int16) (encoded [
 		}
 	case slice:
 		bytes := *(*[]byte)(p)
-		value, isNull = unsafe.String(unsafe.SliceData(bytes), len(bytes)), bytes == nil && !s.field.Nullable.Empty() && !s.field.Array
+		value, isNull = unsafe.String(unsafe.SliceData(bytes), len(bytes)),
+			bytes == nil && !s.field.Nullable.Empty() && !s.field.Array
 	case uuid:
 		return append(b, (*kwire.UUID)(p)[:]...), len(b), nil
 	case boolean:
@@ -117,6 +118,7 @@ func (s *binding) append(b []byte, row unsafe.Pointer, version int16) (encoded [
 		b, err := s.appendNumber(b, p)
 		return b, len(b) - widths[s.field.Kind], err
 	}
+
 	switch {
 	case isNull && (s.field.Array || !s.field.Nullable.Contains(version)):
 		return b, 0, kwire.ErrNullNotAllowed
@@ -125,6 +127,7 @@ func (s *binding) append(b []byte, row unsafe.Pointer, version int16) (encoded [
 	case len(value) > kwire.MaxLen || (s.field.Kind == kreflect.String && len(value) > kwire.MaxStringLen):
 		return b, 0, kwire.ErrBadLength
 	}
+
 	b = appendLength(b, s.kind, len(value), false)
 	return append(b, value...), len(b), nil
 }
@@ -142,11 +145,13 @@ func (s *binding) appendNumber(b []byte, p unsafe.Pointer) ([]byte, error) {
 	default:
 		n = *(*uint64)(p)
 	}
+
 	width := widths[s.field.Kind]
 	start := len(b)
 	b = append(b, 0, 0, 0, 0, 0, 0, 0, 0)
 	binary.BigEndian.PutUint64(b[start:], n<<(64-8*width))
 	b = b[:start+width]
+
 	if int(size) > width && s.integer(b[start:]) != n {
 		return b, errOverflow
 	}
@@ -157,7 +162,8 @@ func (s *binding) appendNumber(b []byte, p unsafe.Pointer) ([]byte, error) {
 // null.
 func (s *binding) isDefault(content []byte) bool {
 	if s.field.Kind == kreflect.Float64 { // -0.0 equals 0.0, and NaN does not equal itself
-		return math.Float64frombits(binary.BigEndian.Uint64(content)) == math.Float64frombits(binary.BigEndian.Uint64(s.deflt))
+		return math.Float64frombits(binary.BigEndian.Uint64(content)) ==
+			math.Float64frombits(binary.BigEndian.Uint64(s.deflt))
 	}
 	return bytes.Equal(content, s.deflt) && (s.deflt != nil || s.field.Nullable.Empty())
 }
@@ -188,6 +194,7 @@ func defaultOf(f *kreflect.Field) []byte {
 	case kreflect.Float64:
 		return binary.BigEndian.AppendUint64(nil, math.Float64bits(v.Float()))
 	}
+
 	n := uint64(0)
 	if v.CanInt() {
 		n = uint64(v.Int())

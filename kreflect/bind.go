@@ -26,10 +26,12 @@ func Of(m kwire.Message) (*Message, error) {
 	if m == nil {
 		return nil, errors.New("the message is nil")
 	}
+
 	t := reflect.TypeOf(m)
 	if known, found := messages.Load(t); found {
 		return known.(*Message), nil
 	}
+
 	d, ok := m.(messageWithFacts)
 	if !ok || t.Kind() != reflect.Pointer || t.Elem().Kind() != reflect.Struct {
 		return nil, fmt.Errorf("%T has no schema metadata: generate it with a newer kgen", m)
@@ -38,6 +40,7 @@ func Of(m kwire.Message) (*Message, error) {
 	if err != nil {
 		return nil, fmt.Errorf("invalid schema metadata of %T: %w; regenerate its package", m, err)
 	}
+
 	known, _ := messages.LoadOrStore(t, facts)
 	return known.(*Message), nil
 }
@@ -74,6 +77,7 @@ func (s *Struct) bind(t reflect.Type) error {
 	if t.Kind() != reflect.Struct {
 		return fmt.Errorf("struct %s has Go type %s, which is not a struct", s.Name, t)
 	}
+
 	s.goType = t
 	if f, found := ownField(t, "UnknownTags"); found && f.Type == tagsType {
 		s.tagsIndex, s.hasTags = f.Index[0], true
@@ -83,6 +87,7 @@ func (s *Struct) bind(t reflect.Type) error {
 			return fmt.Errorf("%s.%s: %w", s.Name, f.Name, err)
 		}
 	}
+
 	defaults := s.newValue()
 	for _, f := range s.Fields {
 		v := defaults.Field(f.index)
@@ -105,8 +110,10 @@ func (f *Field) bind(t reflect.Type) error {
 	if !found {
 		return fmt.Errorf("no such field in Go type %s", t)
 	}
+
 	f.owner = t
 	f.GoName, f.index, f.offset, f.goType = field.Name, field.Index[0], field.Offset, field.Type
+
 	elem := field.Type
 	if f.Array {
 		if elem.Kind() != reflect.Slice {
@@ -123,6 +130,7 @@ func (f *Field) bind(t reflect.Type) error {
 		}
 		return nil
 	}
+
 	if !f.Array && elem.Kind() == reflect.Pointer {
 		elem = elem.Elem()
 	}
@@ -138,8 +146,16 @@ func ownField(t reflect.Type, name string) (reflect.StructField, bool) {
 // goTypes maps each kind to the Go type of its values. Strings that can be null
 // have type kwire.NullString instead.
 var goTypes = [...]reflect.Type{
-	Bool: reflect.TypeFor[bool](), Int8: reflect.TypeFor[int8](), Int16: reflect.TypeFor[int16](),
-	Uint16: reflect.TypeFor[uint16](), Int32: reflect.TypeFor[int32](), Uint32: reflect.TypeFor[uint32](),
-	Int64: reflect.TypeFor[int64](), Float64: reflect.TypeFor[float64](), UUID: reflect.TypeFor[kwire.UUID](),
-	String: reflect.TypeFor[string](), Bytes: reflect.TypeFor[[]byte](), Records: reflect.TypeFor[[]byte](),
+	Bool:    reflect.TypeFor[bool](),
+	Int8:    reflect.TypeFor[int8](),
+	Int16:   reflect.TypeFor[int16](),
+	Uint16:  reflect.TypeFor[uint16](),
+	Int32:   reflect.TypeFor[int32](),
+	Uint32:  reflect.TypeFor[uint32](),
+	Int64:   reflect.TypeFor[int64](),
+	Float64: reflect.TypeFor[float64](),
+	UUID:    reflect.TypeFor[kwire.UUID](),
+	String:  reflect.TypeFor[string](),
+	Bytes:   reflect.TypeFor[[]byte](),
+	Records: reflect.TypeFor[[]byte](),
 }

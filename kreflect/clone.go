@@ -20,12 +20,14 @@ func Clone[M kwire.Message](m M) M {
 	if isNil(m) {
 		return m
 	}
+
 	v := reflect.ValueOf(m)
 	if v.Kind() != reflect.Pointer {
 		c := reflect.New(v.Type()).Elem()
 		cloneInto(c, addressable(v))
 		return c.Interface().(M)
 	}
+
 	c := reflect.New(v.Type().Elem())
 	cloneInto(c.Elem(), v.Elem())
 	return c.Interface().(M)
@@ -52,6 +54,7 @@ func clonePointer(dst, src reflect.Value) {
 		dst.Set(src)
 		return
 	}
+
 	dst.Set(reflect.New(src.Type().Elem()))
 	cloneInto(dst.Elem(), src.Elem())
 }
@@ -73,6 +76,7 @@ func cloneStruct(dst, src reflect.Value) {
 		dst.Set(reflect.ValueOf(cloneTags(src.Interface().(kwire.Tags))))
 		return
 	}
+
 	for i := range src.NumField() {
 		switch to, from := dst.Field(i), src.Field(i); {
 		case to.CanSet():
@@ -89,6 +93,7 @@ func cloneSlice(dst, src reflect.Value) {
 	if src.IsNil() {
 		return
 	}
+
 	dst.Set(reflect.MakeSlice(src.Type(), src.Len(), src.Len()))
 	switch src.Type().Elem().Kind() {
 	case reflect.String, reflect.Slice, reflect.Struct:

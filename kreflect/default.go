@@ -86,7 +86,8 @@ func (s *Struct) newValue() reflect.Value {
 	return p.Elem()
 }
 
-// defaulter is implemented by structs that have a field with a nonzero default.
+// defaulter is implemented by generated structs. In code from early releases, only those
+// with a nonzero default have the method.
 type defaulter interface{ SetDefaults() }
 
 // isNull reports whether v is null. It is also true for a nil slice in a field

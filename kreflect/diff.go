@@ -53,11 +53,13 @@ func Equal(a, b kwire.Message, version int16) bool {
 	if reflect.TypeOf(a) != reflect.TypeOf(b) {
 		return false
 	}
+
 	facts := mustOf(a)
 	x, y := facts.structOf(a), facts.structOf(b)
 	if !x.IsValid() || !y.IsValid() {
 		return x.IsValid() == y.IsValid()
 	}
+
 	c := comparer{version: version, flexible: facts.Info.Flexible(version)}
 	return c.equalStructs(facts.Body, x, y)
 }
@@ -74,6 +76,7 @@ func Diff[M kwire.Message](a, b M, version int16) []Difference {
 	if x.Type() != y.Type() {
 		panic(fmt.Sprintf("kreflect: Diff of different types, %s and %s", x.Type(), y.Type()))
 	}
+
 	facts := mustOf(a)
 	var list []Difference
 	c := comparer{version: version, flexible: facts.Info.Flexible(version), found: &list}
@@ -117,6 +120,7 @@ func (c *comparer) equalStructs(s *Struct, a, b reflect.Value) bool {
 	outer := c.secret
 	defer func() { c.path, c.secret = c.path[:depth], outer }()
 	c.secret = c.secret || s.isSensitive(a) || s.isSensitive(b)
+
 	for _, f := range s.Fields {
 		version := c.version
 		if !f.Versions.Contains(version) {
@@ -125,6 +129,7 @@ func (c *comparer) equalStructs(s *Struct, a, b reflect.Value) bool {
 			}
 			c.version = f.Versions.nearest(version) // for the structs in the field
 		}
+
 		c.path = append(c.path[:depth], pathStep{f, -1})
 		secret := (c.secret && (f.isConfigValue() || f.Kind == StructKind)) || s.isSecret(f, a) || s.isSecret(f, b)
 		if !c.equalField(f, a.Field(f.index), b.Field(f.index), secret) {
@@ -135,6 +140,7 @@ func (c *comparer) equalStructs(s *Struct, a, b reflect.Value) bool {
 			return false
 		}
 	}
+
 	c.path = c.path[:depth]
 	if c.flexible && !s.tags(a).Equal(s.tags(b)) {
 		same = false
@@ -158,6 +164,7 @@ func (c *comparer) equalField(f *Field, a, b reflect.Value, secret bool) bool {
 	if f.Nullable.Contains(c.version) && f.isNull(a) != f.isNull(b) {
 		return c.addDifference(f, a, b, secret)
 	}
+
 	switch {
 	case f.Array:
 		return c.equalArrays(f, a, b, secret)
@@ -196,6 +203,7 @@ func (c *comparer) equalArrays(f *Field, a, b reflect.Value, secret bool) bool {
 	if !same && c.found == nil {
 		return false
 	}
+
 	last := len(c.path) - 1
 	for i := range max(a.Len(), b.Len()) {
 		c.path[last].index = i

@@ -23,6 +23,7 @@ func findEmbedded(m messageWithFacts) (inner messageWithFacts, index []int) {
 		}
 		candidates = append(candidates, f.Index)
 	}
+
 	outer := probe.Interface().(messageWithFacts)
 	for _, at := range candidates {
 		v := structAt(probe, at)

@@ -102,6 +102,7 @@ func (w *errorWalk) structure(s *Struct, v reflect.Value) bool {
 			}
 		}
 	}
+
 	w.path = w.path[:depth]
 	return true
 }

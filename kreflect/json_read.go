@@ -33,6 +33,7 @@ func ParseJSON(m kwire.Message, text []byte, version int16) error {
 	if !facts.Info.Supports(version) {
 		return kwire.UnsupportedVersion(facts.Info, version)
 	}
+
 	text = bytes.TrimPrefix(text, []byte("\ufeff"))
 	r := &jsonReader{d: kafkajson.NewDecoder(text), version: version}
 	if err := r.message(facts.Body, facts.structOf(m)); err != nil {
@@ -63,6 +64,7 @@ func (r *jsonReader) structure(first json.Token, s *Struct, v reflect.Value) err
 	if first != json.Delim('{') {
 		return kafkajson.TypeError("an object", first)
 	}
+
 	v.Set(s.newValue())
 	seen := map[string]bool{}
 	for r.d.More() {
@@ -75,6 +77,7 @@ func (r *jsonReader) structure(first json.Token, s *Struct, v reflect.Value) err
 			return prefixPath(key, errors.New("duplicate key"))
 		}
 		seen[key] = true
+
 		if err := r.member(key, s, v); err != nil {
 			return prefixPath(printable.Line(key), err)
 		}
@@ -82,6 +85,7 @@ func (r *jsonReader) structure(first json.Token, s *Struct, v reflect.Value) err
 	if _, err := r.d.Token(); err != nil { // the closing brace
 		return err
 	}
+
 	for _, f := range s.Fields {
 		if !seen[jsonName(f.Name)] && f.Versions.Contains(r.version) && !f.Tagged.Contains(r.version) {
 			return prefixPath(jsonName(f.Name), errors.New("required field is missing"))
@@ -121,9 +125,11 @@ func (r *jsonReader) field(f *Field, v reflect.Value) error {
 	if !f.Array {
 		return r.value(token, f, v)
 	}
+
 	if token != json.Delim('[') {
 		return kafkajson.TypeError("an array", token)
 	}
+
 	v.Set(reflect.MakeSlice(f.goType, 0, 0))
 	elem := reflect.New(f.goType.Elem()).Elem()
 	for r.d.More() {
@@ -137,6 +143,7 @@ func (r *jsonReader) field(f *Field, v reflect.Value) error {
 		}
 		v.Set(reflect.Append(v, elem))
 	}
+
 	_, err = r.d.Token() // the closing bracket
 	return err
 }
@@ -180,6 +187,7 @@ func (r *jsonReader) tags(tags *kwire.Tags) error {
 	if err := r.d.Decode(&list); err != nil {
 		return err
 	}
+
 	seen := make(map[uint32]bool, len(list))
 	for i, entry := range list {
 		if entry.Tag == nil {
@@ -223,6 +231,7 @@ func setInteger(token json.Token, kind Kind, v reflect.Value) error {
 	if !ok {
 		return kafkajson.TypeError("a number", token)
 	}
+
 	bits := v.Type().Bits()
 	if kind == Uint16 || kind == Uint32 {
 		n, err := strconv.ParseUint(number.String(), 10, bits)
@@ -232,6 +241,7 @@ func setInteger(token json.Token, kind Kind, v reflect.Value) error {
 		v.SetUint(n)
 		return nil
 	}
+
 	n, err := strconv.ParseInt(number.String(), 10, bits)
 	if err != nil {
 		highest := int64(math.MaxInt64) >> (64 - bits)

@@ -50,10 +50,13 @@ func AppendJSON(dst []byte, m kwire.Message, version int16) ([]byte, error) {
 	if !facts.Info.Supports(version) {
 		return dst, kwire.UnsupportedVersion(facts.Info, version)
 	}
+
 	v := facts.structOf(m)
 	if !v.IsValid() {
-		return dst, withMessage(fieldError("", kwire.ErrNullNotAllowed, "the message is a nil pointer"), facts.Info, version)
+		return dst, withMessage(fieldError("", kwire.ErrNullNotAllowed, "the message is a nil pointer"),
+			facts.Info, version)
 	}
+
 	w := &jsonWriter{dst: dst, version: version, flexible: facts.Info.Flexible(version)}
 	if err := w.structure(facts.Body, v); err != nil {
 		return dst, withMessage(err, facts.Info, version)
@@ -74,12 +77,14 @@ func (w *jsonWriter) structure(s *Struct, v reflect.Value) error {
 		separator = ','
 		w.dst = append(w.dst, text...)
 	}
+
 	for _, f := range s.Fields {
 		value := v.Field(f.index)
 		switch {
 		case !f.Versions.Contains(w.version):
 			if !f.Ignorable && !f.isUnset(value) {
-				return fieldError(f.GoName, kwire.ErrFieldNotInVersion, "the field is set, but does not exist in this version")
+				return fieldError(f.GoName, kwire.ErrFieldNotInVersion,
+					"the field is set, but does not exist in this version")
 			}
 			continue
 		case f.Tagged.Contains(w.version) && f.isDefault(value):
@@ -90,13 +95,16 @@ func (w *jsonWriter) structure(s *Struct, v reflect.Value) error {
 			return err
 		}
 	}
+
 	if tags := s.tags(v); !tags.IsEmpty() {
 		if !w.flexible {
-			return fieldError("UnknownTags", kwire.ErrTagsNotInVersion, "tagged fields are set, but this version is not flexible")
+			return fieldError("UnknownTags", kwire.ErrTagsNotInVersion,
+				"tagged fields are set, but this version is not flexible")
 		}
 		key(`"` + UnknownTagsKey + `":`)
 		w.tags(tags)
 	}
+
 	if separator == '{' {
 		w.dst = append(w.dst, '{')
 	}
@@ -129,6 +137,7 @@ func (w *jsonWriter) field(f *Field, v reflect.Value) error {
 	if !f.Array {
 		return prefixPath(f.GoName, w.value(f, v))
 	}
+
 	w.dst = append(w.dst, '[')
 	for i := range v.Len() {
 		if i > 0 {

@@ -58,6 +58,7 @@ func ReplaceAttr(_ []string, a slog.Attr) slog.Attr {
 	if a.Value.Kind() != slog.KindAny {
 		return a
 	}
+
 	value := a.Value.Any()
 	if v := reflect.ValueOf(value); v.Kind() == reflect.Struct { // only pointers implement kwire.Message
 		value = addressable(v).Addr().Interface()
@@ -77,6 +78,7 @@ func (t LogText) String() string {
 	if v := reflect.ValueOf(t.m); v.Kind() == reflect.Struct { // it may embed a message
 		t.m = addressable(v).Addr().Interface().(kwire.Message)
 	}
+
 	facts, err := Of(t.m)
 	if err != nil {
 		return t.m.Info().Name + "{...}"
@@ -85,6 +87,7 @@ func (t LogText) String() string {
 	if !v.IsValid() {
 		return "null"
 	}
+
 	w := logWriter{decode: t.decode}
 	w.b.WriteString(facts.Info.Name)
 	w.structure(facts.Body, v)
@@ -112,6 +115,7 @@ func (w *logWriter) full() bool {
 func (w *logWriter) structure(s *Struct, v reflect.Value) {
 	outer := w.sensitive
 	w.sensitive = w.sensitive || s.isSensitive(v)
+
 	w.b.WriteByte('{')
 	separator := ""
 	for _, f := range s.Fields {
@@ -124,6 +128,7 @@ func (w *logWriter) structure(s *Struct, v reflect.Value) {
 		if w.full() {
 			break
 		}
+
 		w.b.WriteString(f.GoName + ": ")
 		if (w.sensitive && f.isConfigValue()) || s.isSecret(f, v) {
 			w.b.WriteString(redacted)
@@ -131,10 +136,12 @@ func (w *logWriter) structure(s *Struct, v reflect.Value) {
 			w.field(f, value)
 		}
 	}
+
 	if tags := s.tags(v); !tags.IsEmpty() && !w.full() {
 		w.b.WriteString(separator + "UnknownTags: ")
 		w.count(tags.Len(), "tag")
 	}
+
 	w.b.WriteByte('}')
 	w.sensitive = outer
 }
@@ -206,6 +213,7 @@ func (w *logWriter) nested(m kwire.Message) bool {
 	if err != nil {
 		return false
 	}
+
 	w.b.WriteString(facts.Info.Name)
 	w.structure(facts.Body, facts.structOf(m))
 	return true

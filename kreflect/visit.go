@@ -166,6 +166,7 @@ func (p *Place) visit(plan *plan, base unsafe.Pointer, depth int, yield func(*Pl
 		if !st.versions.Contains(p.Version) {
 			continue
 		}
+
 		addr := unsafe.Add(base, st.offset)
 		p.enter(st, depth)
 		more := true
@@ -202,6 +203,7 @@ func (p *Place) visitLeaves(st *step, list *sliceHeader, depth int, yield func(*
 	if !st.leaf.versions.Contains(p.Version) {
 		return true
 	}
+
 	p.enter(st.leaf, depth+1)
 	for j := range list.len {
 		p.path[depth].index = j
@@ -234,6 +236,7 @@ func (p *Place) value(st *step, parent, addr unsafe.Pointer, depth int, yield fu
 	if st.nullable && !(*kwire.NullString)(addr).Valid {
 		return true
 	}
+
 	p.addr, p.parent, p.kind, p.depth = addr, parent, st.field.Kind, depth
 	return yield(p)
 }
@@ -299,12 +302,17 @@ func newPlan(s *Struct, entity Entity) *plan {
 	p := new(plan)
 	for _, f := range s.Fields {
 		st := step{
-			field: f, versions: f.Versions, offset: f.offset,
-			array: f.Array, pointer: f.pointer(), nullable: f.nullString(),
+			field:    f,
+			versions: f.Versions,
+			offset:   f.offset,
+			array:    f.Array,
+			pointer:  f.pointer(),
+			nullable: f.nullString(),
 		}
 		if f.Array {
 			st.size = f.goType.Elem().Size()
 		}
+
 		switch {
 		case f.Kind == StructKind:
 			st.inner = newPlan(f.Struct, entity)
@@ -327,6 +335,7 @@ func newPlan(s *Struct, entity Entity) *plan {
 		case f.Kind != String && f.Kind != Int32 && f.Kind != Int64:
 			continue // a user's own entity, with a type that Place does not support
 		}
+
 		p.steps = append(p.steps, st)
 	}
 	return p

@@ -20,6 +20,7 @@ func AppendFrame(dst []byte, header Message, headerVersion int16, body Message, 
 	if dst == nil {
 		return newFrame(header, headerVersion, body, version)
 	}
+
 	b, err := header.Encode(append(dst, 0, 0, 0, 0), headerVersion)
 	if err != nil {
 		return dst, err
@@ -28,6 +29,7 @@ func AppendFrame(dst []byte, header Message, headerVersion int16, body Message, 
 	if err != nil {
 		return dst, err
 	}
+
 	size := len(b) - len(dst) - 4
 	if size > MaxLen {
 		return dst, frameTooLong(body, version)
@@ -47,6 +49,7 @@ func newFrame(header Message, headerVersion int16, body Message, version int16) 
 	if err == nil {
 		frame = vector.Concat(buffers, v.state.Len())
 	}
+
 	if v.state.Reset() {
 		vectors.Put(v)
 	}
@@ -76,6 +79,7 @@ func FrameBuffers(v *Vector, header Message, headerVersion int16, body Message, 
 		return nil, err
 	}
 	v.state.Keep(b)
+
 	var buffers [][]byte
 	if vectored, ok := body.(vectoredMessage); ok {
 		buffers, err = vectored.EncodeBuffers(v, version)
@@ -87,6 +91,7 @@ func FrameBuffers(v *Vector, header Message, headerVersion int16, body Message, 
 		v.state.Reclaim(nil)
 		return nil, err
 	}
+
 	size := v.state.Len() - 4
 	if size > MaxLen {
 		return nil, frameTooLong(body, version)
@@ -107,8 +112,13 @@ type vectoredMessage interface {
 const MaxLen = math.MaxInt32 - 1
 
 func frameTooLong(body Message, version int16) error {
-	return &Error{Message: body.Info().Name, Version: version, Offset: -1, Err: ErrBadLength,
-		Detail: fmt.Sprintf("more than %d bytes with its header", MaxLen)}
+	return &Error{
+		Message: body.Info().Name,
+		Version: version,
+		Offset:  -1,
+		Err:     ErrBadLength,
+		Detail:  fmt.Sprintf("more than %d bytes with its header", MaxLen),
+	}
 }
 
 // SplitFrame returns the first frame in src, without its size prefix, and the
@@ -144,6 +154,7 @@ func ReadFrame(r io.Reader, buf []byte, limit int) ([]byte, error) {
 	if n < 0 || n > limit {
 		return nil, badLength(0, "invalid frame size %d: the limit is %d", n, limit)
 	}
+
 	buf = buf[:0]
 	// Do not trust the size: the buffer only grows as data arrives.
 	const step = 1 << 20
@@ -153,6 +164,7 @@ func ReadFrame(r io.Reader, buf []byte, limit int) ([]byte, error) {
 		if at == 0 && more > max(step/16, cap(buf)) {
 			more /= 16 // a peer that stalls gets little memory, and the others pay for a short copy
 		}
+
 		buf = slices.Grow(buf, more)[:at+more]
 		if _, err := io.ReadFull(r, buf[at:]); err != nil {
 			if err == io.EOF {
@@ -175,6 +187,7 @@ func WriteFrame(w io.Writer, content ...[]byte) error {
 			return badLength(-1, "more than %d bytes", MaxLen)
 		}
 	}
+
 	// A short frame needs a single call, and a long part is not copied.
 	const short = 16 << 10
 	b := binary.BigEndian.AppendUint32(make([]byte, 0, min(4+size, short)), uint32(size))
@@ -219,7 +232,12 @@ func PeekRequest(frame []byte) (key, version int16, err error) {
 // request, which is necessary to decode the response.
 func PeekResponse(frame []byte) (correlationID int32, err error) {
 	if len(frame) < 4 {
-		return 0, &Error{Message: "ResponseHeader", Path: "CorrelationId", Err: ErrShortBuffer, Detail: shortDetail(4, len(frame))}
+		return 0, &Error{
+			Message: "ResponseHeader",
+			Path:    "CorrelationId",
+			Err:     ErrShortBuffer,
+			Detail:  shortDetail(4, len(frame)),
+		}
 	}
 	return int32(binary.BigEndian.Uint32(frame)), nil
 }

@@ -18,7 +18,16 @@ const (
 	KindCoordinatorValue
 )
 
-var kindNames = [...]string{"invalid", "request", "response", "header", "data", "metadata", "coordinator-key", "coordinator-value"}
+var kindNames = [...]string{
+	"invalid",
+	"request",
+	"response",
+	"header",
+	"data",
+	"metadata",
+	"coordinator-key",
+	"coordinator-value",
+}
 
 // String returns the kind's name in schemas, such as "request".
 func (k Kind) String() string {

@@ -21,6 +21,7 @@ func (s *NullString) UnmarshalJSON(data []byte) error {
 		}
 		return err
 	}
+
 	var text *string
 	err := json.Unmarshal(data, &text)
 	switch {
@@ -40,6 +41,7 @@ func (u *UUID) UnmarshalJSON(data []byte) error {
 	if !bytes.HasPrefix(data, []byte("[")) {
 		return unmarshalString(data, u.UnmarshalText)
 	}
+
 	var old []byte
 	if err := json.Unmarshal(data, &old); err != nil {
 		return err

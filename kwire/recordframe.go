@@ -9,7 +9,8 @@ import (
 
 // Brokers store messages in the keys and values of records in internal topics.
 // Each message has a prefix that identifies it: three varints for metadata
-// records, and an int16 for coordinator records.
+// records, and an int16 for coordinator records. Kafka calls the prefix of a metadata
+// record its frame; it is unrelated to the frames of requests and responses.
 
 // metadataFrame is the version of the prefix of metadata records. Kafka has not
 // used any other version since the early access releases of KRaft.
@@ -22,6 +23,7 @@ func AppendMetadataRecord(dst []byte, m Message, version int16) ([]byte, error) 
 	if err := CheckKind(m, KindMetadata); err != nil {
 		return dst, err
 	}
+
 	b := append(dst, metadataFrame)
 	b = binary.AppendUvarint(b, uint64(uint16(m.Info().APIKey)))
 	b = binary.AppendUvarint(b, uint64(uint16(version)))
@@ -35,15 +37,24 @@ func AppendMetadataRecord(dst []byte, m Message, version int16) ([]byte, error) 
 // packages have a function for this, NewMetadataRecord, which returns
 // [ErrUnknownKey] for unknown types. If the version of the frame is unknown,
 // the error is [ErrUnsupportedVersion].
-func DecodeMetadataRecord(newRecord func(key int16) (Message, error), src []byte, flags DecodeFlags) (m Message, version int16, err error) {
+func DecodeMetadataRecord(
+	newRecord func(key int16) (Message, error),
+	src []byte,
+	flags DecodeFlags,
+) (m Message, version int16, err error) {
 	frame, i, err := frameNumber(src, 0, "FrameVersion", flags)
 	if err != nil {
 		return nil, 0, err
 	}
 	if frame != metadataFrame {
-		return nil, 0, &Error{Path: "FrameVersion", Offset: 0, Err: ErrUnsupportedVersion,
-			Detail: fmt.Sprintf("unsupported frame version %d: want %d", frame, metadataFrame)}
+		return nil, 0, &Error{
+			Path:   "FrameVersion",
+			Offset: 0,
+			Err:    ErrUnsupportedVersion,
+			Detail: fmt.Sprintf("unsupported frame version %d: want %d", frame, metadataFrame),
+		}
 	}
+
 	key, i, err := frameNumber(src, i, "Type", flags)
 	if err != nil {
 		return nil, 0, err
@@ -52,6 +63,7 @@ func DecodeMetadataRecord(newRecord func(key int16) (Message, error), src []byte
 	if err != nil {
 		return nil, 0, err
 	}
+
 	m, err = newRecord(key)
 	if err != nil {
 		return nil, 0, err
@@ -71,6 +83,7 @@ func frameNumber(src []byte, i int, name string, flags DecodeFlags) (v int16, ne
 	case n > math.MaxUint32:
 		detail = "varint of more than 32 bits"
 	}
+
 	switch {
 	case width == 0 && i+5 <= len(src):
 		detail = "varint of more than 5 bytes"
@@ -130,13 +143,19 @@ func AppendRecordValue(dst []byte, value Message, version int16) ([]byte, error)
 // The parameter key is the type of the record, which is the API key of its
 // decoded key. DecodeRecordValue calls newValue with it, to create the message.
 // Generated packages have a function for this, NewCoordinatorValue.
-func DecodeRecordValue(newValue func(key int16) (Message, error), key int16, src []byte, flags DecodeFlags) (value Message, version int16, err error) {
+func DecodeRecordValue(
+	newValue func(key int16) (Message, error),
+	key int16,
+	src []byte,
+	flags DecodeFlags,
+) (value Message, version int16, err error) {
 	if src == nil {
 		return nil, -1, nil
 	}
 	if len(src) < 2 {
 		return nil, 0, short(src, 0, 2)
 	}
+
 	value, err = newValue(key)
 	if err != nil {
 		return nil, 0, err
@@ -162,7 +181,11 @@ func CheckKind(m Message, want Kind) error {
 		return &Error{Offset: -1, Err: ErrNullNotAllowed, Detail: fmt.Sprintf("the message is nil, want kind %s", want)}
 	}
 	if info := m.Info(); info.Kind != want {
-		return &Error{Offset: -1, Err: ErrWrongKind, Detail: fmt.Sprintf("%s has kind %s, want %s", info.Name, info.Kind, want)}
+		return &Error{
+			Offset: -1,
+			Err:    ErrWrongKind,
+			Detail: fmt.Sprintf("%s has kind %s, want %s", info.Name, info.Kind, want),
+		}
 	}
 	return nil
 }

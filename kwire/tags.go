@@ -98,7 +98,7 @@ func (t Tags) String() string {
 	return b.String()
 }
 
-// SetList is only for generated code. The list can still change while the
+// SetList is only for package codec. The list can still change while the
 // message is decoded.
 func (t *Tags) SetList(list *taglist.List) { t.list = list }
 

@@ -42,6 +42,7 @@ func (s NullString) MarshalJSON() ([]byte, error) {
 	if !s.Valid {
 		return []byte("null"), nil
 	}
+
 	b := append(make([]byte, 0, len(s.Value)+2), '"')
 	for _, r := range s.Value {
 		switch {
@@ -75,12 +76,14 @@ func (t *Tags) UnmarshalText(text []byte) error {
 		if err != nil {
 			return fmt.Errorf("tagged field %d: %w", n, err)
 		}
+
 		if seen[n] {
 			return fmt.Errorf("duplicate tagged field %d", n)
 		}
 		seen[n] = true
 		tags.Set(uint32(n), data)
 	}
+
 	*t = tags
 	return nil
 }

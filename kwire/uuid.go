@@ -27,6 +27,7 @@ func ParseUUID(text string) (UUID, error) {
 		}
 		return UUID{}, fmt.Errorf("invalid UUID %q", text)
 	}
+
 	b, err := base64.RawURLEncoding.DecodeString(strings.TrimRight(text, "="))
 	if err != nil || len(b) != len(u) {
 		return UUID{}, fmt.Errorf("invalid UUID %q", text)

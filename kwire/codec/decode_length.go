@@ -21,6 +21,7 @@ func (d *Decoder) compactLen(b []byte, i int) (n, next int, err *kwire.Error) {
 	if err != nil {
 		return 0, i, err
 	}
+
 	// Like Kafka, subtract with 32 bits, so that 2^31 is the highest valid
 	// value.
 	n = int(int32(v - 1))
@@ -119,6 +120,7 @@ func (d *Decoder) arrayLen(b []byte, i int, form Form, size int, name string) (n
 	if i < 0 {
 		return 0, i
 	}
+
 	n, next, err := d.length(b, i, form)
 	switch {
 	case err != nil:
@@ -167,5 +169,9 @@ func (d *Decoder) TagPresent(b []byte, i int, name string) (present bool, next i
 }
 
 func (d *Decoder) badMarker(i, marker, null int, name string) int {
-	return d.fail(i, &kwire.Error{Offset: i, Err: kwire.ErrBadMarker, Detail: fmt.Sprintf("presence marker %d, want 1 or %d", marker, null)}, name)
+	return d.fail(i, &kwire.Error{
+		Offset: i,
+		Err:    kwire.ErrBadMarker,
+		Detail: fmt.Sprintf("presence marker %d, want 1 or %d", marker, null),
+	}, name)
 }

@@ -17,5 +17,6 @@
 // Functions for decoding take the input and the offset of the value, and return
 // the offset after it. After an error, which the [Decoder] stores, the offset
 // is -1. If a function is called with a negative offset, it returns a zero
-// value and a negative offset again.
+// value and a negative offset again. The exception is [Decoder.TagPresent], which
+// starts a tagged field and must get the valid offset [TagReader.Start].
 package codec

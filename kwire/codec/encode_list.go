@@ -72,6 +72,7 @@ func AppendCompactInt32s(b []byte, list []int32) []byte {
 		b = append(b, byte(n)|0x80)
 	}
 	b = append(b, byte(n))
+
 	for _, v := range list {
 		b = binary.BigEndian.AppendUint32(b, uint32(v))
 	}

@@ -27,6 +27,7 @@ func appendUvarint(b []byte, v uint32) []byte {
 	case v >= 1<<14 && v < 1<<21:
 		return append(b, byte(v)|0x80, byte(v>>7)|0x80, byte(v>>14))
 	}
+
 	for v >= 0x80 {
 		b = append(b, byte(v)|0x80)
 		v >>= 7
@@ -60,6 +61,7 @@ func uvarint(b []byte, i int, dropExcess bool) (uint32, int, *kwire.Error) {
 			return v, i + 3, nil
 		}
 	}
+
 	var v uint32
 	for n := range 5 {
 		if i+n >= len(b) {
@@ -70,6 +72,7 @@ func uvarint(b []byte, i int, dropExcess bool) (uint32, int, *kwire.Error) {
 		if c >= 0x80 {
 			continue
 		}
+
 		if n == 4 && c > 0x0f && !dropExcess {
 			return 0, i, &kwire.Error{Offset: i, Err: kwire.ErrBadVarint, Detail: "varint of more than 32 bits"}
 		}

@@ -16,6 +16,7 @@ func Build(o *BuilderOptions, recs ...Record) ([]byte, error) {
 	if b.options.Codec != None && len(recs) > 0 {
 		return b.buildCompressed(recs)
 	}
+
 	b.reserve(recs)
 	if err := b.appendAll(recs); err != nil {
 		return nil, err
@@ -45,6 +46,7 @@ func (w *workspace) release(size int) {
 func (b *Builder) buildCompressed(recs []Record) ([]byte, error) {
 	w := workspaces.Get().(*workspace)
 	b.records, b.dst = w.records[:0], w.batch[:0]
+
 	// A workspace that stays in the pool soon has the right size, which saves a pass over
 	// recs. Half the limit of the pool leaves room for the spare capacity that append adds.
 	isNew, mayOutgrowPool := w.records == nil, b.options.MaxBytes > maxScratch/2
@@ -54,11 +56,13 @@ func (b *Builder) buildCompressed(recs []Record) ([]byte, error) {
 	if err := b.appendAll(recs); err != nil {
 		return nil, err
 	}
+
 	size := b.Size()
 	batch, err := b.Finish()
 	if err != nil {
 		return nil, err
 	}
+
 	w.records, w.batch = b.records, batch
 	defer w.release(size)
 	return bytes.Clone(batch), nil
@@ -86,6 +90,7 @@ func builtSize(recs []Record, limit int) int {
 	if len(recs) == 0 {
 		return 0
 	}
+
 	total := HeaderSize
 	for i := range recs {
 		body := bodySize(&recs[i], recs[i].Timestamp-recs[0].Timestamp, int64(i))

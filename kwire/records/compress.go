@@ -33,8 +33,10 @@ func newCompressor(codec Codec, level int) (compressor, error) {
 	default:
 		return compressor{}, fmt.Errorf("records: %w: %v", ErrCodec, codec)
 	}
+
 	if level < 0 || level > highest {
-		return compressor{}, fmt.Errorf("records: invalid compression level %d for %v, want 0 to %d", level, codec, highest)
+		return compressor{}, fmt.Errorf("records: invalid compression level %d for %v, want 0 to %d",
+			level, codec, highest)
 	}
 	return compressor{codec: codec, level: level}, nil
 }
@@ -105,9 +107,11 @@ func streamTo(dst, src []byte, pool *sync.Pool, create func() streamWriter) ([]b
 		e = &encoder{streamWriter: create()}
 	}
 	defer pool.Put(e)
+
 	e.out = dst
 	defer func() { e.out = nil }()
 	e.Reset(&e.out)
+
 	if _, err := e.Write(src); err != nil {
 		return dst, err
 	}
@@ -124,7 +128,12 @@ func newLZ4Writer(level int) *lz4.Writer {
 	if level > 0 {
 		speed = lz4.Level1 << (level - 1)
 	}
-	if err := w.Apply(lz4.BlockSizeOption(lz4.Block64Kb), lz4.ChecksumOption(false), lz4.CompressionLevelOption(speed)); err != nil {
+
+	if err := w.Apply(
+		lz4.BlockSizeOption(lz4.Block64Kb),
+		lz4.ChecksumOption(false),
+		lz4.CompressionLevelOption(speed),
+	); err != nil {
 		panic(err) // the options are constants
 	}
 	return w

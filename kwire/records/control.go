@@ -58,8 +58,10 @@ func (r *Record) ControlType() (ControlType, error) {
 		return 0, fmt.Errorf("records: record at offset %d: %w", r.Offset, ErrNotControl)
 	}
 	if len(r.Key) < 4 {
-		return 0, fmt.Errorf("records: control record at offset %d: %w: key of %d bytes", r.Offset, kwire.ErrShortBuffer, len(r.Key))
+		return 0, fmt.Errorf("records: control record at offset %d: %w: key of %d bytes",
+			r.Offset, kwire.ErrShortBuffer, len(r.Key))
 	}
+
 	if version := int16(binary.BigEndian.Uint16(r.Key)); version < 0 {
 		return 0, fmt.Errorf("records: control record at offset %d: %w: key version %d", r.Offset, ErrVersion, version)
 	}
@@ -90,13 +92,17 @@ func (r *Record) EndTxnMarker() (EndTxnMarker, error) {
 		return EndTxnMarker{}, err
 	}
 	if t != Commit && t != Abort {
-		return EndTxnMarker{}, fmt.Errorf("records: control record at offset %d has type %v, want COMMIT or ABORT", r.Offset, t)
+		return EndTxnMarker{}, fmt.Errorf("records: control record at offset %d has type %v, want COMMIT or ABORT",
+			r.Offset, t)
 	}
+
 	if len(r.Value) < 6 {
-		return EndTxnMarker{}, fmt.Errorf("records: control record at offset %d: %w: value of %d bytes", r.Offset, kwire.ErrShortBuffer, len(r.Value))
+		return EndTxnMarker{}, fmt.Errorf("records: control record at offset %d: %w: value of %d bytes",
+			r.Offset, kwire.ErrShortBuffer, len(r.Value))
 	}
 	if version := int16(binary.BigEndian.Uint16(r.Value)); version < 0 {
-		return EndTxnMarker{}, fmt.Errorf("records: control record at offset %d: %w: value version %d", r.Offset, ErrVersion, version)
+		return EndTxnMarker{}, fmt.Errorf("records: control record at offset %d: %w: value version %d",
+			r.Offset, ErrVersion, version)
 	}
 	return EndTxnMarker{t, int32(binary.BigEndian.Uint32(r.Value[2:]))}, nil
 }

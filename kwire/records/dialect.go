@@ -8,8 +8,9 @@ import (
 	"io"
 )
 
-// checkDialect returns an error if src uses a feature that this package can
-// decompress but Kafka cannot. src must have been decompressed successfully.
+// checkDialect returns an error if src is outside the dialect of its codec that brokers
+// accept: it uses a feature that this package can decompress but Kafka cannot. src must
+// have been decompressed successfully.
 func checkDialect(codec Codec, src []byte) error {
 	switch codec {
 	case LZ4:
@@ -31,6 +32,7 @@ func checkLZ4(src []byte) error {
 	if f.flags&lz4Independent == 0 {
 		return errors.New("brokers do not support linked blocks")
 	}
+
 	sawEmpty := false
 	for {
 		block, isStored, err := f.next()
@@ -57,12 +59,14 @@ func endsInLiterals(block []byte, maxBlock int) bool {
 		lastLiterals = 5  // required after the last match
 		matchMargin  = 12 // no match starts this close to the end of the buffer
 	)
+
 	for size := 0; len(block) > 0; {
 		token := block[0]
 		literals, rest := lz4Length(token>>4, block[1:])
 		if literals+2 > len(rest) {
 			return literals == len(rest) && (size == 0 || literals >= lastLiterals)
 		}
+
 		if size+literals > maxBlock-matchMargin {
 			return false
 		}
@@ -80,6 +84,7 @@ func checkSnappy(src []byte) error {
 	if version := int32(binary.BigEndian.Uint32(src[len(snappyMark):])); version < 1 {
 		return fmt.Errorf("brokers do not support stream version %d", version)
 	}
+
 	for pos := snappyHeaderSize; pos < len(src); {
 		block, next, err := snappyBlock(src, pos)
 		if err != nil {
@@ -123,6 +128,7 @@ func snappyLiteralSize(src []byte) int {
 	if n <= maxInline {
 		return 2 + n
 	}
+
 	var length [4]byte
 	width := copy(length[:n-maxInline], src[1:])
 	return 2 + width + int(min(binary.LittleEndian.Uint32(length[:]), uint32(len(src))))

@@ -49,8 +49,10 @@ func (d *decompressor) gunzip(src []byte) ([]byte, error) {
 	r := gzipReaders.Get().(*gzipReader)
 	defer gzipReaders.Put(r)
 	defer r.src.Reset(nil) // do not keep src in memory
+
 	s := d.output()
 	defer s.release()
+
 	for isFirst := true; len(src) > 0; isFirst = false {
 		data, err := skipGzipHeader(src, d.strict)
 		isPadding := !isFirst && (err != nil || len(src) < gzipMinMemberSize)
@@ -76,12 +78,14 @@ func skipGzipHeader(src []byte, strict bool) (rest []byte, err error) {
 	if string(src[:len(gzipMagic)]) != gzipMagic || strict && flags&gzipReserved != 0 {
 		return nil, gzip.ErrHeader
 	}
+
 	if flags&gzipExtra != 0 {
 		if len(rest) < 2 || len(rest)-2 < int(binary.LittleEndian.Uint16(rest)) {
 			return nil, io.ErrUnexpectedEOF
 		}
 		rest = rest[2+int(binary.LittleEndian.Uint16(rest)):]
 	}
+
 	for _, text := range [...]byte{gzipName, gzipComment} {
 		if flags&text == 0 {
 			continue
@@ -92,6 +96,7 @@ func skipGzipHeader(src []byte, strict bool) (rest []byte, err error) {
 		}
 		rest = rest[length+1:]
 	}
+
 	if flags&gzipHeaderChecksum == 0 {
 		return rest, nil
 	}
@@ -115,6 +120,7 @@ func (r *gzipReader) appendMember(s *scratch, src []byte, limit int) (rest []byt
 			return nil, ErrSizeLimit
 		}
 	}
+
 	content, trailer := s.buf[start:], src[len(src)-r.src.Len():]
 	switch {
 	case err != io.EOF:

@@ -33,11 +33,14 @@ func setOffsets(data []byte, base int64) ([]batchEnd, error) {
 			return nil, err
 		}
 		if b.LastOffsetDelta < max(0, b.Count-1) {
-			return nil, at.errorf(posLastOffsetDelta, kwire.ErrBadLength, "last offset delta is %d, but the batch has %d records", b.LastOffsetDelta, b.Count)
+			return nil, at.errorf(posLastOffsetDelta, kwire.ErrBadLength,
+				"last offset delta is %d, but the batch has %d records", b.LastOffsetDelta, b.Count)
 		}
+
 		pos = len(data) - len(rest)
 		batches = append(batches, batchEnd{nextOffset(batches, base) + int64(b.LastOffsetDelta) + 1, pos})
 	}
+
 	start, first := 0, base
 	for _, b := range batches { // all batches are valid, so change them now
 		putBaseOffset(data[start:], first)
@@ -83,6 +86,7 @@ func (l *Log) Append(data []byte) (base int64, err error) {
 	if err != nil {
 		return base, err
 	}
+
 	for _, b := range batches {
 		l.batches = append(l.batches, batchEnd{b.next, len(l.data) + b.end})
 	}
@@ -98,10 +102,12 @@ func (l *Log) From(offset int64, max int) []byte {
 	if first == len(l.batches) {
 		return nil
 	}
+
 	start := 0
 	if first > 0 {
 		start = l.batches[first-1].end
 	}
+
 	rest := l.batches[first+1:]
 	more := sort.Search(len(rest), func(i int) bool { return rest[i].end-start > max })
 	end := l.batches[first+more].end

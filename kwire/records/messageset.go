@@ -47,6 +47,7 @@ func readMessage(src []byte, at location, o *Options) (Batch, error) {
 		maxSize:       o.maxDecompressedSize(),
 		skipChecksum:  o.skipChecksum(),
 	}
+
 	header := messageHeaderV0
 	if b.Magic == 1 {
 		header = messageHeaderV1
@@ -58,6 +59,7 @@ func readMessage(src []byte, at location, o *Options) (Batch, error) {
 		b.Count = -1
 	}
 	b.Payload = src[header:len(src):len(src)]
+
 	if !o.skipChecksum() {
 		at.origin += posMessageCRC - posCRC // checkCRC reports the position in magic 2
 		if err := checkCRC(b.CRC, crc32.ChecksumIEEE(src[posMagic:]), b.BaseOffset, at); err != nil {
@@ -71,6 +73,7 @@ func readMessage(src []byte, at location, o *Options) (Batch, error) {
 func (b *Batch) keyAndValue() (key, value []byte, err error) {
 	at := b.location
 	at.origin += b.Size() - len(b.Payload)
+
 	key, pos, err := messageBytes(b.Payload, 0, at, "key")
 	if err != nil {
 		return nil, nil, err
@@ -79,8 +82,10 @@ func (b *Batch) keyAndValue() (key, value []byte, err error) {
 	if err != nil {
 		return nil, nil, err
 	}
+
 	if pos != len(b.Payload) {
-		return nil, nil, at.errorf(pos, kwire.ErrTrailingBytes, "key and value have length %d, but the value ends at %d", len(b.Payload), pos)
+		return nil, nil, at.errorf(pos, kwire.ErrTrailingBytes,
+			"key and value have length %d, but the value ends at %d", len(b.Payload), pos)
 	}
 	return key, value, nil
 }
@@ -91,6 +96,7 @@ func messageBytes(src []byte, start int, at location, what string) ([]byte, int,
 	if len(src)-start < 4 {
 		return nil, 0, at.errorf(start, kwire.ErrShortBuffer, "%s length is truncated", what)
 	}
+
 	length, pos := int32(binary.BigEndian.Uint32(src[start:])), start+4
 	switch {
 	case length < 0: // Kafka takes any negative length for null
@@ -113,9 +119,13 @@ func (b *Batch) eachInMessage(buffer *Buffer, from int64, yield func(Record, err
 	if b.Attributes.Codec() != None {
 		return b.eachInSet(buffer, value, from, yield)
 	}
+
 	return yield(Record{
-		Offset: b.BaseOffset, Timestamp: b.BaseTimestamp,
-		Key: key, Value: value, Attributes: b.Attributes,
+		Offset:     b.BaseOffset,
+		Timestamp:  b.BaseTimestamp,
+		Key:        key,
+		Value:      value,
+		Attributes: b.Attributes,
 	}, nil)
 }
 
@@ -134,6 +144,7 @@ func (b *Batch) eachInSet(buffer *Buffer, value []byte, from int64, yield func(R
 		yield(Record{}, err)
 		return false
 	}
+
 	options := Options{SkipChecksum: b.skipChecksum}
 	for pos := 0; pos < len(set); {
 		at := location{batch: b.location.batch, origin: pos, decompressed: true}
@@ -143,11 +154,13 @@ func (b *Batch) eachInSet(buffer *Buffer, value []byte, from int64, yield func(R
 			yield(Record{}, err)
 			return false
 		}
+
 		rec.Offset += base
 		rec.Attributes = b.Attributes
 		if b.Attributes.IsLogAppendTime() && set[pos+posMagic] == 1 {
 			rec.Timestamp = b.BaseTimestamp // the broker only sets the outer timestamp
 		}
+
 		if rec.Offset >= from && !yield(rec, nil) {
 			return false
 		}
@@ -166,6 +179,7 @@ func innerMessage(src []byte, at location, o *Options) (Record, error) {
 	if inner.Attributes.Codec() != None {
 		return Record{}, at.errorf(posMessageAttributes, ErrCodec, "a compressed message contains another one")
 	}
+
 	key, value, err := inner.keyAndValue()
 	return Record{Offset: inner.BaseOffset, Timestamp: inner.BaseTimestamp, Key: key, Value: value}, err
 }
@@ -178,6 +192,7 @@ func (b *Batch) checkInnerSet(set []byte) (base int64, err error) {
 	if len(set) == 0 {
 		return 0, at.errorf(0, kwire.ErrShortBuffer, "compressed message is empty")
 	}
+
 	var last int64
 	for pos := 0; pos < len(set); {
 		at.origin = pos
@@ -192,16 +207,19 @@ func (b *Batch) checkInnerSet(set []byte) (base int64, err error) {
 		if magic := int8(left[posMagic]); magic > 1 {
 			return 0, at.errorf(posMagic, ErrMagic, "magic %d inside a message of magic %d", magic, b.Magic)
 		}
+
 		last = baseOffset(left)
 		pos += int(size)
 	}
+
 	// In magic 0, the inner offsets are absolute. In magic 1, they are relative, and
 	// b has the offset of the last record, or 0 if no broker has set it yet.
 	if b.Magic == 0 || b.BaseOffset == 0 {
 		return 0, nil
 	}
 	if b.BaseOffset < last {
-		return 0, b.location.errorf(posBaseOffset, ErrMessageOffset, "the message has offset %d, but the last one inside has %d", b.BaseOffset, last)
+		return 0, b.location.errorf(posBaseOffset, ErrMessageOffset,
+			"the message has offset %d, but the last one inside has %d", b.BaseOffset, last)
 	}
 	return b.BaseOffset - last, nil
 }

@@ -28,6 +28,7 @@ func AppendMessages(dst []byte, magic int8, codec Codec, level int, recs []Recor
 	if err != nil || len(recs) == 0 {
 		return dst, err
 	}
+
 	if codec == None {
 		for i := range recs {
 			dst, err = w.append(dst, &recs[i], None)
@@ -37,6 +38,7 @@ func AppendMessages(dst []byte, magic int8, codec Codec, level int, recs []Recor
 		}
 		return dst, nil
 	}
+
 	last := recs[len(recs)-1].Offset
 	wrapper := Record{Offset: last, Timestamp: NoTimestamp}
 	var set []byte
@@ -51,6 +53,7 @@ func AppendMessages(dst []byte, magic int8, codec Codec, level int, recs []Recor
 			return dst, err
 		}
 	}
+
 	wrapper.Value, err = w.compressor.compress(nil, set)
 	if err != nil {
 		return dst, err
@@ -71,6 +74,7 @@ func newMessageWriter(magic int8, codec Codec, level int) (messageWriter, error)
 	if codec == Zstd {
 		return messageWriter{}, fmt.Errorf("records: write messages: %w: zstd needs magic 2", ErrCodec)
 	}
+
 	c, err := newCompressor(codec, level)
 	if err != nil {
 		return messageWriter{}, err
@@ -90,6 +94,7 @@ func (w messageWriter) append(dst []byte, rec *Record, codec Codec) ([]byte, err
 	if size > math.MaxInt32 {
 		return dst, fmt.Errorf("records: write messages: %w: message of %d bytes", kwire.ErrBadLength, size)
 	}
+
 	start := len(dst)
 	dst = binary.BigEndian.AppendUint64(dst, uint64(rec.Offset))
 	dst = binary.BigEndian.AppendUint32(dst, uint32(size-prefixSize))
@@ -99,6 +104,7 @@ func (w messageWriter) append(dst []byte, rec *Record, codec Codec) ([]byte, err
 	}
 	dst = appendMessageBytes(dst, rec.Key)
 	dst = appendMessageBytes(dst, rec.Value)
+
 	sum := crc32.ChecksumIEEE(dst[start+posMagic:])
 	binary.BigEndian.PutUint32(dst[start+posMessageCRC:], sum)
 	return dst, nil

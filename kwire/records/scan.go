@@ -27,12 +27,14 @@ func Scan(offset int64, fetch func(offset int64) ([]byte, error)) iter.Seq2[Reco
 				yield(Record{}, err)
 				return
 			}
+
 			r := NewReader(data, &Options{StartOffset: from})
 			for rec, err := range r.Records() {
 				if !yield(rec, err) || err != nil {
 					return
 				}
 			}
+
 			if r.NextOffset() <= from {
 				if p := r.Partial(); p.Bytes > 0 {
 					yield(Record{}, location{batch: r.pos}.errorf(len(data), kwire.ErrShortBuffer, "%v", p))

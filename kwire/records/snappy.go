@@ -31,6 +31,7 @@ func (d *decompressor) unsnappy(src []byte) ([]byte, error) {
 		}
 		return snappy.Decode(s.reserve(size), src)
 	}
+
 	for pos := 0; !d.isSnappyEnd(src[pos:]); {
 		if len(src)-pos < snappyHeaderSize {
 			return nil, errors.New("stream header is truncated")
@@ -40,6 +41,7 @@ func (d *decompressor) unsnappy(src []byte) ([]byte, error) {
 		if !bytes.HasPrefix(src[pos:], snappyMark) && d.canStop(s.buf) {
 			break
 		}
+
 		var err error
 		if pos, err = d.appendSnappyStream(s, src, pos+snappyHeaderSize); err != nil {
 			return nil, err
@@ -63,6 +65,7 @@ func (d *decompressor) appendSnappyStream(s *scratch, src []byte, start int) (en
 		if !d.strict && bytes.HasPrefix(src[end:], snappyMark[:snappyLengthSize]) {
 			break
 		}
+
 		block, next, err := snappyBlock(src, end)
 		if err != nil {
 			return 0, err
@@ -74,6 +77,7 @@ func (d *decompressor) appendSnappyStream(s *scratch, src []byte, start int) (en
 		total += size
 		end = next
 	}
+
 	for pos := start; pos < end; {
 		block, next, _ := snappyBlock(src, pos) // the first loop has checked it
 		decoded, err := snappy.Decode(s.reserve(total-len(s.buf)), block)
@@ -92,6 +96,7 @@ func snappyBlock(src []byte, pos int) (block []byte, next int, err error) {
 	if len(src)-pos < snappyLengthSize {
 		return nil, 0, fmt.Errorf("block length at byte %d is truncated", pos)
 	}
+
 	length := int32(binary.BigEndian.Uint32(src[pos:]))
 	start := pos + snappyLengthSize
 	if length < 0 || int(length) > len(src)-start {

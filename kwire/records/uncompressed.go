@@ -14,6 +14,7 @@ func (b *Batch) Uncompressed() ([]byte, error) {
 	if b.Attributes.Codec() == None {
 		return compressed, nil
 	}
+
 	if b.Magic < 2 {
 		_, value, err := b.keyAndValue()
 		if err != nil {

@@ -43,6 +43,7 @@ func longVarint(src []byte, pos, maxBytes int, lastBits byte, strict bool) (int6
 			}
 			b &= lastBits
 		}
+
 		u |= uint64(b&0x7f) << (7 * i)
 		if b < 0x80 {
 			return int64(u>>1) ^ -int64(u&1), pos + i + 1

@@ -15,6 +15,7 @@ func xxh32(b []byte) uint32 {
 		prime4 = 668265263
 		prime5 = 374761393
 	)
+
 	size := uint32(len(b))
 	h := uint32(prime5)
 	if len(b) >= 16 {
@@ -27,6 +28,7 @@ func xxh32(b []byte) uint32 {
 		}
 		h = bits.RotateLeft32(v1, 1) + bits.RotateLeft32(v2, 7) + bits.RotateLeft32(v3, 12) + bits.RotateLeft32(v4, 18)
 	}
+
 	h += size
 	for ; len(b) >= 4; b = b[4:] {
 		h = bits.RotateLeft32(h+binary.LittleEndian.Uint32(b)*prime3, 17) * prime4
@@ -34,6 +36,7 @@ func xxh32(b []byte) uint32 {
 	for _, c := range b {
 		h = bits.RotateLeft32(h+uint32(c)*prime5, 11) * prime1
 	}
+
 	h = (h ^ h>>15) * prime2
 	h = (h ^ h>>13) * prime3
 	return h ^ h>>16

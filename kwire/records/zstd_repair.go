@@ -42,15 +42,18 @@ func appendRepairedFrame(out, src []byte) (_, rest []byte, isComplete bool) {
 	case h.Skippable:
 		return out, blocks[h.SkippableSize:], true
 	}
+
 	var last zstdBlock
 	for rest = blocks; !last.isLast && len(rest) >= zstdBlockHeaderSize; {
 		last, rest = nextZstdBlock(rest)
 	}
 	blocks = blocks[:len(blocks)-len(rest)]
+
 	isComplete = last.isLast && !last.isTruncated && (!h.HasCheckSum || len(rest) >= checksumSize)
 	h.HasFCS = h.HasFCS && isComplete && len(last.data) > 0
 	h.HasCheckSum = h.HasCheckSum && isComplete
 	out = appendRepairedBlocks(appendZstdHeader(out, &h), blocks)
+
 	switch {
 	case !isComplete:
 		return out, nil, false
@@ -69,6 +72,7 @@ func appendZstdHeader(out []byte, h *zstd.Header) []byte {
 		hasLongSize = 3 << 6
 		window      = (27 - 10) << 3 // the exponent of 1 KiB << n
 	)
+
 	out = append(out, magic...)
 	var flags byte
 	if h.HasCheckSum {
@@ -91,6 +95,7 @@ func appendRepairedBlocks(out, src []byte) []byte {
 		} else if b.isTruncated {
 			break
 		}
+
 		if b.size > 0 {
 			header := b.size<<3 | b.kind<<1
 			out = append(append(out, byte(header), byte(header>>8), byte(header>>16)), b.data...)

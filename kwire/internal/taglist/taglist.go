@@ -64,6 +64,7 @@ func (l *List) With(number uint32, data []byte) *List {
 	if l.added != nil && (l.added.left == 0 || l.added.merged.Load() != nil) {
 		l = l.Complete()
 	}
+
 	left := len(l.Tags) + 16
 	if l.added != nil {
 		left = l.added.left - 1
@@ -80,6 +81,7 @@ func (l *List) Complete() *List {
 	if merged := l.added.merged.Load(); merged != nil {
 		return merged
 	}
+
 	var recent []Tag // the latest tag first
 	base := l
 	for ; base.added != nil; base = base.added.to {
@@ -87,6 +89,7 @@ func (l *List) Complete() *List {
 	}
 	slices.SortStableFunc(recent, byNumber)
 	recent = slices.CompactFunc(recent, func(a, b Tag) bool { return a.Number == b.Number })
+
 	merged := &List{Tags: mergeTags(base.Tags, recent)}
 	l.added.merged.Store(merged)
 	return merged
