@@ -27,8 +27,8 @@ func (c *comparer) order(pairs []fieldPair, from []*model.Field, path string, in
 			continue
 		}
 		if s := movedVersions(inline, positions, i, in); !s.all.Empty() {
-			c.differ(Order, s.class(Added), s, join(path, p.new.Name), p.old.Pos, p.new.Pos,
-				positionText(inOldOrder, slices.Index(inOldOrder, p)), positionText(inline, i))
+			was, is := positionTexts(inOldOrder, inline, p)
+			c.differ(Order, s.class(Added), s, join(path, p.new.Name), p.old.Pos, p.new.Pos, was, is)
 		}
 	}
 }
@@ -47,6 +47,25 @@ func movedVersions(pairs []fieldPair, positions []int, i int, in scope) scope {
 		}
 	}
 	return result
+}
+
+// positionTexts describes the old and the new position of p, which has swapped
+// positions with another field. The texts always differ.
+func positionTexts(from, to []fieldPair, p fieldPair) (was, is string) {
+	i, j := slices.Index(from, p), slices.Index(to, p)
+	if was, is = positionText(from, i), positionText(to, j); was != is {
+		return was, is
+	}
+
+	// The field has moved together with the one before it, so name one that it has passed.
+	passed := slices.IndexFunc(to, func(other fieldPair) bool {
+		return slices.Contains(from[:i], other) != slices.Contains(to[:j], other)
+	})
+	name := to[passed].new.Name
+	if passed < j {
+		return "before " + name, "after " + name
+	}
+	return "after " + name, "before " + name
 }
 
 // positionText describes the position of the i-th field.
