@@ -183,7 +183,7 @@ func ignorableClass(f *model.Field, s *model.Struct, in scope) Class {
 // fieldVersions compares the versions of a field. It ignores fields that exist
 // in all versions of their struct, because a change of the struct's versions is
 // a single difference. If the field becomes tagged in further versions, the
-// class is only Added, because old programs skip unknown tagged fields. If the
+// class is only Added if old programs skip its tag; see hasTag. If the
 // latest version no longer has the field, there is a difference even if the versions
 // of the field are the same: that version can have been unstable before.
 func (c *comparer) fieldVersions(p fieldPair, within structPair, path string, in scope) {
@@ -195,7 +195,7 @@ func (c *comparer) fieldVersions(p fieldPair, within structPair, path string, in
 	s := in.difference(was, is)
 	onlyTagsAdded := is.ContainsAll(was.Intersect(in.all)) && in.within(inlineVersions(p.new)).difference(was, inlineVersions(p.new)).all.Empty()
 	class := s.class(Added)
-	if onlyTagsAdded {
+	if onlyTagsAdded && !hasTag(within.old, p.new.Tag) {
 		class = Added
 	}
 	wasText, isText := c.displayVersions(p.old.Versions, p.new.Versions)
@@ -207,6 +207,12 @@ func (c *comparer) fieldVersions(p fieldPair, within structPair, path string, in
 	if lost || wasText != isText {
 		c.addIn(s, d)
 	}
+}
+
+// hasTag reports whether a field of s has the tag, in any version. Decoders skip
+// only unknown tags. They reject a tag that they know from another version.
+func hasTag(s *model.Struct, tag int) bool {
+	return tag >= 0 && slices.ContainsFunc(s.Fields, func(f *model.Field) bool { return f.Tag == tag })
 }
 
 // lostInLatest reports whether programs that use the latest stable version lose
