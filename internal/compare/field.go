@@ -31,7 +31,7 @@ func (c *comparer) structs(from, to *model.Struct, path string, in, omittable sc
 	}
 	pairs, added, removed := pairFields(inSomeVersion(from.Fields), inSomeVersion(to.Fields), in)
 	for _, f := range added {
-		s, class, former := in.within(inlineVersions(f)), Added, formerName(f, pairs)
+		s, class, former := in.within(unskippedVersions(f, from)), Added, formerName(f, pairs)
 		if f.MapKey {
 			class = mapKeyClass(from)
 		}
@@ -43,7 +43,7 @@ func (c *comparer) structs(from, to *model.Struct, path string, in, omittable sc
 			New: &Location{c.new.Path, f.Pos, describeField(f, c.new)}})
 	}
 	for _, f := range removed {
-		s := in.within(inlineVersions(f)) // tagged fields become unknown tags
+		s := in.within(unskippedVersions(f, to))
 		c.addIn(s, Difference{Kind: FieldRemoved, Class: s.class(Source),
 			Struct: to.Name, OldStruct: from.Name, Field: join(path, f.Name),
 			Old: &Location{c.old.Path, f.Pos, describeField(f, c.old)}})
@@ -52,6 +52,15 @@ func (c *comparer) structs(from, to *model.Struct, path string, in, omittable sc
 	for _, p := range pairs {
 		c.field(p, structPair{from, to}, join(path, p.new.Name), in, omittable)
 	}
+}
+
+// unskippedVersions returns the versions in which a decoder of struct s, which
+// lacks the field f, does not skip f as an unknown tag.
+func unskippedVersions(f *model.Field, s *model.Struct) model.Versions {
+	if hasTag(s, f.Tag) {
+		return encodedVersions(f)
+	}
+	return inlineVersions(f)
 }
 
 // formerName returns the new name of the field that used to have f's name, or
