@@ -73,6 +73,7 @@ func TestLayoutVersions(t *testing.T) {
 		versions model.Versions
 	}{
 		{of(3, 5), true, of(3, 5)}, {of(3, 5), false, of(0, 2)}, {none, true, none}, {none, false, of(0, 5)}, {of(0, 5), false, none},
+		{of(0, 2), false, of(3, 5)}, {of(2, 3), false, of(0, 5)},
 	} {
 		if got := layoutVersions(test.flexible, test.want, of(0, 5)); got != test.versions {
 			t.Errorf("flexible %v, wantFlexible %v: got %v, want %v", test.flexible, test.want, got, test.versions)
