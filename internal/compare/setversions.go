@@ -5,17 +5,19 @@ import "github.com/kgen-go/kgen/internal/model"
 // setVersions knows which versions of a message are stable or in use, which
 // depends on other messages in its set.
 type setVersions struct {
-	unstable map[int16]bool            // whether the latest version of an API is unstable, by key
+	unstable map[int16]int16           // the unstable version of each API that has one, by key
 	headers  map[string]model.Versions // the versions of each header that messages use, by its name
 }
 
 func versionsOf(set *model.Set) setVersions {
-	s := setVersions{map[int16]bool{}, map[string]model.Versions{}}
+	s := setVersions{map[int16]int16{}, map[string]model.Versions{}}
 	for _, m := range set.Messages {
 		header := ""
 		switch m.Type {
 		case model.Request:
-			s.unstable[m.APIKey] = m.Unstable // responses do not have this property
+			if m.Unstable { // responses do not have this property
+				s.unstable[m.APIKey] = m.Valid.High
+			}
 			header = "RequestHeader"
 		case model.Response:
 			header = "ResponseHeader"
@@ -39,7 +41,7 @@ func (s setVersions) stable(m *model.Message) model.Versions {
 	if m.Type != model.Request && m.Type != model.Response {
 		return m.Valid // the keys of other messages are not those of APIs
 	}
-	if s.unstable[m.APIKey] && !m.Valid.Empty() {
+	if unstable, found := s.unstable[m.APIKey]; found && m.Valid.Contains(unstable) {
 		return m.Valid.Intersect(model.Versions{Low: 0, High: m.Valid.High - 1})
 	}
 	return m.Valid
