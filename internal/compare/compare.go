@@ -19,7 +19,7 @@ func Sets(from, to *model.Set) []Difference {
 	oldVersions, newVersions := versionsOf(from), versionsOf(to)
 	var diffs []Difference
 	for _, p := range pairMessages(from.Messages, to.Messages) {
-		c := comparer{old: p.old, new: p.new, visits: map[structPair]int{}}
+		c := comparer{old: p.old, new: p.new, visits: map[visit]int{}}
 		if p.old != nil && p.new != nil {
 			c.oldStable, c.newStable = oldVersions.stable(p.old), newVersions.stable(p.new)
 			c.oldUsed, c.newUsed = oldVersions.used(p.old), newVersions.used(p.new)

@@ -13,7 +13,13 @@ type structPair struct {
 	old, new *model.Struct
 }
 
-// maxVisits limits how often a pair of structs is compared. If common structs
+// A visit is a comparison of two structs. Equal visits find the same differences.
+type visit struct {
+	structPair
+	in, omittable scope
+}
+
+// maxVisits limits how often a visit is repeated. If common structs
 // use each other, there can be a huge number of paths to the same struct.
 const maxVisits = 32
 
@@ -24,11 +30,12 @@ const maxVisits = 32
 // is omitted if all fields in it have their defaults, so a changed default
 // changes the encoding.
 func (c *comparer) structs(from, to *model.Struct, path string, in, omittable scope) {
-	pair := structPair{from, to}
-	c.visits[pair]++
-	if c.visits[pair] > maxVisits {
+	v := visit{structPair{from, to}, in, omittable}
+	c.visits[v]++
+	if c.visits[v] > maxVisits {
 		return
 	}
+
 	pairs, added, removed := pairFields(inSomeVersion(from.Fields), inSomeVersion(to.Fields), in)
 	for _, f := range added {
 		s, class, former := in.within(unskippedVersions(f, from)), Added, formerName(f, pairs)

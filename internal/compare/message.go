@@ -21,7 +21,7 @@ type comparer struct {
 	diffs []Difference
 	// visits counts how often each pair of structs was compared. It can be more
 	// than once, because several fields can use a common struct.
-	visits map[structPair]int
+	visits map[visit]int
 }
 
 // add records a difference. If it was already found through another path, add
