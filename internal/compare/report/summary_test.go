@@ -164,6 +164,23 @@ func TestSummary(t *testing.T) {
 	}
 }
 
+func TestAdviceStaysOnTheOldVersion(t *testing.T) {
+	const fields = `"fields": [{"name": "Name", "type": "string", "versions": "0-3"}]`
+	for name, test := range map[string]struct{ old, new, want string }{
+		"versions in between": {request("Ping", 901, "0-1", fields), "0-4", "version 1 with -versions Ping=0-1"},
+		"was unstable":        {request("Ping", 901, "0-2", `"latestVersionUnstable": true, `+fields), "0-4", "version 1 with -versions Ping=0-1"},
+		"old version is gone": {request("Ping", 901, "0-1", fields), "2-4", "version 3 with -versions Ping=2-3"},
+	} {
+		from, to := packageOf(t, test.old), packageOf(t, request("Ping", 901, test.new, fields))
+
+		got := New(name, from, to, upgrade.Compare(from, to)).meaning()
+
+		if len(got) != 1 || !strings.HasSuffix(got[0], test.want) {
+			t.Errorf("%s: got %q, want one line that ends in %q", name, got, test.want)
+		}
+	}
+}
+
 func TestSummaryCoversWhatFailsTheCommand(t *testing.T) {
 	const name = `{"name": "Name", "type": "string", "versions": "0+"`
 	from := packageOf(t, response("Ping", 901, "0", name+`}`))
