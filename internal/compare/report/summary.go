@@ -30,6 +30,9 @@ func (r *Report) Sections() []Section {
 		{"What compiles, but means something else", append(r.meaning(), r.explained(rest[compare.Source])...)},
 		{"What is new", slices.Concat(r.news(), r.newFields(), byKind(otherAdditions))},
 	}
+	if notes := r.notes(); len(notes) > 0 {
+		sections = append(sections, Section{"What the schemas say about the new versions", notes})
+	}
 	if metadata := rest[compare.Descriptive]; len(metadata) > 0 {
 		sections = append(sections, Section{"What changes only metadata", byKind(metadata)})
 	}

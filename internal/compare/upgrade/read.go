@@ -57,7 +57,7 @@ var ErrNoFacts = errors.New("the package has no schema metadata, because an olde
 // Read returns an error if a file is invalid Go or was edited by hand, and
 // [ErrNoFacts] if the package has no schema metadata.
 func Read(dir string, files []output.File) (*Package, error) {
-	r := &reader{pkg: newPackage(&model.Set{}), fset: token.NewFileSet(), hasInfo: map[string]bool{}}
+	r := &reader{pkg: newPackage(&model.Set{}), fset: token.NewFileSet(), hasInfo: map[string]bool{}, docs: map[string]string{}}
 	var parsed []*ast.File
 	for _, f := range files {
 		if path.Ext(f.Name) != ".go" || strings.HasSuffix(f.Name, "_test.go") || !output.IsOwn(f.Name, f.Content) {
@@ -65,7 +65,7 @@ func Read(dir string, files []output.File) (*Package, error) {
 		}
 		// A carriage return would become part of the schema metadata.
 		content := bytes.ReplaceAll(f.Content, []byte("\r\n"), []byte("\n"))
-		file, err := parser.ParseFile(r.fset, path.Join(dir, f.Name), content, parser.SkipObjectResolution)
+		file, err := parser.ParseFile(r.fset, path.Join(dir, f.Name), content, parser.ParseComments|parser.SkipObjectResolution)
 		if err != nil {
 			return nil, err
 		}
@@ -98,7 +98,8 @@ type reader struct {
 	pkg      *Package
 	fset     *token.FileSet
 	metadata *codegen.Metadata
-	hasInfo  map[string]bool // by Go type
+	hasInfo  map[string]bool   // by Go type
+	docs     map[string]string // doc comments, by Go type
 }
 
 func (r *reader) addFile(file *ast.File) {
@@ -111,6 +112,7 @@ func (r *reader) addFile(file *ast.File) {
 				switch spec := spec.(type) {
 				case *ast.TypeSpec:
 					r.addType(spec)
+					r.docs[spec.Name.Name] = d.Doc.Text()
 				case *ast.ValueSpec:
 					r.addValue(spec)
 				}

@@ -36,7 +36,8 @@ latest version lacks, a removed method, and a struct that is no longer comparabl
 Encodings are compared version by version, so renaming a field is not a wire change,
 and neither is swapping two fields that never occur in the same version. Changes to
 a version that the old set marks as unstable are never classed as wire or drops.
-Descriptions and comments are ignored.
+Descriptions and comments are not compared, but the summary quotes the paragraphs of
+a message's comment that name a new stable version.
 
 The summary also points out a new field whose default is not zero, whatever its class,
 because existing struct literals set it to zero. "kgen vet" finds those literals.
