@@ -2,6 +2,7 @@ package compare
 
 import (
 	"bytes"
+	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -69,6 +70,28 @@ func buildSet(t *testing.T, archive *txtar.Archive, dir string) *model.Set {
 		t.Fatal(diagnostics)
 	}
 	return set
+}
+
+// The limit on visits must not hide the one use of a common struct that is in the changed version.
+func TestCommonStructWithManyUses(t *testing.T) {
+	const shelf = `-- Shelf.json --
+{"type": "data", "name": "Shelf", "validVersions": "0-1", "flexibleVersions": "none",
+  "fields": [%s {"name": "Late", "type": "Box", "versions": "1+"}],
+  "commonStructs": [{"name": "Box", "versions": "0+", "fields": [%s {"name": "Id", "type": "int8", "versions": "0+"}]}]}`
+	const size = `{"name": "Size", "type": "int64", "versions": "1+"},`
+
+	uses := ""
+	for i := range maxVisits {
+		uses += fmt.Sprintf(`{"name": "Early%d", "type": "Box", "versions": "0"},`, i)
+	}
+	old := buildSet(t, txtar.Parse(fmt.Appendf(nil, shelf, uses, "")), "")
+	current := buildSet(t, txtar.Parse(fmt.Appendf(nil, shelf, uses, size)), "")
+
+	diffs := Sets(old, current)
+
+	if len(diffs) != 1 || diffs[0].Class != Wire || diffs[0].Versions != of(1, 1) {
+		t.Errorf("got %q, want one wire change in version 1", diffs)
+	}
 }
 
 // Text must support the kinds of package upgrade, which are about Go code.

@@ -164,6 +164,24 @@ func TestSummary(t *testing.T) {
 	}
 }
 
+func TestKeyIsTheSameRecordOnlyWithTheSameEncoding(t *testing.T) {
+	from := packageOf(t, `{"type": "data", "name": "SeatKey", "validVersions": "3",
+		"flexibleVersions": "none", "fields": [{"name": "Row", "type": "int8", "versions": "3"}]}`)
+
+	for rowType, want := range map[string]string{
+		"int8":  "the same record, but encode version 0 instead of 3",
+		"int64": "the encoding of the key changes, and its version is 0 instead of 3",
+	} {
+		to := packageOf(t, `{"apiKey": 3, "type": "coordinator-key", "name": "SeatKey", "validVersions": "0",
+			"flexibleVersions": "none", "fields": [{"name": "Row", "type": "`+rowType+`", "versions": "0"}]}`)
+		diffs := upgrade.Compare(from, to)
+
+		if got := New("", from, to, diffs).Explain(diffs[0]); got != want {
+			t.Errorf("Row is %s: got %q, want %q", rowType, got, want)
+		}
+	}
+}
+
 func TestAdviceStaysOnTheOldVersion(t *testing.T) {
 	const fields = `"fields": [{"name": "Name", "type": "string", "versions": "0-3"}]`
 	for name, test := range map[string]struct{ old, new, want string }{
