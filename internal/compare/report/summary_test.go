@@ -76,6 +76,19 @@ func TestSummary(t *testing.T) {
 				"Requires Kafka 3.3 or later (between brokers): AlterPartition\nRequires Kafka 2.8 or later: WriteTxnMarkers\n" +
 				keep + "AlterPartition, WriteTxnMarkers"},
 		},
+		"versions that releases have under a former name": { // ListOffset 0-5, until Kafka 2.7
+			[]string{request("ListOffsets", 2, "1-9", none)}, []string{request("ListOffsets", 2, "2-9", none)},
+			[4]string{"Removed versions: ListOffsets 1\nStill compatible with Kafka 2.3 to " + latest + " (older releases not checked): ListOffsets"},
+		},
+		"versions that releases need under a former name": {
+			[]string{request("ListOffsets", 2, "1-9", none)}, []string{request("ListOffsets", 2, "6-9", none)},
+			[4]string{"Removed versions: ListOffsets 1-5\nRequires Kafka 2.8 or later: ListOffsets"},
+		},
+		"a private API with one of Kafka's keys": {
+			[]string{request("Ping", 2, "1-9", none)},
+			[]string{request("Ping", 2, "6-9", none)},
+			[4]string{"Removed versions: Ping 1-5"},
+		},
 		"gone": {
 			[]string{request("LeaderAndIsr", 4, "0-7", none), response("LeaderAndIsr", 4, "0-7", ""), request("Ping", 901, "0-2", none), request("Pong", 902, "0", none)},
 			[]string{request("LeaderAndIsr", 4, "none", none), response("LeaderAndIsr", 4, "none", ""), request("Ping", 901, "2", none)},
