@@ -41,7 +41,7 @@ func (s Selection) omission(set *model.Set, m *model.Message) string {
 	}
 	if m.Valid.Empty() {
 		text := fmt.Sprintf("%s is omitted because its schema has no valid versions", api)
-		if !versionsSince(api, "3.9").Empty() && versionsSince(api, "4.0").Empty() {
+		if !versionsSince(m, "3.9").Empty() && versionsSince(m, "4.0").Empty() {
 			text += "; Kafka 4 removed it, so use -schemas with the kafka-clients 3.9 jar"
 		}
 		return text

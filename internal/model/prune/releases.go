@@ -16,26 +16,34 @@ func Releases() []string { return releases.Names() }
 // know the version of the request, it responds with version 0.
 const apiVersions = "ApiVersions"
 
-// versionsSince returns the versions of an API that clients use with brokers of
-// the given release or newer ones. A client uses the highest version that it
+// Producers send AddPartitionsToTxn up to version 3. Later versions are only for brokers.
+const (
+	addPartitionsToTxn  = "AddPartitionsToTxn"
+	lastProducerVersion = 3
+)
+
+// versionsSince returns the versions of the request or response m that clients use with
+// brokers of the given release or newer ones. A client uses the highest version that it
 // has in common with the broker. So this is at least the highest version of the
 // oldest broker. If no such broker has the API, the result is empty. For
-// unknown APIs it contains all versions.
-func versionsSince(api, release string) model.Versions {
-	all := releases.APIs()
-	i := slices.IndexFunc(all, func(a releases.API) bool { return a.Name == api })
-	if api == apiVersions || i < 0 {
+// private APIs it contains all versions.
+func versionsSince(m *model.Message, release string) model.Versions {
+	api := m.APIName()
+	ranges := releases.Lookup(api, m.APIKey)
+	if api == apiVersions || ranges == nil {
 		return model.Versions{Low: 0, High: model.MaxVersion}
 	}
+
 	versions := model.None
-	for _, r := range all[i].Ranges[slices.Index(Releases(), release):] {
-		switch {
-		case r.Empty():
-		case versions.Empty():
-			versions = model.Versions{Low: r.Highest, High: model.MaxVersion}
-		default:
-			versions.Low = min(versions.Low, r.Highest)
+	for _, r := range ranges[slices.Index(Releases(), release):] {
+		if r.Empty() {
+			continue
 		}
+		negotiated := r.Highest
+		if api == addPartitionsToTxn {
+			negotiated = min(negotiated, lastProducerVersion)
+		}
+		versions = versions.Hull(model.Versions{Low: negotiated, High: model.MaxVersion})
 	}
 	return versions
 }
