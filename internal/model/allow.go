@@ -30,10 +30,10 @@ type allowance struct {
 
 // allow removes the diagnostics that comments in files hide. It adds a warning for
 // each comment that hides nothing or is invalid.
-func allow(files []*schema.File, diagnostics []schema.Diagnostic) []schema.Diagnostic {
+func (c *checker) allow(files []*schema.File, diagnostics []schema.Diagnostic) []schema.Diagnostic {
 	rules := rulesByID()
 	for _, file := range files {
-		for _, a := range allowances(file) {
+		for _, a := range c.allowances[file] {
 			rule, known := rules[a.rule]
 			problem := ""
 			switch i := slices.IndexFunc(diagnostics, a.covers); {

@@ -15,8 +15,8 @@ type Rule struct {
 	// warning.
 	Accepted Acceptance
 
-	// At most one of these functions is set. If there is none, package schema or
-	// package gogen checks the rule.
+	// At most one of these functions is set. If there is none, the rule is checked
+	// by package schema, by package gogen or, for kgen:allow comments, by allow.
 	message   func(*checker, *messageSpec)
 	object    func(*checker, *objectSpec) // called for each message, struct and field
 	structure func(*checker, *structSpec) // called for each struct and the body
@@ -49,6 +49,7 @@ func rulesByID() map[string]Rule {
 // checker runs the rules and collects their diagnostics.
 type checker struct {
 	options     Options
+	allowances  map[*schema.File][]allowance
 	rule        *Rule        // the current rule
 	file        *schema.File // the file of the current message
 	diagnostics []schema.Diagnostic

@@ -94,15 +94,24 @@ func (o *objectSpec) hasWrong(key string) bool {
 	return slices.ContainsFunc(o.wrong, func(w wrongValue) bool { return w.key == key })
 }
 
-// alreadyReported reports whether another diagnostic explains why o seems to have
+// alreadyReported reports whether another error explains why o seems to have
 // no value for key. Either the value has the wrong type, or the key has a typo.
 // Then a diagnostic about a missing key would be misleading.
 func (c *checker) alreadyReported(o *objectSpec, key string) bool {
 	if o.hasWrong(key) {
 		return true
 	}
-	return !c.options.Accept.accepts(unknownKey) &&
-		slices.ContainsFunc(o.unknown, func(m *schema.Member) bool { return o.suggestKey(m.Key) == key })
+	return slices.ContainsFunc(o.unknown, func(m *schema.Member) bool {
+		return c.rejectsUnknown(m) && o.suggestKey(m.Key) == key
+	})
+}
+
+// rejectsUnknown reports whether an unknown key in the current file is certain to be an
+// error, because neither -accept nor a kgen:allow comment applies to it.
+func (c *checker) rejectsUnknown(m *schema.Member) bool {
+	d := schema.Diagnostic{Path: c.file.Path, Pos: m.KeyPos, Rule: unknownKey.ID}
+	covers := func(a allowance) bool { return a.covers(d) }
+	return !c.options.Accept.accepts(unknownKey) && !slices.ContainsFunc(c.allowances[c.file], covers)
 }
 
 func checkTypeGiven(c *checker, f *fieldSpec) {
