@@ -8,6 +8,7 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/prune"
 )
 
 func TestOverrides(t *testing.T) {
@@ -77,5 +78,42 @@ func (m *Job) helper() {} // The user's own.
 			t.Fatalf("%q is missing or out of order:\n%s", want, source)
 		}
 		rest = after
+	}
+}
+
+// In versions 1-2, Item keeps Weight, but no array holds an Item in a version that has it.
+func TestImportsForFieldWithoutCode(t *testing.T) {
+	full := buildSet(t, txtar.Parse([]byte(`-- Shelf.json --
+{"type": "data", "name": "Shelf", "validVersions": "0-2", "flexibleVersions": "none",
+ "fields": [{"name": "Old", "type": "[]Item", "versions": "0"}, {"name": "New", "type": "[]Item", "versions": "2+"}],
+ "commonStructs": [{"name": "Item", "versions": "0+", "fields": [
+  {"name": "Weight", "type": "float64", "versions": "0-1", "ignorable": true},
+  {"name": "Name", "type": "string", "versions": "0+"}]}]}
+`)))
+	set, err := prune.Set(full, prune.Selection{Versions: map[string]model.Versions{"Shelf": {Low: 1, High: 2}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	header := func(text string) string { return `{{define "header"}}package wire;` + text + "\n{{end}}" }
+	const imports = `{{range .Standard}}import {{quote .}};{{end}}`
+	for _, test := range []struct {
+		name, override string
+		binary, math   bool
+	}{
+		{name: "built-in header"},
+		{name: "own header", override: header(imports)},
+		{name: "header uses a package", override: header(imports + "const pi = math.Pi"), math: true},
+		{name: "blank imports", override: header(`{{range .Standard}}import _ {{quote .}};{{end}}`), binary: true, math: true},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			source := string(firstFile(t, set, test.override))
+
+			for pkg, want := range map[string]bool{`"encoding/binary"`: test.binary, `"math"`: test.math} {
+				if got := strings.Contains(source, pkg); got != want {
+					t.Errorf("imports %s = %v, want %v", pkg, got, want)
+				}
+			}
+		})
 	}
 }
