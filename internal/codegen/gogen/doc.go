@@ -84,6 +84,7 @@
 //
 // Users' overrides receive the steps. So the exported fields and methods of the
 // types that templates see are released, although the types are not exported.
-// Where a released name does not fit the terms above, the planner uses a better
-// one, and released.go translates.
+// An override can print its data as JSON, so even the order of the fields is fixed,
+// and a field cannot become a method. That is why a few names do not fit the terms
+// above: a field Body that holds a plan is the body of a function or loop.
 package gogen

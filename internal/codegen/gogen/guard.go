@@ -57,3 +57,12 @@ func (g guard) Not() guard {
 	}
 	return guard{Low: g.High + 1, HasLow: true}
 }
+
+// ifConditional returns g if it depends on the version, and otherwise the zero guard,
+// which tells a template that there is nothing to test.
+func (g guard) ifConditional() guard {
+	if g == never {
+		return guard{}
+	}
+	return g
+}

@@ -21,7 +21,7 @@ func (p pendingErrors) after(st *step, when guard) pendingErrors {
 	switch {
 	case st.Run != nil:
 		// "encode run" cannot fail. If "decode run" is open-coded, it returns on any error.
-		if st.Run.callsCodec {
+		if st.Run.callsCodec() {
 			p.Decoding = true
 		} else if when == always {
 			p.Decoding = false
@@ -51,7 +51,7 @@ func (p pendingErrors) after(st *step, when guard) pendingErrors {
 		// which is merely cautious. "decode array" goes on after a bad length.
 		if when == always {
 			p.Encoding = false
-		} else if st.Array.refuseNil == always {
+		} else if st.Array.RefuseNil {
 			p.Encoding = true
 		}
 		p.Decoding = true

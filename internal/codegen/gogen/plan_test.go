@@ -1,9 +1,7 @@
 package gogen
 
 import (
-	"strings"
 	"testing"
-	"text/template"
 
 	"github.com/kgen-go/kgen/internal/model"
 )
@@ -32,29 +30,6 @@ func TestResetGuard(t *testing.T) {
 		}
 		if got := p.resetGuard(f); got != test.want {
 			t.Errorf("versions %v, tagged %v: resetGuard = %+v, want %+v", f.Versions, f.Tagged, got, test.want)
-		}
-	}
-}
-
-// No built-in template reads these values, but overrides can.
-func TestReleasedNames(t *testing.T) {
-	inLoop := scope{kind: elemLoop}
-	for _, test := range []struct {
-		text string
-		data any
-		want string
-	}{
-		{"{{.Hot}}", openCodedScope, "true"},
-		{"{{.Hot}}", tagScope, "false"},
-		{"{{.Hot}}", inLoop, "false"},
-		{"{{.X}}", &absentStep{scope: inLoop}, "elem"},
-		{"{{.Differs.X}}", &absentStep{IsSet: setCondition{Differs: difference{X: "m.A"}}}, "m.A"},
-		{"{{.RefuseNilIf.Always}}", &structArrayStep{refuseNil: never}, "true"},
-	} {
-		var got strings.Builder
-		err := template.Must(template.New("").Parse(test.text)).Execute(&got, test.data)
-		if err != nil || got.String() != test.want {
-			t.Errorf("%s of %+v = %q, %v; want %q", test.text, test.data, got.String(), err, test.want)
 		}
 	}
 }
