@@ -1,112 +1,90 @@
-// Command table writes the vectors of Kafka's classes as a table, for tests in
-// other projects and languages. examples/vectors/README.md describes the columns.
+// Kgen-vectors writes test vectors for codecs of the Kafka protocol: bytes that
+// Kafka's own Java classes wrote, with their values, as a tab-separated table.
 //
-//	go run ./cmd/kgen-vectors bin
+// Usage:
 //
-// It must run in the root of the repository. The argument is the directory for the
-// file, whose name has the Kafka release.
+//	kgen-vectors -for SOURCE FILE
+//	kgen-vectors DIR
+//
+// The first form writes the vectors of each message that the file SOURCE names in
+// double quotes, such as "FetchRequest". A directive thus keeps them in step with a test:
+//
+//	//go:generate go run github.com/kgen-go/kgen/cmd/kgen-vectors@VERSION -for codec_test.go testdata/vectors.tsv
+//
+// The second form writes all vectors, including record batches, and must run in the
+// root of a clone of kgen. There, examples/vectors/README.md describes the columns.
 package main
 
 import (
-	"bufio"
-	"compress/gzip"
-	"encoding/json"
 	"errors"
+	"flag"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
-	"strings"
 
-	"github.com/kgen-go/kgen/internal/model/value"
-	"github.com/kgen-go/kgen/internal/testing/messages"
-	"github.com/kgen-go/kgen/internal/testvector"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
+const usage = `usage: kgen-vectors -for SOURCE FILE
+       kgen-vectors DIR
+
+Kgen-vectors writes Kafka's test vectors as a tab-separated table with five columns:
+message, version, kind, bytes in hexadecimal, and value in JSON.
+
+With -for, it writes the vectors of each message that the file SOURCE names in double
+quotes, such as "FetchRequest", including the versions that Kafka 4 dropped. The name
+of FILE must end in .tsv.
+
+Without -for, it must run in the root of a clone of kgen. It writes all messages and
+record batches to DIR/kafka-RELEASE-vectors.tsv, and the dropped versions to
+DIR/history-vectors.tsv.
+`
+
 func main() {
-	if len(os.Args) != 2 {
-		fmt.Fprintln(os.Stderr, "usage: table DIR")
-		os.Exit(2)
-	}
-	path, err := writeFile(os.Args[1], "kwire/records/testdata")
-	if err != nil {
-		fmt.Fprintln(os.Stderr, "table:", err)
-		os.Exit(1)
-	}
-	fmt.Println(path)
+	os.Exit(run(os.Args[1:], os.Stdout, os.Stderr))
 }
 
-// writeFile writes the table to a new file in the directory dir and returns its path.
-// batches is the directory with the vectors of record batches.
-func writeFile(dir, batches string) (path string, err error) {
-	found, err := filepath.Glob(filepath.Join(batches, "kafka-*.jsonl.gz"))
-	if err != nil || len(found) != 1 {
-		return "", fmt.Errorf("found %d files with batches in %s, want 1 (%v)", len(found), batches, err)
+// run runs the command and returns its exit code: 2 for a usage error, and 1 for any other.
+func run(args []string, stdout, stderr io.Writer) int {
+	source, target, err := parseArgs(args)
+	if errors.Is(err, flag.ErrHelp) {
+		fmt.Fprint(stdout, usage)
+		return 0
 	}
-	release := strings.TrimSuffix(filepath.Base(found[0]), ".jsonl.gz")
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return "", err
-	}
-	path = filepath.Join(dir, release+"-vectors.tsv")
-	f, err := os.Create(path)
 	if err != nil {
-		return "", err
+		fmt.Fprintf(stderr, "kgen-vectors: %s\n\n%s", printable.Line(err.Error()), usage)
+		return 2
 	}
-	out := bufio.NewWriter(f)
-	err = writeMessages(out)
-	if err == nil {
-		err = writeBatches(out, found[0])
+
+	if source != "" {
+		err = writeNamed(source, target)
+	} else {
+		err = writeAll(target, stdout)
 	}
-	return path, errors.Join(err, out.Flush(), f.Close())
+	if err != nil {
+		fmt.Fprintln(stderr, "kgen-vectors:", printable.Line(err.Error()))
+		return 1
+	}
+	return 0
 }
 
-// writeMessages writes the bodies of messages, and the whole frames of some.
-func writeMessages(out io.Writer) error {
-	list, err := testvector.All()
-	if err != nil {
-		return err
+// parseArgs returns the value of -for, if any, and the file or directory to write.
+func parseArgs(args []string) (source, target string, err error) {
+	flags := flag.NewFlagSet("kgen-vectors", flag.ContinueOnError)
+	flags.SetOutput(io.Discard)
+	flags.StringVar(&source, "for", "", "")
+	if err := flags.Parse(args); err != nil {
+		return "", "", err
 	}
-	for _, v := range list {
-		schema := messages.Schema(v.Message)
-		s, err := v.Value(schema)
-		if err != nil {
-			return fmt.Errorf("%v: %w", &v, err)
-		}
-		text, err := value.JSON(schema, s, v.Version)
-		if err != nil {
-			return fmt.Errorf("%v: %w", &v, err)
-		}
-		fmt.Fprintf(out, "%s\t%d\t%s\t%x\t%s\n", v.Message, v.Version, v.Kind, []byte(v.Hex), text)
-		if len(v.Frame) > 0 {
-			fmt.Fprintf(out, "%s\t%d\tframe\t%x\t%s\n", v.Message, v.Version, []byte(v.Frame), text)
-		}
+	if flags.NArg() != 1 {
+		return "", "", fmt.Errorf("want one file or directory to write, got %d arguments", flags.NArg())
 	}
-	return nil
-}
 
-// writeBatches writes the record batches and message sets in a file of vectors.
-func writeBatches(out io.Writer, path string) error {
-	f, err := os.Open(path)
-	if err != nil {
-		return err
+	// The extension keeps swapped arguments from overwriting the source.
+	target = flags.Arg(0)
+	if source != "" && filepath.Ext(target) != ".tsv" {
+		return "", "", fmt.Errorf("%s: the name of the table must end in .tsv", target)
 	}
-	defer f.Close()
-	lines, err := gzip.NewReader(f)
-	if err != nil {
-		return err
-	}
-	for d := json.NewDecoder(lines); ; {
-		var v struct {
-			Name    string
-			Data    []byte
-			Batches json.RawMessage
-		}
-		if err := d.Decode(&v); errors.Is(err, io.EOF) {
-			return nil
-		} else if err != nil {
-			return err
-		}
-		const magicAt = 16
-		fmt.Fprintf(out, "records\t%d\t%s\t%x\t%s\n", v.Data[magicAt], v.Name, v.Data, v.Batches)
-	}
+	return source, target, nil
 }

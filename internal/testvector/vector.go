@@ -21,6 +21,9 @@ import (
 //go:embed kafka-4.4.0.jsonl.gz
 var packed []byte
 
+//go:embed history.jsonl.gz
+var packedHistory []byte
+
 // Vector is a body and its value, or one of them and an error. Optional members
 // are only checked if they are set.
 type Vector struct {
@@ -94,6 +97,9 @@ func (b *Bytes) UnmarshalText(text []byte) error {
 // All returns the stored vectors. Vectors of the same message and version are
 // adjacent.
 func All() ([]Vector, error) { return unpack(bytes.NewReader(packed)) }
+
+// History is like [All], for the versions that Kafka 4 dropped.
+func History() ([]Vector, error) { return unpack(bytes.NewReader(packedHistory)) }
 
 // ReadFile reads a file of vectors that is compressed with gzip.
 func ReadFile(path string) ([]Vector, error) {
