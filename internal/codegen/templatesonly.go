@@ -19,7 +19,7 @@ func (cfg Config) onlyTemplateFiles(set *model.Set) ([]output.File, error) {
 	if len(cfg.Templates.Overrides) > 0 {
 		return nil, errors.New("the templates in override change kgen's own code, which -templates-only omits; remove them or the flag")
 	}
-	files, err := cfg.Templates.Render(set, cfg.Package)
+	files, _, err := cfg.Templates.Render(set, cfg.Package)
 	if err != nil {
 		return nil, err
 	}
@@ -51,6 +51,18 @@ func CheckNoCodec(dir string, old []output.File) error {
 	}
 	return fmt.Errorf("directory %s holds a codec from kgen, which -templates-only would remove; choose another -out, or delete %s",
 		dir, phrase.And(names))
+}
+
+// checkSkipped returns an error if the user's templates have skipped a file with the name of one of
+// kgen's own. Such templates replace kgen's code, so the user has probably forgotten -templates-only.
+func checkSkipped(skipped []string, own []output.File) error {
+	for _, f := range own {
+		if slices.Contains(skipped, f.Name) {
+			return fmt.Errorf("a template prints nothing for %s, which is one of kgen's own files; "+
+				"add -templates-only, or rename the template", f.Name)
+		}
+	}
+	return nil
 }
 
 // checkNoMixture returns an error unless the kept files are of the same kind as the new ones.

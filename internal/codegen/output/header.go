@@ -26,7 +26,8 @@ type comment struct {
 	blockBegin, blockEnd string // of comments that can span lines, if kgen knows them
 }
 
-// comments has the comment markers by file name extension.
+// comments has the comment markers by file name extension. A new extension for markers that are
+// already here would make kgen remove what users derive from its output, such as a.pyi from a.py.
 var comments = func() map[string]comment {
 	byExt := map[string]comment{}
 	for c, exts := range map[comment][]string{
@@ -35,6 +36,8 @@ var comments = func() map[string]comment {
 		{"-- ", "", "/*", "*/"}:          {".sql"},
 		{"-- ", "", "{-", "-}"}:          {".hs"},
 		{"# ", "", "", ""}:               {".py", ".rb", ".pl", ".ex", ".sh", ".yaml", ".yml", ".toml"},
+		{"%% ", "", "", ""}:              {".erl", ".hrl"},
+		{";; ", "", "", ""}:              {".clj"},
 		{"<!-- ", " -->", "<!--", "-->"}: {".md", ".html", ".xml"},
 	} {
 		for _, ext := range exts {

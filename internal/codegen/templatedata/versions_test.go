@@ -29,12 +29,15 @@ func describeKafka(t *testing.T, selection prune.Selection) *Set {
 	return Describe(set, "")
 }
 
-// As a Go expression, a field's condition must hold in exactly the versions whose layout has the field.
+// As a Go expression, each condition must hold in exactly the versions whose layout has that property.
 func TestConditionMatchesLayouts(t *testing.T) {
 	for name, selection := range map[string]prune.Selection{"all versions": {}, "since 3.0": {Since: "3.0"}} {
 		t.Run(name, func(t *testing.T) {
 			for _, m := range describeKafka(t, selection).Messages {
 				for _, layout := range m.Layouts {
+					if c := m.FlexibleCondition(); c == "" || holds(t, c, layout.Version) != layout.Flexible {
+						t.Errorf("%s v%d: FlexibleCondition = %q, want it to be %t", m.Name, layout.Version, c, layout.Flexible)
+					}
 					checkConditions(t, m, m.Body, layout.Fields, layout.Version)
 				}
 			}
@@ -50,7 +53,14 @@ func checkConditions(t *testing.T, m *Message, s *Struct, parts []*Part, version
 		if got := holds(t, f.Condition, version); got != present {
 			t.Errorf("%s v%d: the condition %q of %s.%s is %t, want %t", m.Name, version, f.Condition, s.Name, f.Name, got, present)
 		}
-		if present && f.Struct != "" {
+		if !present {
+			continue
+		}
+
+		if c, want := f.NullableCondition(), parts[i].Nullable; c == "" || holds(t, c, version) != want {
+			t.Errorf("%s v%d: NullableCondition of %s = %q, want it to be %t", m.Name, version, f.Name, c, want)
+		}
+		if f.Struct != "" {
 			nested := slices.IndexFunc(m.Structs, func(other *Struct) bool { return other.Go == f.GoStruct })
 			checkConditions(t, m, m.Structs[nested], parts[i].Fields, version)
 		}

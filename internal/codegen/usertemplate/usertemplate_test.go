@@ -2,6 +2,7 @@ package usertemplate
 
 import (
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -28,7 +29,7 @@ func renderDir(t *testing.T, dir string) []output.File {
 	if err != nil {
 		t.Fatal(err)
 	}
-	files, err := templates.Render(set, "wire")
+	files, _, err := templates.Render(set, "wire")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -49,6 +50,35 @@ func TestSidecarFilesAreSkipped(t *testing.T) {
 	}
 	if files := renderDir(t, dir); len(files) != 1 || files[0].Name != ".config.yml" {
 		t.Errorf("generated %s, want only .config.yml", files)
+	}
+}
+
+func TestErrorsHaveAFixedOrder(t *testing.T) {
+	dir := t.TempDir()
+	broken := &fstest.MapFile{Data: []byte("{{")}
+	err := os.CopyFS(dir, fstest.MapFS{"message/MESSAGE.md.tmpl": broken, "set/all.md.tmpl": broken})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	want := regexp.MustCompile(`message/MESSAGE.md.tmpl.*\n.*set/all.md.tmpl`)
+	for range 100 { // a random order is often right by chance
+		if _, err := Load(dir); err == nil || !want.MatchString(err.Error()) {
+			t.Fatalf("Load: %v, want an error that matches %s", err, want)
+		}
+	}
+}
+
+func TestManualListsEveryExtension(t *testing.T) {
+	page, err := os.ReadFile("../../../docs/templates.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, extension := range output.Endings() {
+		if !strings.Contains(string(page), "`"+extension+"`") {
+			t.Errorf("docs/templates.md does not list %s", extension)
+		}
 	}
 }
 
