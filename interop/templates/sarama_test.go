@@ -38,6 +38,7 @@ func TestSarama(t *testing.T) {
 	dir := copySarama(t)
 	only := strings.Join(missing, ",")
 	must(t, generate(dir, "-only", only))
+	writeVectors(t, dir)
 	editByHand(t, dir)
 	// With -trimpath, the build cache works although the directory differs each time.
 	mustRun(t, dir, "go", "vet", "-trimpath", ".")
@@ -48,6 +49,48 @@ func TestSarama(t *testing.T) {
 	write(t, filepath.Join(dir, "vectors.jsonl.gz"), read(t, vectors))
 	must(t, os.CopyFS(dir, os.DirFS("testdata/sarama")))
 	t.Log(mustRun(t, dir, "go", "test", "-trimpath", "-vet=off", "-count=1", "-v", "."))
+}
+
+// The generated test must notice faults that a round trip does not, and versions without vectors.
+func TestGeneratedTestFails(t *testing.T) {
+	dir := copySarama(t)
+	must(t, generate(dir, "-only", "Envelope,OffsetForLeaderEpoch", "-history"))
+	writeVectors(t, dir)
+	must(t, generate(dir, "-only", "Envelope,OffsetForLeaderEpoch,Vote", "-history"))
+	editByHand(t, dir)
+
+	// Swap two fields in both directions, and change a default.
+	faults := strings.NewReplacer(
+		"r.Partition)", "r.LeaderEpoch)",
+		"r.Partition,", "r.LeaderEpoch,",
+		"r.LeaderEpoch", "r.Partition",
+		"r.ReplicaID = -2", "r.ReplicaID = -3",
+	)
+	path := filepath.Join(dir, "offset_for_leader_epoch_request.go")
+	write(t, path, faults.Replace(read(t, path)))
+
+	// Encode nil as null where Kafka forbids that.
+	path = filepath.Join(dir, "generated_support.go")
+	write(t, path, strings.Replace(read(t, path), "return []T{}", "return nil", 1))
+
+	_, err := run(dir, "go", "test", "-trimpath", "-vet=off", "-v", ".")
+	for _, want := range []string{
+		"--- PASS: TestGeneratedAPIs/OffsetForLeaderEpochResponse/v0 ",
+		"OffsetForLeaderEpochRequest.Topics[0].Partitions[0].Partition",
+		"default of OffsetForLeaderEpochRequest.ReplicaID",
+		"encode with a nil EnvelopeRequest.RequestData",
+		"no vectors for VoteRequest/v0",
+	} {
+		if !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("missing %q in: %.5000v", want, err)
+		}
+	}
+}
+
+// writeVectors does what the second directive of the README does.
+func writeVectors(t *testing.T, dir string) {
+	mustRun(t, root, "go", "run", "./cmd/kgen-vectors",
+		"-for", filepath.Join(dir, "generated_test.go"), filepath.Join(dir, "testdata/kafka_vectors.tsv"))
 }
 
 // copySarama downloads sarama and returns a copy without the tests of its root package.

@@ -22,6 +22,14 @@ func voteWith(t *testing.T, fields string) []string {
 	return schemaFlags(t, "Vote", 52, fields)
 }
 
+// unstableVote is like voteWith, for a schema without fields whose highest version is unstable.
+func unstableVote(t *testing.T) []string {
+	flags := voteWith(t, "")
+	path := filepath.Join(flags[1], "VoteRequest.json")
+	write(t, path, strings.Replace(read(t, path), "{", `{"latestVersionUnstable": true, `, 1))
+	return flags
+}
+
 func schemaFlags(t *testing.T, api string, key int, fields string) []string {
 	const schema = `{"name": %q, "type": %q, "apiKey": %d, %s
 		"validVersions": "0-1", "flexibleVersions": "0+", "fields": [%s]}`
@@ -56,7 +64,11 @@ func TestUnsupportedSchemasFail(t *testing.T) {
 		},
 		{
 			"unstable version", []string{"-only", "InitProducerId"},
-			"version 6 of InitProducerIdRequest is in no Kafka release",
+			"version 6 of InitProducerIdRequest is unstable",
+		},
+		{
+			"unstable version that was released later", unstableVote(t),
+			"version 1 of VoteRequest is unstable",
 		},
 		{
 			"private API", schemaFlags(t, "Private", 1000, ""),
