@@ -43,7 +43,7 @@ func (c *Command) Name() string {
 func Suggest(word string, known []string) string {
 	var sameLetter, longer []string // the first letter is rarely wrong
 	for _, k := range known {
-		if word != "" && k[0] == word[0] {
+		if word != "" && strings.HasPrefix(k, word[:1]) {
 			sameLetter = append(sameLetter, k)
 		}
 		if len(word) > 1 && strings.HasPrefix(k, word) {
@@ -145,7 +145,7 @@ func missingValue(flags *flag.FlagSet, args []string) error {
 			continue
 		}
 		i++
-		if known(args[i]) != nil {
+		if next, _, _ := strings.Cut(args[i], "="); known(next) != nil {
 			return fmt.Errorf("-%s needs a value, but %s follows it", f.Name, args[i])
 		}
 	}
