@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/cmd/kgen/internal/gencmd"
 )
 
 func TestCandidates(t *testing.T) {
@@ -65,5 +66,16 @@ func TestFlagsHaveCandidates(t *testing.T) {
 				t.Errorf("kgen %s -%s: has candidates: %t", c.Name(), f.Name, has)
 			}
 		})
+	}
+}
+
+func TestCandidatesAreValidValues(t *testing.T) {
+	for _, name := range []string{"-accept", "-format", "-report", "-side", "-versions"} {
+		for _, c := range candidates([]string{name, ""}) {
+			err := base.Parse("generate", gencmd.GenerateCommand.Options(), []string{name, c.word})
+			if err != nil {
+				t.Errorf("completion offers %s %s: %v", name, c.word, err)
+			}
+		}
 	}
 }
