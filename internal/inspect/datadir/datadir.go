@@ -101,7 +101,8 @@ func isBinary(data []byte) bool {
 
 // isProducerState reports whether data is a complete producer state snapshot.
 func isProducerState(data []byte) bool {
-	const head, entry, crcAt, crcEnd, countAt = 10, 50, 2, 6, 6
+	const crcAt, crcEnd, countAt, head = 2, 6, 6, 10
+	const entry = 8 + 2 + 4 + 8 + 4 + 8 + 4 + 8 // the fields of an entry in ProducerSnapshot v1
 	if len(data) < head || data[0] != 0 || data[1] != 1 {
 		return false
 	}

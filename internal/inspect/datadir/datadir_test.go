@@ -5,6 +5,7 @@ import (
 	"compress/gzip"
 	"encoding/hex"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -35,6 +36,7 @@ func TestRecognize(t *testing.T) {
 		{"00000000000000000007.snapshot", "0001", datadir.ProducerState},
 		// CRC-32C of 4 zeros: 0x48674bc7.
 		{"", "0001 48674bc7 00000000", datadir.ProducerState},
+		{"", "0001 d0538a3e 00000001" + strings.Repeat("00", 46), datadir.ProducerState},
 		{"", "0001 48674bc8 00000000", datadir.Unknown},
 		{"00000000000000000100-0000000001.checkpoint", batchHead, datadir.MetadataSnapshot},
 		{"bootstrap.checkpoint", batchHead, datadir.MetadataSnapshot},
