@@ -101,28 +101,42 @@ func skipZeros(b *bufio.Reader) (n int64, found bool, err error) {
 			return n, false, err
 		}
 		rest := bytes.TrimLeft(buffer, "\x00")
-		// The last zeros may belong to the next batch, to its offset and length. So the
-		// search begins batchPrefix bytes before the first other byte.
-		first := len(buffer) - len(rest)
-		start := first - batchPrefix
-		if len(rest) == 0 {
-			if err != nil {
-				return 0, false, nil
-			}
-			skipped, _ := b.Discard(start)
+		if len(rest) == 0 && err != nil {
+			return 0, false, nil
+		}
+
+		// The last zeros may belong to the next batch, to its offset and length. Skip
+		// the others, so that the buffer holds as much of that batch as possible.
+		if zeros := len(buffer) - len(rest); zeros > batchPrefix {
+			skipped, _ := b.Discard(zeros - batchPrefix)
 			n += int64(skipped)
 			continue
 		}
-		for _, cut := range []bool{false, true} {
-			for i := start; i <= first; i++ {
-				if mayBeLogBatch(buffer[i:], cut) {
-					skipped, _ := b.Discard(i)
-					return n + int64(skipped), true, nil
-				}
+
+		start, found := batchAfterZeros(buffer)
+		if !found {
+			return n + batchPrefix, false, nil
+		}
+		skipped, _ := b.Discard(start)
+		return n + int64(skipped), true, nil
+	}
+}
+
+// batchAfterZeros returns where a batch begins in data, which starts with batchPrefix zeros.
+// Without a checksum it prefers format 2, because zeros and a part of a header look like format 0.
+func batchAfterZeros(data []byte) (start int, found bool) {
+	for _, matches := range []func(BatchStart) bool{
+		func(b BatchStart) bool { return mayBeLogBatch(b, false) },
+		func(b BatchStart) bool { return mayBeLogBatch(b, true) && b.magic() == 2 },
+		func(b BatchStart) bool { return mayBeLogBatch(b, true) },
+	} {
+		for i := range batchPrefix + 1 {
+			if matches(data[i:]) {
+				return i, true
 			}
 		}
-		return n + int64(first), false, nil
 	}
+	return 0, false
 }
 
 // mayBeLogBatch reports whether a batch may begin like data: either a whole batch with

@@ -148,3 +148,21 @@ func TestSegmentErrors(t *testing.T) {
 		t.Errorf("found the error %v after %d calls, want the first one", err, calls)
 	}
 }
+
+// A batch after zeros must be found even if it does not end in the same buffer.
+func TestBatchBeyondBuffer(t *testing.T) {
+	for _, test := range []struct{ zeros, size int }{{65_520, 1}, {53_248, 16_000}, {4096, 100_000}} {
+		batch := batchOf(t, nil, nil, make([]byte, test.size))
+		batch[7] = 1 // the base offset, which the checksum does not cover
+
+		var starts []int64
+		err := layout.ReadSegment(bytes.NewReader(append(make([]byte, test.zeros), batch...)), &layout.SegmentReader{
+			Batch:      func(at int64, _ []byte) error { starts = append(starts, at); return nil },
+			Corruption: func(string) {},
+		})
+
+		if err != nil || !slices.Equal(starts, []int64{int64(test.zeros)}) {
+			t.Errorf("%+v: batches at %v, error %v", test, starts, err)
+		}
+	}
+}
