@@ -61,6 +61,9 @@ func (c *conversation) dropHeld() {
 		if _, known := s.rest(); s.synced && known {
 			c.abandonFrame(s, 0)
 		} else {
+			if len(s.data) > 0 {
+				s.synced = false // the frame's size is incomplete, so its end is unknown
+			}
 			c.discard(s, len(s.data))
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/kgen-go/kgen/internal/inspect/capture"
 	"github.com/kgen-go/kgen/internal/testing/alloc"
@@ -108,6 +109,31 @@ func TestMemory(t *testing.T) {
 				t.Errorf("note about dropped data: %v, want %v: %.2000s", note, test.note, found.notes.String())
 			}
 		})
+	}
+}
+
+// Wherever the memory limit cuts a request, the later calls must be found.
+func TestCallsAfterDroppedData(t *testing.T) {
+	for cut := 1; cut < len(heartbeat(2)); cut++ {
+		found, at := &log{}, time.Unix(1, 0)
+		live := capture.NewLive(catalog(t), found)
+		c := live.Connect("client", "server")
+		c.Sent(true, heartbeat(1), at)
+
+		live.Limit(1)
+		c.Sent(true, heartbeat(2)[:cut], at)
+		live.Limit(1 << 20)
+		c.Sent(true, heartbeat(2)[cut:], at)
+
+		for id := uint32(770); id < 780; id++ {
+			c.Sent(true, heartbeat(id), at)
+			c.Sent(false, heartbeatResponse(id), at)
+		}
+		c.Close()
+
+		if n := strings.Count(fmt.Sprint(found.lines), "#77"); n != 10 {
+			t.Errorf("cut after %d bytes: found %d of 10 later calls: %q", cut, n, found.lines)
+		}
 	}
 }
 
