@@ -26,6 +26,15 @@ func (r *reader) skipBatchEnd() {
 	r.end(n)
 }
 
+// TrimBatchEnd returns records, a field of m, without the end of a batch
+// that a slice may begin with.
+func TrimBatchEnd(m *model.Message, records []byte) []byte {
+	if !isSlice(m) || mayBeSnapshotBatch(records) {
+		return records
+	}
+	return records[findBatch(records):]
+}
+
 // findBatch returns the offset of the first complete batch in data, or
 // len(data) if there is none.
 func findBatch(data []byte) int {

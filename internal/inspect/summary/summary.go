@@ -184,17 +184,17 @@ func (s *Summary) message(c *capture.Call, api string, frame []byte, t model.Mes
 		s.Remark(name + ": " + d.Problem())
 	}
 	if d.Fault == nil {
-		s.value(name, api, t == model.Response, d.Body)
+		s.value(name, api, d.Message, d.Body)
 	}
 }
 
-// value counts the error codes and batches in v, a part of a message. name is
+// value counts the error codes and batches in v, a part of message m. name is
 // the message in reports.
-func (s *Summary) value(name, api string, isResponse bool, v any) {
+func (s *Summary) value(name, api string, m *model.Message, v any) {
 	switch v := v.(type) {
 	case []any:
 		for _, element := range v {
-			s.value(name, api, isResponse, element)
+			s.value(name, api, m, element)
 		}
 	case *value.Struct:
 		if v == nil {
@@ -204,14 +204,14 @@ func (s *Summary) value(name, api string, isResponse bool, v any) {
 			content := v.Fields[i]
 			code, isNumber := content.(int64)
 			batches, isBytes := content.([]byte)
-			isErrorCode := isResponse && isNumber && strings.HasSuffix(f.Name, "ErrorCode")
+			isErrorCode := m.Type == model.Response && isNumber && strings.HasSuffix(f.Name, "ErrorCode")
 			switch {
 			case isErrorCode && code != 0:
 				s.error(errorKey{api, int16(code)})
 			case isBytes && f.Type.Kind == model.Records:
-				s.Records(name, batches)
+				s.Records(name, layout.TrimBatchEnd(m, batches))
 			default:
-				s.value(name, api, isResponse, content)
+				s.value(name, api, m, content)
 			}
 		}
 	}

@@ -207,3 +207,27 @@ func TestCorruptBatches(t *testing.T) {
 		}
 	}
 }
+
+// A FetchSnapshot response may begin anywhere in a batch. Only its whole batches count.
+func TestSnapshotSliceBeginsWithinBatch(t *testing.T) {
+	const fetchSnapshot = 59
+	zeros := func(n int) string { return strings.Repeat("\x00", n) }
+	beforeSlice := number(1) + zeros(1) + // header
+		zeros(4+2) + "\x02\x02t" + // throttle time, error code and one topic
+		"\x02" + zeros(4+2+13+8+8) // one partition: index, error code, snapshot ID, size and position
+	known, whole := catalog(t), batch(t, records.None, "one")
+
+	for from := range len(whole) {
+		slice := whole[from:] + whole
+		length := string(binary.AppendUvarint(nil, uint64(len(slice)+1)))
+		response := framed(beforeSlice + length + slice + zeros(3)) // no tagged fields
+		s := summary.New(known, func(text string) { t.Errorf("from byte %d: %s", from, text) })
+
+		s.Call(&capture.Call{APIKey: fetchSnapshot, Response: response, Outcome: capture.Answered})
+
+		want := len(slice) / len(whole)
+		if got := s.Report().Batches; len(got) != 1 || got[0].Count != want {
+			t.Errorf("from byte %d: counted %+v, want %d batches", from, got, want)
+		}
+	}
+}
