@@ -16,6 +16,9 @@ const maxPayload = 32 << 10
 
 // PacketWriter is a [Watcher] that writes a pcapng file. It synthesizes the IP
 // and TCP headers, which the tap never sees.
+//
+// It writes nothing before the first connection or Flush. Sent and Close flush their
+// packets, so the file is usable even if the process is killed.
 type PacketWriter struct {
 	w           *pcap.Writer
 	connections map[int]*[2]end // the client comes first
@@ -66,6 +69,7 @@ func (p *PacketWriter) Close(connection int) {
 		p.packet(&c[0], &c[1], packet.Segment{FIN: true, ACK: true}, now)
 		p.packet(&c[1], &c[0], packet.Segment{FIN: true, ACK: true}, now)
 		delete(p.connections, connection)
+		p.w.Flush() // the final Flush repeats any error
 	}
 }
 
@@ -78,6 +82,7 @@ func (p *PacketWriter) Sent(connection int, byClient bool, data []byte, at time.
 		from.next += uint32(len(part))
 		data = data[len(part):]
 	}
+	p.w.Flush() // the final Flush repeats any error
 }
 
 // Lost implements [Watcher]. It skips sequence numbers, so that readers of the

@@ -88,7 +88,11 @@ func Start(catalog *layout.Catalog, listen, broker string, w Watcher, log func(t
 }
 
 // Addr returns the address of the listener for the first broker.
-func (t *Tap) Addr() net.Addr { return t.listeners[0].Addr() }
+func (t *Tap) Addr() net.Addr {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.listeners[0].Addr()
+}
 
 // Close ends all connections. It returns when the watcher has received all
 // events.

@@ -353,7 +353,8 @@ func (l *log) snapshot() []string {
 }
 
 func TestStartErrors(t *testing.T) {
-	for _, addresses := range [][2]string{{"no port", "a:1"}, {"127.0.0.1:0", "no port"}, {"256.0.0.1:1", "a:1"}} {
+	busy := broker(t, nil)
+	for _, addresses := range [][2]string{{"no port", busy}, {"127.0.0.1:0", "no port"}, {busy, busy}} {
 		if tapped, err := tap.Start(catalog(t), addresses[0], addresses[1], tap.All{}, func(string) {}); err == nil {
 			tapped.Close()
 			t.Errorf("listening at %q for %q: no error", addresses[0], addresses[1])
@@ -405,5 +406,25 @@ func TestManyBrokers(t *testing.T) {
 	}
 	if want := "broker a:600 cannot be reached through it: too many brokers (limit 500)"; !strings.HasSuffix(all, want) {
 		t.Errorf("the log must end with %q", want)
+	}
+}
+
+// Addr is safe while a response makes the tap open a port. Only the race detector sees a failure.
+func TestAddrWhileOpeningPorts(t *testing.T) {
+	second := broker(t, nil)
+	first := broker(t, func([]byte) []byte { return metadata(1, second) })
+	tapped, err := tap.Start(catalog(t), "127.0.0.1:0", first, tap.All{}, func(string) {})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer tapped.Close()
+	want := tapped.Addr().String()
+
+	concurrent := make(chan net.Addr, 1)
+	go func() { concurrent <- tapped.Addr() }()
+	ask(t, dial(t, want), framed(metadataRequest+number(1)+"\xff\xff"+number(0)))
+
+	if got := <-concurrent; got.String() != want {
+		t.Errorf("Addr() = %v, want %s", got, want)
 	}
 }

@@ -97,37 +97,78 @@ func (opts *tapOptions) Run(std base.Stdio) error {
 func (opts *tapOptions) forward(ctx context.Context, catalog *layout.Catalog, p *tapPrinter, std base.Stdio) error {
 	calls := tap.NewCalls(catalog, p)
 	if opts.write == "" {
-		err := opts.serve(ctx, catalog, calls, std)
-		return errors.Join(err, calls.Err())
+		t, err := opts.start(catalog, calls, std)
+		if err != nil {
+			return err
+		}
+		<-ctx.Done()
+		t.Close()
+		return calls.Err()
 	}
-	path, err := sandbox.Current().Redirect(opts.write)
+
+	f, err := openCaptureFile(opts.write)
 	if err != nil {
 		return err
 	}
-	f, err := os.Create(path)
-	if err != nil {
-		return err
-	}
+
+	// A call is recorded before it is printed, because kgen may be killed at any time.
 	packets := tap.NewPacketWriter(f)
-	err = opts.serve(ctx, catalog, tap.All{calls, packets}, std)
-	return errors.Join(err, calls.Err(), packets.Flush(), f.Close())
+	t, err := opts.start(catalog, tap.All{packets, calls}, std)
+	if err != nil {
+		return errors.Join(err, f.Close())
+	}
+
+	if f.truncate() == nil { // otherwise Flush returns the error
+		<-ctx.Done()
+	}
+	t.Close()
+	return errors.Join(calls.Err(), packets.Flush(), f.Close())
 }
 
-// serve reports traffic to w until ctx is canceled.
-func (opts *tapOptions) serve(ctx context.Context, catalog *layout.Catalog, w tap.Watcher, std base.Stdio) error {
+// start starts a tap that reports traffic to w.
+func (opts *tapOptions) start(catalog *layout.Catalog, w tap.Watcher, std base.Stdio) (*tap.Tap, error) {
 	var mu sync.Mutex
-	t, err := tap.Start(catalog, opts.listen, opts.to, w, func(text string) {
+	return tap.Start(catalog, opts.listen, opts.to, w, func(text string) {
 		mu.Lock()
 		defer mu.Unlock()
 		fmt.Fprintln(std.Err, text)
 	})
-	if err != nil {
-		return err
-	}
-	<-ctx.Done()
-	t.Close()
-	return nil
 }
+
+// A captureFile is the file of -write. It keeps its previous content until the first call
+// of truncate or Write, so that a tap that cannot start destroys nothing.
+type captureFile struct {
+	file     *os.File
+	truncate func() error // later calls only repeat the result of the first
+}
+
+func openCaptureFile(name string) (*captureFile, error) {
+	path, err := sandbox.Current().Redirect(name)
+	if err != nil {
+		return nil, err
+	}
+	file, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o666)
+	if err != nil {
+		return nil, err
+	}
+
+	truncate := sync.OnceValue(func() error {
+		if info, err := file.Stat(); err == nil && !info.Mode().IsRegular() {
+			return nil // a pipe or a device
+		}
+		return file.Truncate(0)
+	})
+	return &captureFile{file: file, truncate: truncate}, nil
+}
+
+func (f *captureFile) Write(data []byte) (int, error) {
+	if err := f.truncate(); err != nil {
+		return 0, err
+	}
+	return f.file.Write(data)
+}
+
+func (f *captureFile) Close() error { return f.file.Close() }
 
 // A tapPrinter prints the calls of some APIs, or of all if apis is empty.
 type tapPrinter struct {
