@@ -309,7 +309,7 @@ func (r *reader) quoted(content []byte) string {
 	if r.opts.Full || len(content) <= maxText {
 		return strconv.Quote(string(content))
 	}
-	return fmt.Sprintf("%s... (%d bytes)", strconv.Quote(string(content[:maxText])), len(content))
+	return fmt.Sprintf("%s... (%d bytes)", strconv.Quote(TruncateText(content, maxText)), len(content))
 }
 
 // hexText returns content as hexadecimal digits. Long contents are shortened,

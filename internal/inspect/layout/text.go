@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/kgen-go/kgen/internal/text/printable"
 )
@@ -83,4 +84,18 @@ func shortened(text string) string {
 		return text // one long word
 	}
 	return text[:cut] + "..."
+}
+
+// TruncateText returns the first n bytes of text, or fewer if that would split a character.
+// It keeps invalid UTF-8 as it is.
+func TruncateText(text []byte, n int) string {
+	if len(text) <= n {
+		return string(text)
+	}
+	for start := max(n-utf8.UTFMax+1, 0); start < n; start++ {
+		if _, size := utf8.DecodeRune(text[start:]); start+size > n {
+			return string(text[:start])
+		}
+	}
+	return string(text[:n])
 }

@@ -1,7 +1,6 @@
 package inspectcmd
 
 import (
-	"bufio"
 	"cmp"
 	"encoding/json"
 	"fmt"
@@ -16,13 +15,16 @@ import (
 
 // printCapture prints the calls in the capture r.
 func printCapture(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, r io.Reader) error {
-	p := &capturePrinter{opts: &opts.printOptions, catalog: catalog, std: std, palette: palette(opts.color, std.Out)}
-	out := bufio.NewWriter(std.Out)
-	p.std.Out = out
-	if err := capture.Read(r, catalog, p); err != nil {
-		return err
+	buffered, flush := bufferOutput(std)
+	p := &capturePrinter{
+		opts:    &opts.printOptions,
+		catalog: catalog,
+		std:     buffered,
+		palette: palette(opts.color, std.Out),
 	}
-	return cmp.Or(out.Flush(), errIfFound(p.found))
+
+	err := capture.Read(r, catalog, p)
+	return cmp.Or(err, flush(), errIfFound(p.found))
 }
 
 // A capturePrinter prints a line for each call and, with -v, the trees of the request

@@ -1,7 +1,6 @@
 package inspectcmd
 
 import (
-	"bufio"
 	"cmp"
 	"fmt"
 	"io"
@@ -23,13 +22,17 @@ import (
 
 // decodeFile prints a file from a broker's data directory.
 func decodeFile(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, in *source) error {
-	out := bufio.NewWriter(std.Out)
-	p := &segmentPrinter{opts: opts, catalog: catalog, std: std, palette: palette(opts.color, std.Out), topic: opts.topic}
-	p.std.Out = out
-	if err := p.file(in); err != nil {
-		return err
+	buffered, flush := bufferOutput(std)
+	p := &segmentPrinter{
+		opts:    opts,
+		catalog: catalog,
+		std:     buffered,
+		palette: palette(opts.color, std.Out),
+		topic:   opts.topic,
 	}
-	return cmp.Or(out.Flush(), errIfFound(p.found))
+
+	err := p.file(in)
+	return cmp.Or(err, flush(), errIfFound(p.found))
 }
 
 // file prints a file of any kind. Only batches are streamed.
@@ -198,7 +201,7 @@ func (p *segmentPrinter) plain(data []byte) string {
 	if len(data) > maxPlain && !p.opts.full {
 		shown, more = data[:maxPlain], fmt.Sprintf("... (%d bytes)", len(data))
 	}
-	text := string(shown)
+	text := layout.TruncateText(data, len(shown))
 	if utf8.ValidString(text) && strings.IndexFunc(text, unicode.IsControl) < 0 {
 		return strconv.Quote(text) + more
 	}

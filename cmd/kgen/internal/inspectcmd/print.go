@@ -1,6 +1,7 @@
 package inspectcmd
 
 import (
+	"bufio"
 	"flag"
 	"io"
 	"os"
@@ -59,4 +60,24 @@ func palette(when string, w io.Writer) layout.Palette {
 		return layout.Palette{Colored: when == colorAlways}
 	}
 	return layout.Palette{Colored: base.IsTerminal(w) && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb"}
+}
+
+// bufferOutput returns std with a buffer for standard output. The caller must call flush, even
+// after an error. Writing to standard error flushes too, so that a terminal shows whole lines in order.
+func bufferOutput(std base.Stdio) (buffered base.Stdio, flush func() error) {
+	out := bufio.NewWriter(std.Out)
+	std.Out = out
+	std.Err = &flushingWriter{first: out, w: std.Err}
+	return std, out.Flush
+}
+
+// A flushingWriter flushes another writer before each write to w.
+type flushingWriter struct {
+	first *bufio.Writer
+	w     io.Writer
+}
+
+func (f *flushingWriter) Write(data []byte) (int, error) {
+	f.first.Flush() // the final Flush repeats any error
+	return f.w.Write(data)
 }
