@@ -1,0 +1,120 @@
+package kapi
+
+import (
+	"context"
+	"errors"
+	"net"
+	"strconv"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// This file keeps track of the cluster's brokers. A client starts with only its bootstrap
+// servers, and learns the rest from Metadata responses, whether it requested them for a lookup
+// or on behalf of the program.
+//
+// For example, a client that bootstraps from a:9092 and hears of a:9092 and b:9092 can send
+// later lookups to either. If a third broker appears, leaders may have moved, so all routes
+// become suspect. After REBOOTSTRAP_REQUIRED, the client again knows only a:9092.
+
+// A metadataAnswer is a Metadata response, with the address that sent it and its version.
+type metadataAnswer struct {
+	*kafka.MetadataResponse
+	source  string
+	version int16
+}
+
+// metadata requests the metadata of the given topics, and records the brokers. A nil slice
+// means all topics, and an empty one means none.
+func (s *session) metadata(ctx context.Context, topics []string) (metadataAnswer, error) {
+	req := kafka.NewMetadataRequest()
+	if topics == nil {
+		req.Topics = nil
+	}
+	for _, name := range topics {
+		kwire.Add(&req.Topics).Name = kwire.StringOf(name)
+	}
+
+	m, err := s.sendMetadata(ctx, req)
+	if errors.Is(err, errMisrouted) {
+		return s.sendMetadata(ctx, req) // now to a bootstrap server
+	}
+	return m, err
+}
+
+// sendMetadata sends req to any broker. It returns a top-level error code as an error, along
+// with the response.
+func (s *session) sendMetadata(ctx context.Context, req *kafka.MetadataRequest) (metadataAnswer, error) {
+	m := metadataAnswer{MetadataResponse: req.NewResponse()}
+	err := s.withConn(ctx, anyAddr, req, func(conn *Conn) (err error) {
+		m.source = conn.addr
+		if m.version, err = conn.Version(req); err != nil {
+			return err
+		}
+		req.AllowAutoTopicCreation = m.version < 4 // older versions cannot disable it
+		return conn.roundTrip(ctx, req, m.MetadataResponse)
+	})
+	if err != nil {
+		return metadataAnswer{}, err
+	}
+
+	switch m.ErrorCode {
+	case kerror.None:
+		s.cluster.learnBrokers(m.MetadataResponse, m.source)
+	case kerror.RebootstrapRequired:
+		s.rebootstrap()
+	}
+	if len(m.Brokers) == 0 && m.ErrorCode != kerror.RebootstrapRequired {
+		s.rotate(m.source) // it is still starting, or failing
+	}
+	return m, m.ErrorCode.Err()
+}
+
+// learnBrokers records the brokers in a response from the address source.
+func (c *Cluster) learnBrokers(resp *kafka.MetadataResponse, source string) {
+	if len(resp.Brokers) == 0 {
+		return
+	}
+
+	// The routes in resp come last, so that they end up fresh.
+	if changed := c.brokers.learn(resp); changed {
+		c.routes.markAllSuspect()
+	}
+	c.routes.reconcile(brokerRoutes(resp, source))
+}
+
+// learnBrokersFromAsk is like learnBrokers for the response to a program's own Metadata request,
+// which may be of any generated package. To keep such requests cheap, it skips a response that
+// has as many brokers as a recent one.
+func (c *Cluster) learnBrokersFromAsk(resp kwire.Message, source string) {
+	brokers := field(resp, "Brokers")
+	if !isSet(brokers) || c.brokers.isRecent(brokers.Len()) {
+		return
+	}
+
+	metadata := kafka.NewMetadataResponse()
+	metadata.ClusterId = stringValue(field(resp, "ClusterId"))
+	for _, b := range brokers.Seq2() {
+		metadata.Brokers = append(metadata.Brokers, kafka.MetadataResponseBroker{
+			NodeId: int32(intValue(b.FieldByName("NodeId"))),
+			Host:   stringValue(b.FieldByName("Host")).Value,
+			Port:   int32(intValue(b.FieldByName("Port"))),
+		})
+	}
+	c.learnBrokers(metadata, source)
+}
+
+// rebootstrap starts over from the bootstrap servers. It forgets all other brokers and all
+// routes, and closes the connections that are not in use.
+func (s *session) rebootstrap() {
+	s.cluster.brokers.reset()
+	s.cluster.routes.reset()
+
+	all := func(*Conn) bool { return true }
+	s.closeIdle(all)
+	s.closeShared(all)
+}
+
+func hostPort(host string, port int32) string { return net.JoinHostPort(host, strconv.Itoa(int(port))) }

@@ -1,0 +1,132 @@
+package kapi
+
+import (
+	"errors"
+	"reflect"
+	"strings"
+
+	"github.com/kgen-go/kgen/kenum"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kreflect"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// This file decides whether Ask resends a request. A read is resent after any temporary error.
+// A change is resent only if no part of it can have taken effect, or if it timed out and is
+// harmless to repeat. For example:
+//
+//	request       result                        decision
+//	ListOffsets   REQUEST_TIMED_OUT             fullRetry: it only reads
+//	CreateTopics  NOT_CONTROLLER                fullRetry: the broker rejected it
+//	CreateTopics  REQUEST_TIMED_OUT             noRetry: the topic may exist by now
+//	OffsetCommit  REQUEST_TIMED_OUT             extraRetry: a second commit does no harm
+//	Metadata      a partition without a leader  briefRetry: an election may be under way
+
+// isTemporary reports whether an attempt that got no usable response is worth repeating.
+// Such errors come from a lookup or a dial, before the request is sent.
+func isTemporary(err error) bool {
+	if errors.Is(err, errMalformed) {
+		return false // whatever its code, the request may have been executed
+	}
+	return isAny(err, errNoBrokers, errMisrouted, errUnreachable) || classify(codeOf(err)) != final
+}
+
+// A codeClass says what an error code implies for a retry.
+type codeClass uint8
+
+const (
+	final      codeClass = iota // a retry would fail the same way
+	rejected                    // temporary, and the broker rejected the request
+	uncertain                   // temporary, but the request may have taken effect
+	leaderless                  // answers the request, but often ends with the next election
+	numCodeClasses
+)
+
+func classify(code kerror.Code) codeClass {
+	switch code {
+	case kerror.NotController, kerror.ThrottlingQuotaExceeded,
+		kerror.NotCoordinator, kerror.CoordinatorNotAvailable, kerror.CoordinatorLoadInProgress,
+		kerror.NotLeaderOrFollower, kerror.LeaderNotAvailable, kerror.NotEnoughReplicas,
+		kerror.ConcurrentTransactions, kerror.RebootstrapRequired:
+		return rejected
+	case kerror.PreferredLeaderNotAvailable, kerror.EligibleLeadersNotAvailable:
+		return leaderless
+	case kerror.UnknownTopicOrPartition, kerror.UnknownTopicId, kerror.FencedLeaderEpoch, kerror.ElectionNotNeeded:
+		return final // Kafka calls these retriable, but they answer the request
+	}
+
+	if code.Retriable() {
+		return uncertain
+	}
+	return final
+}
+
+// retryAfter returns how Ask resends req after resp, which contains an error code.
+func (a *api) retryAfter(req, resp kwire.Message) retryKind {
+	var seen [numCodeClasses]bool
+	timedOut := false
+	for e := range kreflect.Errors(resp) {
+		timedOut = timedOut || e.Code == kerror.RequestTimedOut
+		switch {
+		case a.describesClusterState(e.Path):
+			awaitsElection := a.awaitsLeaders && classify(e.Code) != final
+			seen[leaderless] = seen[leaderless] || awaitsElection
+		case a.target == PartitionLeader && e.Code == kerror.UnknownTopicOrPartition:
+			seen[rejected] = true // the next lookup decides whether the partition exists
+		case !a.readOnly && e.Code == kerror.UnknownServerError:
+			return noRetry // the outcome is unknown
+		default:
+			seen[classify(e.Code)] = true
+		}
+	}
+
+	temporary := seen[rejected] || seen[uncertain]
+	noEffect := a.readOnly || (!seen[uncertain] && tallyOf(resp).succeeded == 0)
+	switch {
+	case temporary && noEffect:
+		return fullRetry
+	case timedOut && a.repeatable != nil && a.repeatable(body(req)):
+		return extraRetry
+	case seen[leaderless] && noEffect:
+		return briefRetry
+	}
+	return noRetry
+}
+
+// describesClusterState reports whether the error code at path is part of what the request asked
+// for, rather than a failure of the request. That depends on the number of lists around it. In
+// Metadata, Topics[0].ErrorCode is a failure, but Topics[0].Partitions[3].ErrorCode only
+// describes that partition.
+func (a *api) describesClusterState(path string) bool {
+	return a.stateDepth > 0 && strings.Count(path, "[") >= a.stateDepth
+}
+
+// The functions below are the values of api.repeatable. Each reports whether the change in a
+// request is harmless to execute twice.
+
+func always(reflect.Value) bool { return true }
+
+// withoutDeletions excludes the credentials that a second attempt would not find.
+func withoutDeletions(req reflect.Value) bool { return !isSet(req.FieldByName("Deletions")) }
+
+// withoutCancellations excludes the reassignments that a second attempt would not find.
+func withoutCancellations(req reflect.Value) bool {
+	return every(req, "Topics.Partitions", func(p reflect.Value) bool {
+		return isSet(p.FieldByName("Replicas"))
+	})
+}
+
+// withoutAppends excludes the values that old brokers would append twice.
+func withoutAppends(req reflect.Value) bool {
+	return every(req, "Resources.Configs", func(config reflect.Value) bool {
+		return intValue(config.FieldByName("ConfigOperation")) != int64(kenum.ConfigOperationAppend)
+	})
+}
+
+// withFixedOffsets excludes the offset -1, with which a second attempt would also delete the
+// records that have arrived since the first.
+func withFixedOffsets(req reflect.Value) bool {
+	return every(req, "Topics.Partitions", func(p reflect.Value) bool {
+		return intValue(p.FieldByName("Offset")) >= 0
+	})
+}
