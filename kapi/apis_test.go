@@ -22,8 +22,12 @@ func TestEveryAPIHasARoute(t *testing.T) {
 
 func TestRoute(t *testing.T) {
 	for key, want := range map[kafka.Key]Target{
-		kafka.KeyMetadata: AnyBroker, kafka.KeyProduce: PartitionLeader, kafka.KeyJoinGroup: GroupCoordinator,
-		kafka.KeyEndTxn: TransactionCoordinator, kafka.KeyCreateTopics: Controller, -1: AnyBroker,
+		kafka.KeyMetadata:     AnyBroker,
+		kafka.KeyProduce:      PartitionLeader,
+		kafka.KeyJoinGroup:    GroupCoordinator,
+		kafka.KeyEndTxn:       TransactionCoordinator,
+		kafka.KeyCreateTopics: Controller,
+		-1:                    AnyBroker,
 	} {
 		if got := Route(key); got != want {
 			t.Errorf("%s: got %s, want %s", key, got, want)

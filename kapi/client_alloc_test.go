@@ -19,6 +19,7 @@ func TestRequestAllocations(t *testing.T) {
 	if alloc.Race {
 		t.Skip("the race detector allocates, too")
 	}
+
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -27,6 +28,7 @@ func TestRequestAllocations(t *testing.T) {
 	for range 2 { // the pool and Any
 		go answerWithoutAllocating(l, hextest.Bytes(t, "00000010 00000000 0000 00000001 0012 0000 0000"))
 	}
+
 	c, err := kapi.Connect(t.Context(), l.Addr().String(), "test")
 	if err != nil {
 		t.Fatal(err)
@@ -36,14 +38,21 @@ func TestRequestAllocations(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	req := kafka.NewApiVersionsRequest()
 	for name, call := range map[string]struct {
 		limit float64
 		ask   func() error
 	}{
 		// Go 1.24 needs one more than later versions.
-		"Call": {12, func() error { _, err := kapi.Call(conn, req); return err }},
-		"Ask":  {16, func() error { _, err := kapi.Ask(t.Context(), c, req); return err }},
+		"Call": {12, func() error {
+			_, err := kapi.Call(conn, req)
+			return err
+		}},
+		"Ask": {16, func() error {
+			_, err := kapi.Ask(t.Context(), c, req)
+			return err
+		}},
 	} {
 		got := testing.AllocsPerRun(100, func() {
 			if err := call.ask(); err != nil {
@@ -64,6 +73,7 @@ func answerWithoutAllocating(l net.Listener, answer []byte) {
 		return
 	}
 	defer conn.Close()
+
 	for frame := make([]byte, 1<<12); ; {
 		if _, err := io.ReadFull(conn, frame[:4]); err != nil {
 			return
@@ -71,6 +81,7 @@ func answerWithoutAllocating(l net.Listener, answer []byte) {
 		if _, err := io.ReadFull(conn, frame[:binary.BigEndian.Uint32(frame)]); err != nil {
 			return
 		}
+
 		copy(answer[4:8], frame[4:8]) // the correlation ID
 		if answer[9] = 0; frame[3] != 0 {
 			answer[9] = byte(kerror.UnsupportedVersion)

@@ -36,10 +36,12 @@ func TestAskAllByNode(t *testing.T) {
 			}
 		}
 	}
+
 	got, err := kapi.AskAll(t.Context(), c.Cluster, kafka.NewDescribeLogDirsRequest())
 	if check(got, 1, 2, 3); err != nil || requests.Load() != 4 {
 		t.Errorf("got error %v after %d requests, want none after 4", err, requests.Load())
 	}
+
 	c.nodes[1].Close()
 	got, err = kapi.AskAll(t.Context(), c.Cluster, kafka.NewDescribeLogDirsRequest())
 	if check(got, 1, 3); err == nil || !strings.Contains(err.Error(), "broker 2: ") {
@@ -57,12 +59,16 @@ func TestAskAllErrorCode(t *testing.T) {
 			return nil
 		})
 	})
+
 	got, err := kapi.AskAll(t.Context(), c.Cluster, kafka.NewDescribeLogDirsRequest())
-	if len(got) != 3 || got[3].ErrorCode != kerror.ClusterAuthorizationFailed || !errors.Is(err, kerror.ClusterAuthorizationFailed.Err()) {
+	if len(got) != 3 || got[3].ErrorCode != kerror.ClusterAuthorizationFailed ||
+		!errors.Is(err, kerror.ClusterAuthorizationFailed.Err()) {
 		t.Errorf("got %v, %v, want CLUSTER_AUTHORIZATION_FAILED from node 3", got, err)
 	}
+
 	joined, err := kapi.Ask(t.Context(), c.Cluster, kafka.NewDescribeLogDirsRequest())
-	if !errors.Is(err, kerror.ClusterAuthorizationFailed.Err()) || joined.ErrorCode != kerror.ClusterAuthorizationFailed {
+	if !errors.Is(err, kerror.ClusterAuthorizationFailed.Err()) ||
+		joined.ErrorCode != kerror.ClusterAuthorizationFailed {
 		t.Errorf("Ask: got %+v, %v, want CLUSTER_AUTHORIZATION_FAILED", joined, err)
 	}
 }
@@ -75,9 +81,11 @@ func TestAskAllWithoutMetadata(t *testing.T) {
 		return nil
 	})
 	c := start(t, &s)
+
 	if resp, err := kapi.Ask(t.Context(), c, kafka.NewListGroupsRequest()); err != nil || len(resp.Groups) != 1 {
 		t.Errorf("got %+v, %v, want a group", resp, err)
 	}
+
 	s.Close()
 	for range 2 { // with the old connection, and without one
 		if _, err := kapi.Ask(t.Context(), c, kafka.NewListGroupsRequest()); err == nil {
@@ -91,7 +99,11 @@ func TestAskAllSharedAddress(t *testing.T) {
 	var first, second kapi.Server
 	kapi.Handle(&first, func(_ *kafka.RequestHeader, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
 		for i, s := range []*kapi.Server{&first, &second, &second} {
-			resp.Brokers = append(resp.Brokers, kafka.MetadataResponseBroker{NodeId: int32(i), Host: "127.0.0.1", Port: int32(s.Addr().Port)})
+			resp.Brokers = append(resp.Brokers, kafka.MetadataResponseBroker{
+				NodeId: int32(i),
+				Host:   "127.0.0.1",
+				Port:   int32(s.Addr().Port),
+			})
 		}
 		return nil
 	})
@@ -101,10 +113,12 @@ func TestAskAllSharedAddress(t *testing.T) {
 			return nil
 		})
 	}
+
 	if err := second.Start("127.0.0.1:0"); err != nil {
 		t.Fatal(err)
 	}
 	defer second.Close()
+
 	if resp, err := kapi.Ask(t.Context(), start(t, &first), kafka.NewListGroupsRequest()); err != nil || len(resp.Groups) != 2 {
 		t.Errorf("got %+v, %v, want the groups a and b", resp, err)
 	}
@@ -113,6 +127,7 @@ func TestAskAllSharedAddress(t *testing.T) {
 func TestAskAllReportsUnknownNodeAsMinusOne(t *testing.T) {
 	n := new(network) // without Metadata
 	on(n, func(int32, *kafka.ListGroupsRequest, *kafka.ListGroupsResponse) error { return nil })
+
 	all := must(kapi.AskAll(t.Context(), n.connect(t, 0), kafka.NewListGroupsRequest()))
 	if len(all) != 1 || all[-1] == nil {
 		t.Errorf("got %v, want one response under node ID -1", all)

@@ -29,30 +29,38 @@ type pair struct {
 func startPair(t *testing.T) (*pair, *kapi.Cluster) {
 	t.Helper()
 	p := &pair{}
+
 	metadata := func(_ *kafka.RequestHeader, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
 		resp.Brokers = []kafka.MetadataResponseBroker{
-			{NodeId: 1, Host: "127.0.0.1", Port: int32(p.first.Addr().Port)}, {NodeId: 2, Host: "127.0.0.1", Port: int32(p.second.Addr().Port)},
+			{NodeId: 1, Host: "127.0.0.1", Port: int32(p.first.Addr().Port)},
+			{NodeId: 2, Host: "127.0.0.1", Port: int32(p.second.Addr().Port)},
 		}
 		resp.ControllerId = 2
 		if len(resp.Topics) > 0 {
 			p.lookUps++
 		}
+
 		for i := range resp.Topics {
 			if resp.Topics[i].Name.Value != "t" {
 				resp.Topics[i].ErrorCode = kerror.InvalidTopicException
 				continue
 			}
-			resp.Topics[i].Partitions = []kafka.MetadataResponsePartition{{LeaderId: 2}, {PartitionIndex: 1, LeaderId: -1}}
+			resp.Topics[i].Partitions = []kafka.MetadataResponsePartition{
+				{LeaderId: 2},
+				{PartitionIndex: 1, LeaderId: -1},
+			}
 		}
 		return nil
 	}
 	handle(&p.first, metadata)
 	handle(&p.second, metadata) // clients ask it if the first one was slow
+
 	handle(&p.first, func(_ *kafka.RequestHeader, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
 		c := &resp.Coordinators[0]
 		c.NodeId, c.Host, c.Port = 2, "127.0.0.1", int32(p.second.Addr().Port)
 		return nil
 	})
+
 	handle(&p.second, func(_ *kafka.RequestHeader, req *kafka.CreateTopicsRequest, _ *kafka.CreateTopicsResponse) error {
 		return p.refuse()
 	})
@@ -65,6 +73,7 @@ func startPair(t *testing.T) (*pair, *kapi.Cluster) {
 		}
 		return nil
 	})
+
 	handle(&p.second, func(_ *kafka.RequestHeader, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
 		if err := p.refuse(); err != nil {
 			return err
@@ -77,6 +86,7 @@ func startPair(t *testing.T) (*pair, *kapi.Cluster) {
 		resp.Responses[0].Partitions[0].Records = p.log.From(req.Topics[0].Partitions[0].FetchOffset, 1)
 		return p.refuse()
 	})
+
 	for _, s := range []*kapi.Server{&p.first, &p.second} {
 		if err := s.Start("127.0.0.1:0"); err != nil {
 			t.Fatal(err)
@@ -103,6 +113,7 @@ func TestAnyUsesAnotherBroker(t *testing.T) {
 	if _, err := c.Metadata(t.Context()); err != nil {
 		t.Fatal(err)
 	}
+
 	p.first.Close()
 	if _, err := c.Metadata(t.Context()); err != nil {
 		t.Fatalf("Metadata did not fail over: %v", err)
@@ -116,6 +127,7 @@ func TestAnyUsesAnotherBroker(t *testing.T) {
 			t.Errorf("connected to %s, want %s", got, want)
 		}
 	}
+
 	p.second.Close()
 	if _, err := kapi.Ask(t.Context(), c, kafka.NewApiVersionsRequest()); err == nil {
 		t.Error("got a response from a closed broker")
@@ -136,10 +148,12 @@ func TestIdle(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	used.MakeIdle(5 * time.Minute)
 	if again, err := c.Any(t.Context()); again != used || err != nil {
 		t.Errorf("after five minutes: got a new connection or the error %v, want the same connection", err)
 	}
+
 	used.MakeIdle(5 * time.Minute)
 	if again, err := c.Any(t.Context()); again == used || err != nil {
 		t.Errorf("after ten minutes: got the same connection or the error %v, want a new one", err)
@@ -153,11 +167,13 @@ func TestCloseAfterIdle(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	used.MakeIdle(10 * time.Minute)
 	p.first.Close()
 	if _, err := c.Any(t.Context()); err == nil {
 		t.Error("connected to a closed broker")
 	}
+
 	if err := c.Close(); err != nil {
 		t.Error(err)
 	}
@@ -174,11 +190,13 @@ func TestIdleBrokersAreClosed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	first.MakeIdle(10 * time.Minute)
 	second.MakeIdle(10 * time.Minute)
 	if _, err := c.Any(t.Context()); err != nil {
 		t.Fatal(err)
 	}
+
 	if err := second.SetDeadline(time.Time{}); !errors.Is(err, net.ErrClosed) {
 		t.Errorf("the connection to the second broker is still open (error %v)", err)
 	}
@@ -196,6 +214,7 @@ func BenchmarkManyBrokers(b *testing.B) {
 		}
 		return nil
 	})
+
 	if err := s.Start("127.0.0.1:0"); err != nil {
 		b.Fatal(err)
 	}
@@ -205,6 +224,7 @@ func BenchmarkManyBrokers(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer c.Close()
+
 	for b.Loop() {
 		if _, err := c.Metadata(b.Context()); err != nil {
 			b.Fatal(err)

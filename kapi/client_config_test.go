@@ -31,14 +31,19 @@ func certificate(t *testing.T) (tls.Certificate, *x509.CertPool) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	template := &x509.Certificate{
-		SerialNumber: big.NewInt(1), NotAfter: time.Now().Add(time.Hour), IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)},
-		IsCA: true, BasicConstraintsValid: true,
+		SerialNumber:          big.NewInt(1),
+		NotAfter:              time.Now().Add(time.Hour),
+		IPAddresses:           []net.IP{net.IPv4(127, 0, 0, 1)},
+		IsCA:                  true,
+		BasicConstraintsValid: true,
 	}
 	der, err := x509.CreateCertificate(rand.Reader, template, template, &key.PublicKey, key)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	parsed, err := x509.ParseCertificate(der)
 	if err != nil {
 		t.Fatal(err)
@@ -56,6 +61,7 @@ func listen(t *testing.T, s *kapi.Server, config *tls.Config) string {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { l.Close() })
+
 	addr := l.Addr().String()
 	if config != nil {
 		l = tls.NewListener(l, config)
@@ -69,23 +75,29 @@ func listen(t *testing.T, s *kapi.Server, config *tls.Config) string {
 func TestTLS(t *testing.T) {
 	cert, pool := certificate(t)
 	var first, second kapi.Server
-	kapi.Handle(&second, func(*kafka.RequestHeader, *kafka.CreateTopicsRequest, *kafka.CreateTopicsResponse) error { return nil })
+	kapi.Handle(&second, func(*kafka.RequestHeader, *kafka.CreateTopicsRequest, *kafka.CreateTopicsResponse) error {
+		return nil
+	})
 	config := &tls.Config{Certificates: []tls.Certificate{cert}}
 	addr := listen(t, &second, config)
 	port := addressPort(t, addr)
+
 	kapi.Handle(&first, func(_ *kafka.RequestHeader, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
 		resp.ControllerId, resp.Brokers = 2, []kafka.MetadataResponseBroker{{NodeId: 2, Host: "127.0.0.1", Port: port}}
 		return nil
 	})
+
 	secure := kapi.Config{Addrs: []string{listen(t, &first, config)}, TLS: &tls.Config{RootCAs: pool}}
 	c, err := secure.Connect(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer c.Close()
+
 	if _, err := kapi.Ask(t.Context(), c, create); err != nil {
 		t.Error(err)
 	}
+
 	// Checking whether an idle connection is open must not corrupt it.
 	used, err := c.Any(t.Context())
 	if err != nil {
@@ -103,9 +115,11 @@ func TestTLS(t *testing.T) {
 	if _, err := (kapi.Config{TLS: &tls.Config{}}).Open(t.Context(), addr); err == nil || runtime.GOOS != "windows" && !errors.As(err, &unknown) {
 		t.Errorf("unknown certificate: got error %v", err)
 	}
+
 	if _, err := kapi.Dial(t.Context(), addr, ""); err == nil || !strings.Contains(err.Error(), "TLS") {
 		t.Errorf("plain text to a TLS port: got error %v, want one that mentions TLS", err)
 	}
+
 	if _, err := secure.Open(t.Context(), listen(t, new(kapi.Server), nil)); err == nil || !strings.Contains(err.Error(), "may not use TLS") {
 		t.Errorf("TLS to a plain port: got error %v, want one that mentions TLS", err)
 	}
@@ -132,11 +146,13 @@ func TestConfigDial(t *testing.T) {
 		closed = append(closed, ours)
 		return ours, nil
 	}}
+
 	conn, err := config.Open(t.Context(), "broker:1")
 	if err != nil {
 		t.Fatal(err)
 	}
 	conn.Close()
+
 	config.SASL = kapi.SASL{Mechanism: "GSSAPI"}
 	if _, err := config.Open(t.Context(), "broker:1"); err == nil || !strings.Contains(err.Error(), `unknown SASL mechanism "GSSAPI"`) {
 		t.Errorf("got error %v, want an unknown mechanism", err)
@@ -148,7 +164,9 @@ func TestConfigDial(t *testing.T) {
 
 // dialOldBroker connects to a broker that closes the connection if the first request has a
 // version above highest, and otherwise answers with resp. It adds this version to asked.
-func dialOldBroker(highest int16, resp *kafka.ApiVersionsResponse, asked *[]int16) func(context.Context, string) (net.Conn, error) {
+func dialOldBroker(
+	highest int16, resp *kafka.ApiVersionsResponse, asked *[]int16,
+) func(context.Context, string) (net.Conn, error) {
 	return func(context.Context, string) (net.Conn, error) {
 		ours, theirs := net.Pipe()
 		go func() {
@@ -157,6 +175,7 @@ func dialOldBroker(highest int16, resp *kafka.ApiVersionsResponse, asked *[]int1
 			if err != nil {
 				return
 			}
+
 			version := int16(binary.BigEndian.Uint16(frame[2:]))
 			if *asked = append(*asked, version); version > highest {
 				return
@@ -176,10 +195,12 @@ func TestClosedAtApiVersions(t *testing.T) {
 		resp := kafka.NewApiVersionsResponse()
 		resp.ApiKeys = []kafka.ApiVersionsResponseApiVersion{{ApiKey: 3, MaxVersion: 5}}
 		config := kapi.Config{Dial: dialOldBroker(highest, resp, &asked)}
+
 		conn, err := config.Open(t.Context(), "")
 		if err != nil || len(asked) != want || conn.Versions()[kafka.KeyMetadata].Highest != 5 {
 			t.Errorf("broker that accepts 0-%d: asked in versions %v, %v, want %d attempts", highest, asked, err, want)
 		}
+
 		asked = nil
 		config.Limits = kapi.Versions{kafka.KeyApiVersions: {Lowest: 0, Highest: highest}}
 		if _, err := config.Open(t.Context(), ""); err != nil || len(asked) != 1 {
@@ -196,6 +217,7 @@ func TestVersionsOfFirstRequest(t *testing.T) {
 	if newest <= 3 {
 		t.Fatalf("the newest version is %d", newest)
 	}
+
 	for _, test := range []struct {
 		limit    int16 // of ApiVersions
 		accepted int16 // the highest version that does not close the connection
@@ -214,7 +236,11 @@ func TestVersionsOfFirstRequest(t *testing.T) {
 		var asked []int16
 		resp := kafka.NewApiVersionsResponse()
 		resp.ErrorCode = test.code
-		config := kapi.Config{Limits: kapi.Versions{kafka.KeyApiVersions: {Highest: test.limit}}, Dial: dialOldBroker(test.accepted, resp, &asked)}
+		config := kapi.Config{
+			Limits: kapi.Versions{kafka.KeyApiVersions: {Highest: test.limit}},
+			Dial:   dialOldBroker(test.accepted, resp, &asked),
+		}
+
 		_, err := config.Open(t.Context(), "")
 		switch {
 		case !slices.Equal(asked, test.want):
@@ -234,17 +260,26 @@ func TestVersionsOfFirstRequest(t *testing.T) {
 func TestServerName(t *testing.T) {
 	cert, pool := certificate(t)
 	addr := listen(t, new(kapi.Server), &tls.Config{Certificates: []tls.Certificate{cert}})
-	config := kapi.Config{TLS: &tls.Config{RootCAs: pool}, Dial: func(ctx context.Context, _ string) (net.Conn, error) {
-		return new(net.Dialer).DialContext(ctx, "tcp", addr)
-	}}
+	config := kapi.Config{
+		TLS: &tls.Config{RootCAs: pool},
+		Dial: func(ctx context.Context, _ string) (net.Conn, error) {
+			return new(net.Dialer).DialContext(ctx, "tcp", addr)
+		},
+	}
+
 	for _, test := range []struct {
 		addr, serverName string
 		isValid          bool
 	}{
-		{"127.0.0.1:9092", "", true}, {"127.0.0.1", "", true}, {"broker:9092", "127.0.0.1", true}, {"broker:9092", "", false}, {"127.0.0.1:9092", "broker", false},
+		{"127.0.0.1:9092", "", true},
+		{"127.0.0.1", "", true},
+		{"broker:9092", "127.0.0.1", true},
+		{"broker:9092", "", false},
+		{"127.0.0.1:9092", "broker", false},
 	} {
 		config.TLS.ServerName = test.serverName
 		conn, err := config.Open(t.Context(), test.addr)
+
 		if (err == nil) != test.isValid {
 			t.Errorf("%+v: got error %v", test, err)
 		}
@@ -263,10 +298,14 @@ func TestServerName(t *testing.T) {
 // connection must be closed.
 func TestNoTLS(t *testing.T) {
 	refused := errors.New("connection refused")
-	config := kapi.Config{TLS: &tls.Config{}, Dial: func(context.Context, string) (net.Conn, error) { return nil, refused }}
+	config := kapi.Config{
+		TLS:  &tls.Config{},
+		Dial: func(context.Context, string) (net.Conn, error) { return nil, refused },
+	}
 	if _, err := config.Open(t.Context(), "broker:1"); !errors.Is(err, refused) {
 		t.Errorf("got error %v, want that of Dial", err)
 	}
+
 	ours, theirs := net.Pipe()
 	go func() {
 		io.ReadFull(theirs, make([]byte, 5))
@@ -274,6 +313,7 @@ func TestNoTLS(t *testing.T) {
 		theirs.Write([]byte("HTTP/1.1 400 Bad Request\r\n\r\n"))
 	}()
 	config.Dial = func(context.Context, string) (net.Conn, error) { return ours, nil }
+
 	if _, err := config.Open(t.Context(), "broker:1"); err == nil || !strings.Contains(err.Error(), "may not use TLS") {
 		t.Errorf("a port with HTTP: got error %v, want one that mentions TLS", err)
 	}

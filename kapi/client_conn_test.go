@@ -25,6 +25,7 @@ func TestErrWithMessage(t *testing.T) {
 	resp := &kafka.CreateTopicsResponse{Topics: []kafka.CreateTopicsResponseCreatableTopicResult{
 		{}, {ErrorCode: kerror.PolicyViolation, ErrorMessage: kwire.StringOf("too many")},
 	}}
+
 	const want = "CreateTopicsResponse: Topics[1].ErrorCode: Kafka error 44, POLICY_VIOLATION: too many"
 	if err := kapi.Err(received(resp)); err == nil || err.Error() != want {
 		t.Errorf("got %v, want %s", err, want)
@@ -48,6 +49,7 @@ func TestDialOldBroker(t *testing.T) {
 			theirs.Write(hextest.Bytes(t, answer))
 		}
 	}()
+
 	conn, err := kapi.NewConn(ours, "test")
 	if err != nil {
 		t.Fatal(err)
@@ -72,6 +74,7 @@ func TestDialRejectingBroker(t *testing.T) {
 			theirs.Write(hextest.Bytes(t, fmt.Sprintf("00000010 %08x 0023 00000001 0012 0000 0004", id)))
 		}
 	}()
+
 	if _, err := kapi.NewConn(ours, "test"); !errors.Is(err, kerror.UnsupportedVersion.Err()) {
 		t.Errorf("after %d requests: got error %v, want UNSUPPORTED_VERSION", asked, err)
 	}
@@ -105,6 +108,7 @@ func TestDialSilentBroker(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer l.Close()
+
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Millisecond)
 	defer cancel()
 	start := time.Now()
@@ -122,6 +126,7 @@ func TestDialTLS(t *testing.T) {
 		kwire.ReadFrame(theirs, nil, 1<<10)
 		theirs.Write(hextest.Bytes(t, "15 0303 0002 0250"))
 	}()
+
 	if _, err := kapi.NewConn(ours, "test"); !errors.Is(err, kwire.ErrBadLength) || !strings.Contains(err.Error(), "TLS") {
 		t.Error(err)
 	}
@@ -137,6 +142,7 @@ func TestEmptyResponse(t *testing.T) {
 		kwire.ReadFrame(theirs, nil, 1<<10)
 		theirs.Write(hextest.Bytes(t, "00000000"))
 	}()
+
 	if _, err := kapi.NewConn(ours, "test"); !errors.Is(err, kwire.ErrShortBuffer) {
 		t.Error(err)
 	}
@@ -163,10 +169,12 @@ func TestInvalidResponse(t *testing.T) {
 				theirs.Write(hextest.Bytes(t, answer))
 			}
 		}()
+
 		conn, err := kapi.NewConn(ours, "test")
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		if resp, err := kapi.Do(conn, kafka.NewMetadataRequest()); (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %+v, %v, want %q", response, resp, err, want)
 		}
@@ -182,6 +190,7 @@ func TestSocketTimeoutOfDialMatchesContext(t *testing.T) {
 		}
 		return nil, timeout
 	}}
+
 	_, err := config.Open(shortContext(t), "slow")
 	if !errors.Is(err, context.DeadlineExceeded) || !os.IsTimeout(err) {
 		t.Errorf("got error %v, want a timeout that matches context.DeadlineExceeded", err)
@@ -199,7 +208,9 @@ func TestDoContextReturnsErrors(t *testing.T) {
 	n.onLookup = func() error { return errHangUp }
 	conn := must(n.config().Open(t.Context(), "memory:0"))
 	defer conn.Close()
+
 	wantError(t, errOf(kapi.DoContext(t.Context(), conn, heartbeat)), kwire.ErrUnsupportedVersion)
+
 	// That request was never sent, so the connection can carry another.
 	resp, err := kapi.DoContext(t.Context(), conn, kafka.NewMetadataRequest())
 	if resp != nil || !errors.Is(err, io.EOF) {
@@ -219,8 +230,10 @@ func TestBrokenConnSendsNothing(t *testing.T) {
 	n, _ := gatedNetwork(t)
 	conn := must(n.config().Open(t.Context(), "memory:0"))
 	defer conn.Close()
+
 	conn.Timeout = 10 * time.Millisecond
 	wantError(t, errOf(kapi.Do(conn, heartbeat)), os.ErrDeadlineExceeded)
+
 	n.onWrite = func() error {
 		t.Error("a request was sent after a timeout")
 		return nil
@@ -237,6 +250,7 @@ func TestProduceWithoutAcksIsNotSent(t *testing.T) {
 		return nil
 	})
 	conn := serve(t, &s)
+
 	wantErrorText(t, errOf(kapi.Do(conn, kafka.NewProduceRequest())), "Acks 0")
 	wantError(t, errOf(kapi.Do(conn, &kafka.ProduceRequest{Acks: 1})), nil)
 }

@@ -25,8 +25,14 @@ func TestFaultsOverTime(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 0))
 			addrs := [][]string{{"memory:0"}, {"balancer:0"}, {"memory:0", "memory:1", "memory:3"}}[r.IntN(3)]
 			config := kapi.Config{Addrs: addrs, MaxConnsPerBroker: []int{1, 2, 16}[r.IntN(3)]}
-			run := &simulatedRun{simulation: sim, r: r, writer: sim.connectWith(config), reader: sim.connectWith(config)}
+			run := &simulatedRun{
+				simulation: sim,
+				r:          r,
+				writer:     sim.connectWith(config),
+				reader:     sim.connectWith(config),
+			}
 			wantError(t, errors.Join(run.produce(t.Context(), run.writer), run.scan(t.Context(), run.reader)), nil)
+
 			run.injectFaults()
 			run.checkRecovery()
 			run.checkQuotaSparesHeartbeats()
@@ -61,6 +67,7 @@ func (run *simulatedRun) scan(ctx context.Context, c *kapi.Cluster) error {
 	if isolations%2 == 1 || run.isolations.Load() != isolations {
 		return err
 	}
+
 	if (err == nil && got < want) || errors.Is(err, kerror.OffsetOutOfRange.Err()) {
 		run.t.Errorf("read %d of %d acknowledged records, with error %v", got, want, err)
 	}
@@ -79,14 +86,17 @@ func (run *simulatedRun) injectFaults() {
 			}
 		})
 	}
+
 	work(run.writer, run.produce)
 	work(run.writer, callHeartbeat)
 	work(run.writer, run.scan)
 	work(run.reader, run.scan)
+
 	for range 8 {
 		run.injectFault()
 		time.Sleep(time.Duration(run.r.IntN(20_000)) * time.Millisecond)
 	}
+
 	stopped.Store(true)
 	workers.Wait()
 }
@@ -113,6 +123,7 @@ func (run *simulatedRun) injectFault() {
 	case 6:
 		run.update(func() { run.throttle = time.Duration(run.r.IntN(2)) * time.Minute })
 	}
+
 	if leader := run.brokers[run.state.leader]; leader.dead || leader.isolated {
 		run.electHealthy()
 	}
@@ -120,7 +131,9 @@ func (run *simulatedRun) injectFault() {
 
 func (run *simulatedRun) electHealthy() {
 	nodes := run.r.Perm(len(run.brokers))
-	healthy := slices.IndexFunc(nodes, func(node int) bool { return !run.brokers[node].dead && !run.brokers[node].isolated })
+	healthy := slices.IndexFunc(nodes, func(node int) bool {
+		return !run.brokers[node].dead && !run.brokers[node].isolated
+	})
 	run.elect(int32(nodes[healthy]))
 }
 
@@ -142,6 +155,7 @@ func (run *simulatedRun) checkRecovery() {
 	for _, call := range []clusterCall{run.produce, callHeartbeat, callFetch, callMetadata, callAny} {
 		wantError(run.t, succeedsWithin(limit, timeout, run.writer, call), nil)
 	}
+
 	run.endIsolation()
 	wantError(run.t, succeedsWithin(limit, timeout, run.reader, callFetch), nil)
 	wantError(run.t, run.scan(run.t.Context(), run.reader), nil)

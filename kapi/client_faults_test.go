@@ -90,6 +90,7 @@ type faultRun struct {
 func runFaults(t *testing.T, seed uint64) {
 	const workers, callsPerWorker = 12, 4
 	goroutines := runtime.NumGoroutine()
+
 	r := rand.New(rand.NewPCG(seed, 0))
 	run := &faultRun{network: newNetwork()}
 	for id := range workers * (callsPerWorker + 1) {
@@ -97,6 +98,7 @@ func runFaults(t *testing.T, seed uint64) {
 	}
 	run.onLookup, run.onWrite = failOnce(1+r.Int32N(20)), failOnce(2+r.Int32N(100))
 	run.handleOps()
+
 	limit := 1 + r.IntN(3)
 	config := run.config()
 	config.Addrs, config.MaxConnsPerBroker = config.Addrs[:1+r.IntN(3)], limit // the rest must be discovered
@@ -136,7 +138,11 @@ func failOnce(nth int32) func() error {
 func newFaultCall(r *rand.Rand, id int) *faultCall {
 	call := &faultCall{id: id, op: faultOps[r.IntN(len(faultOps))], canceledEarly: r.IntN(8) == 0}
 	// Two drops stay within what a read must survive.
-	call.faults = []fault{fault(r.IntN(int(cancelCaller))), fault(r.IntN(int(faultKinds))), fault(r.IntN(int(faultKinds)))}
+	call.faults = []fault{
+		fault(r.IntN(int(cancelCaller))),
+		fault(r.IntN(int(faultKinds))),
+		fault(r.IntN(int(faultKinds))),
+	}
 	r.Shuffle(len(call.faults), reflect.Swapper(call.faults))
 	return call
 }
@@ -157,12 +163,14 @@ func (call *faultCall) runAndCheck(t *testing.T, c *kapi.Cluster) {
 	if call.canceledEarly {
 		wantError(t, err, context.Canceled)
 	}
+
 	var count [itemsPerCall]int
 	var succeeded [itemsPerCall]bool
 	for _, r := range results {
 		count[r.index]++
 		succeeded[r.index] = *r.code == kerror.None
 	}
+
 	for i := range call.op.items {
 		mayFail := ctx.Err() != nil || (call.excused[i] && !call.op.readOnly)
 		switch {
@@ -174,6 +182,7 @@ func (call *faultCall) runAndCheck(t *testing.T, c *kapi.Cluster) {
 			t.Errorf("%v: item %d failed through no fault of its own: %v", call, i, err)
 		}
 	}
+
 	if failed := slices.Contains(succeeded[:call.op.items], false); failed != (err != nil) {
 		t.Errorf("%v: got error %v for successes %v", call, err, succeeded)
 	}
@@ -194,6 +203,7 @@ func (call *faultCall) checkExecutions(t *testing.T) {
 func checkCloseEndsCalls(t *testing.T, c *kapi.Cluster, calls []*faultCall) {
 	release := make(chan struct{})
 	defer close(release)
+
 	var started, stalled atomic.Int32
 	wait := background(t, len(calls), func(i int) {
 		calls[i].stall = func() kerror.Code {
@@ -207,6 +217,7 @@ func checkCloseEndsCalls(t *testing.T, c *kapi.Cluster, calls []*faultCall) {
 		defer ctx.used()
 		wantError(t, errOf(calls[i].op.run(ctx, c, calls[i].id)), net.ErrClosed)
 	})
+
 	eventually(t, "all calls start", func() bool { return int(started.Load()) == len(calls) && stalled.Load() > 0 })
 	c.Close()
 	wait()
@@ -230,9 +241,11 @@ func (run *faultRun) execute(node int32, id int, items []faultItem, notOwner ker
 	if call.stall != nil {
 		return call.stall().Err()
 	}
+
 	call.mu.Lock()
 	defer call.mu.Unlock()
 	call.received++
+
 	f := noFault
 	if len(call.faults) > 0 {
 		f, call.faults = call.faults[0], call.faults[1:]
@@ -245,6 +258,7 @@ func (run *faultRun) execute(node int32, id int, items []faultItem, notOwner ker
 	case cancelCaller:
 		call.cancel()
 	}
+
 	for _, it := range items {
 		owner := run.leader(it.index)
 		if notOwner == kerror.NotController {
@@ -255,11 +269,13 @@ func (run *faultRun) execute(node int32, id int, items []faultItem, notOwner ker
 			*it.code = notOwner
 			continue
 		}
+
 		call.executed[it.index]++
 		if f == timeOutAfterExecuting {
 			*it.code = kerror.RequestTimedOut
 		}
 	}
+
 	if f >= dropBeforeExecuting {
 		return errHangUp
 	}

@@ -26,6 +26,7 @@ func editResponses(n *network, edit func(key kafka.Key, version int16, rest []by
 			if err != nil {
 				return
 			}
+
 			key, version, _ := kwire.PeekRequest(frame)
 			out := must(n.brokers[0].Answer(frame))
 			out = slices.Concat(out[:8], edit(kafka.Key(key), version, out[8:]))
@@ -33,11 +34,15 @@ func editResponses(n *network, edit func(key kafka.Key, version int16, rest []by
 			conn.Write(out)
 		}
 	}
-	return kapi.Config{Addrs: []string{"memory:0"}, Dial: func(context.Context, string) (net.Conn, error) {
-		client, server := net.Pipe()
-		go serve(server)
-		return client, nil
-	}}
+
+	return kapi.Config{
+		Addrs: []string{"memory:0"},
+		Dial: func(context.Context, string) (net.Conn, error) {
+			client, server := net.Pipe()
+			go serve(server)
+			return client, nil
+		},
+	}
 }
 
 func TestOnlyPlainConnRejectsTrailingBytes(t *testing.T) {
@@ -82,8 +87,10 @@ func TestHandshakeWithOddApiVersions(t *testing.T) {
 			t.Fatalf("%s: %v", test.name, err)
 		}
 		conn.Close()
+
 		if _, found := conn.Versions()[kafka.KeyMetadata]; !found || asked != test.lastAsked {
-			t.Errorf("%s: got %v from version %d, want Metadata from version %d", test.name, conn.Versions(), asked, test.lastAsked)
+			t.Errorf("%s: got %v from version %d, want Metadata from version %d",
+				test.name, conn.Versions(), asked, test.lastAsked)
 		}
 	}
 }
@@ -99,6 +106,7 @@ func TestRefusedAuthenticationWithNullBytes(t *testing.T) {
 		return rest
 	})
 	config.SASL, config.Limits = plainSASL, kapi.Versions{kafka.KeySaslAuthenticate: {}}
+
 	_, err := config.Open(t.Context(), "memory:0")
 	wantError(t, err, kerror.SaslAuthenticationFailed.Err())
 	wantError(t, err, kwire.ErrNullNotAllowed)
@@ -110,6 +118,7 @@ func TestCodeOfTruncatedResponse(t *testing.T) {
 	response := hextest.Bytes(t, "0010 00000000 00000000")
 	n := newNetwork()
 	on(n, func(int32, *kafka.OffsetDeleteRequest, *kafka.OffsetDeleteResponse) error { return nil })
+
 	for size := range response {
 		var requests atomic.Int32
 		c := must(editResponses(n, func(key kafka.Key, _ int16, rest []byte) []byte {
@@ -120,12 +129,14 @@ func TestCodeOfTruncatedResponse(t *testing.T) {
 			return response[:size]
 		}).Connect(t.Context()))
 		defer c.Close()
+
 		req := &kafka.OffsetDeleteRequest{GroupId: "g0"}
 		_, err := kapi.Ask(t.Context(), c, req)
 		wantError(t, err, kwire.ErrShortBuffer)
 		if errors.Is(err, kerror.NotCoordinator.Err()) != (size >= 2) || requests.Load() != 1 {
 			t.Errorf("%d bytes: got error %v after %d requests", size, err, requests.Load())
 		}
+
 		reused := &kafka.OffsetDeleteResponse{ErrorCode: kerror.InvalidGroupId}
 		if err := must(c.Any(t.Context())).RoundTrip(req, reused); errors.Is(err, kerror.InvalidGroupId.Err()) {
 			t.Errorf("%d bytes: got the code of an earlier response: %v", size, err)
@@ -141,6 +152,7 @@ func TestCodeOfResponseTruncatedAmongFixedFields(t *testing.T) {
 		codeEnd := len(response) - 4
 		n := newNetwork()
 		on(n, func(int32, *kafka.FetchRequest, *kafka.FetchResponse) error { return nil })
+
 		for size := range response {
 			conn := must(editResponses(n, func(key kafka.Key, _ int16, rest []byte) []byte {
 				if key == kafka.KeyFetch {
@@ -150,6 +162,7 @@ func TestCodeOfResponseTruncatedAmongFixedFields(t *testing.T) {
 			}).Open(t.Context(), "memory:0"))
 			defer conn.Close()
 			conn.Limits = kapi.Versions{kafka.KeyFetch: {Highest: version}}
+
 			_, err := kapi.Do(conn, kafka.NewFetchRequest())
 			wantError(t, err, kwire.ErrShortBuffer)
 			if size >= codeEnd {

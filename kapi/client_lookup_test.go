@@ -16,7 +16,10 @@ import (
 // then ask again.
 func TestLookUpWithoutBrokers(t *testing.T) {
 	for name, ask := range map[string]func(*kapi.Cluster) error{
-		"Broker": func(c *kapi.Cluster) error { _, err := c.Broker(t.Context(), 1); return err },
+		"Broker": func(c *kapi.Cluster) error {
+			_, err := c.Broker(t.Context(), 1)
+			return err
+		},
 		"AskAll": func(c *kapi.Cluster) error {
 			all, err := kapi.AskAll(t.Context(), c, kafka.NewMetadataRequest())
 			if err == nil && all[1] == nil {
@@ -29,10 +32,13 @@ func TestLookUpWithoutBrokers(t *testing.T) {
 		var requests atomic.Int32
 		kapi.Handle(&s, func(_ *kafka.RequestHeader, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
 			if requests.Add(1) > 2 {
-				resp.Brokers = []kafka.MetadataResponseBroker{{NodeId: 1, Host: "127.0.0.1", Port: int32(s.Addr().Port)}}
+				resp.Brokers = []kafka.MetadataResponseBroker{
+					{NodeId: 1, Host: "127.0.0.1", Port: int32(s.Addr().Port)},
+				}
 			}
 			return nil
 		})
+
 		if err := ask(start(t, &s)); err != nil || requests.Load() < 3 {
 			t.Errorf("%s: got error %v after %d requests", name, err, requests.Load())
 		}
@@ -56,12 +62,15 @@ func TestUnreachableAddress(t *testing.T) {
 		}
 		defer s.Close()
 	}
+
 	c := start(t, &first, &second, &gone)
 	gone.Close() // only now, or first could get its port
 	c.Timeout = time.Minute
+
 	if _, err := c.Broker(t.Context(), 2); err == nil || errors.Is(err, kerror.BrokerNotAvailable.Err()) {
 		t.Errorf("got error %v, want a network error", err)
 	}
+
 	conn, err := c.Broker(t.Context(), 2)
 	if err != nil || conn.Timeout != time.Minute {
 		t.Fatalf("after the look-up: got error %v or another timeout", err)
@@ -69,6 +78,7 @@ func TestUnreachableAddress(t *testing.T) {
 	if again, err := c.Broker(t.Context(), 2); again != conn || err != nil {
 		t.Errorf("got another connection or error %v, want the same connection", err)
 	}
+
 	first.Close()
 	second.Close()
 	if _, err := c.Broker(t.Context(), 3); err == nil || errors.Is(err, kerror.BrokerNotAvailable.Err()) {
@@ -90,8 +100,10 @@ func TestStoppedBroker(t *testing.T) {
 			on(n, func(int32, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error { return nil })
 			on(n, func(int32, *kafka.FetchRequest, *kafka.FetchResponse) error { return nil })
 			n.proxied = proxied
+
 			c := n.connect(t, 0)
 			wantError(t, ask(c), nil)
+
 			n.down[0].Store(true)
 			n.shift.Store(1)
 			c.MakeIdle(time.Hour)
@@ -108,18 +120,23 @@ func TestConfiguredAddress(t *testing.T) {
 	var front, broker kapi.Server
 	for _, s := range []*kapi.Server{&front, &broker} {
 		kapi.Handle(s, func(_ *kafka.RequestHeader, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
-			resp.Brokers = []kafka.MetadataResponseBroker{{NodeId: 1, Host: "127.0.0.1", Port: int32(broker.Addr().Port)}}
+			resp.Brokers = []kafka.MetadataResponseBroker{
+				{NodeId: 1, Host: "127.0.0.1", Port: int32(broker.Addr().Port)},
+			}
 			return nil
 		})
 	}
+
 	if err := broker.Start("127.0.0.1:0"); err != nil {
 		t.Fatal(err)
 	}
 	c := start(t, &front, &broker)
 	c.Use(broker.Addr().String())
+
 	if _, err := c.Metadata(t.Context()); err != nil {
 		t.Fatal(err)
 	}
+
 	broker.Close()
 	if _, err := c.Metadata(t.Context()); err != nil {
 		t.Errorf("the configured address was not used: %v", err)
@@ -130,19 +147,24 @@ func TestConfiguredAddress(t *testing.T) {
 // have answered.
 func TestPartsWithoutBroker(t *testing.T) {
 	c := startTrio(t, func(_ int32, s *kapi.Server) {
-		kapi.Handle(s, func(*kafka.RequestHeader, *kafka.IncrementalAlterConfigsRequest, *kafka.IncrementalAlterConfigsResponse) error {
-			return nil
-		})
+		kapi.Handle(s,
+			func(*kafka.RequestHeader, *kafka.IncrementalAlterConfigsRequest, *kafka.IncrementalAlterConfigsResponse) error {
+				return nil
+			})
 	})
 	c.nodes[1].Close()
 	c.Patience = 100 * time.Millisecond
+
 	resp, err := kapi.Ask(t.Context(), c.Cluster, changeConfigs("1", "2", "3"))
-	if err == nil || resp == nil || len(resp.Responses) != 3 || resp.Responses[1].ErrorCode != kerror.BrokerNotAvailable {
+	if err == nil || resp == nil || len(resp.Responses) != 3 ||
+		resp.Responses[1].ErrorCode != kerror.BrokerNotAvailable {
 		t.Errorf("got %+v, %v, want an error and BROKER_NOT_AVAILABLE for broker 2", resp, err)
 	}
+
 	if resp, err = kapi.Ask(t.Context(), c.Cluster, changeConfigs("2", "2")); err == nil || resp != nil {
 		t.Errorf("got %+v, %v, want only an error", resp, err)
 	}
+
 	if _, err = kapi.Ask(t.Context(), c.Cluster, changeConfigs("1", "x")); err == nil || !strings.Contains(err.Error(), `invalid broker "x"`) {
 		t.Errorf("got error %v, want one about the broker's name", err)
 	}
@@ -158,6 +180,7 @@ func TestRoutesAreCachedUntilBrokersChange(t *testing.T) {
 	})
 	c := n.connect(t, 0)
 	must(kapi.Ask(t.Context(), c, heartbeat))
+
 	refresh := func(what string, wantLookups int32) {
 		t.Helper()
 		must(c.Metadata(t.Context()))
@@ -166,6 +189,7 @@ func TestRoutesAreCachedUntilBrokersChange(t *testing.T) {
 			t.Errorf("%s: %d coordinator lookups, want %d", what, got, wantLookups)
 		}
 	}
+
 	refresh("first metadata", 1)
 	refresh("same brokers", 1)
 	brokers = append(brokers, kafka.MetadataResponseBroker{NodeId: 1, Host: "memory", Port: 1})
@@ -180,6 +204,7 @@ func TestMetadataWithoutTopicsMeansAll(t *testing.T) {
 		return nil
 	})
 	c := n.connect(t, 0)
+
 	for _, topics := range [][]string{nil, {}, {"a"}} {
 		must(c.Metadata(t.Context(), topics...))
 		if want := len(topics) == 0; all != want {
@@ -196,5 +221,6 @@ func TestTopicErrorOverridesListedPartitions(t *testing.T) {
 		resp.Topics[0].Partitions = make([]kafka.MetadataResponsePartition, 1)
 		return nil
 	})
+
 	wantError(t, errOf(n.connect(t, 0).Fetch(t.Context(), "t", 0, 0)), kerror.TopicAuthorizationFailed.Err())
 }

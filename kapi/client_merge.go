@@ -42,6 +42,7 @@ func (x *resultIndex) take(key entryKey) (result *entry, found bool) {
 		x.taken++
 		return &x.results[x.taken-1], true
 	}
+
 	if x.byKey == nil {
 		x.build()
 	}
@@ -82,6 +83,7 @@ func (c *splitCall) merge() kwire.Message {
 	if whole || (base == nil && !hasCode) {
 		return base
 	}
+
 	results := make([]entry, len(c.items))
 	for i, it := range c.items {
 		if it.err != nil {
@@ -131,6 +133,7 @@ func (c *splitCall) err(merged kwire.Message) error {
 			errs, reported = append(errs, it.err), append(reported, code)
 		}
 	}
+
 	if len(errs) == 0 && failed {
 		return Err(merged)
 	}

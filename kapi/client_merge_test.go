@@ -29,13 +29,16 @@ func TestSplitByLeader(t *testing.T) {
 		}
 		return nil
 	})
+
 	req := &kafka.DescribeProducersRequest{Topics: []kafka.DescribeProducersRequestTopicRequest{
 		{Name: "a", PartitionIndexes: []int32{4, 2}},
 		{Name: "missing", PartitionIndexes: []int32{1}},
 		{Name: "b", PartitionIndexes: []int32{9, 1}},
 	}}
 	before := kreflect.Clone(req)
+
 	resp, err := kapi.Ask(t.Context(), n.connect(t, 0), req)
+
 	wantErrorText(t, err, "missing-1: Kafka error 3")
 	wantLog(t, resp, `{Topics: [`+
 		`{Name: "a", Partitions: [{PartitionIndex: 4, ErrorMessage: "from 1"}, {PartitionIndex: 2, ErrorMessage: "from 2"}]}, `+
@@ -43,7 +46,8 @@ func TestSplitByLeader(t *testing.T) {
 		`{Name: "b", Partitions: [{PartitionIndex: 9, ErrorCode: UNKNOWN_TOPIC_OR_PARTITION}, `+
 		`{PartitionIndex: 1, ErrorMessage: "from 1"}]}]}`)
 	if requests.Load() != 2 || n.lookups.Load() != 1 || !reflect.DeepEqual(req, before) {
-		t.Errorf("%d requests and %d lookups, want 2 and 1; the request is now %v", requests.Load(), n.lookups.Load(), req)
+		t.Errorf("%d requests and %d lookups, want 2 and 1; the request is now %v",
+			requests.Load(), n.lookups.Load(), req)
 	}
 }
 
@@ -54,6 +58,7 @@ func TestFailedLookupFailsOnlyItsItem(t *testing.T) {
 		return nil
 	})
 	c := n.connect(t, 0)
+
 	groups, err := kapi.Ask(t.Context(), c, &kafka.DescribeGroupsRequest{Groups: []string{"g1", "forbidden"}})
 	wantErrorText(t, err, "forbidden: Kafka error 30")
 	wantLog(t, groups, `{Groups: [{GroupId: "g1"}, {ErrorCode: GROUP_AUTHORIZATION_FAILED, GroupId: "forbidden"}]}`)
@@ -72,6 +77,7 @@ func TestMissingResultIsAnError(t *testing.T) {
 		return nil
 	})
 	c := n.connect(t, 0)
+
 	for _, topics := range [][]kafka.CreateTopicsRequestCreatableTopic{{{Name: "a"}}, {{Name: "a"}, {Name: "b"}}} {
 		resp, err := kapi.Ask(t.Context(), c, &kafka.CreateTopicsRequest{Topics: topics})
 		wantErrorText(t, err, `no result for "a"`)
@@ -87,25 +93,35 @@ func TestMovingGroupIsListedOnce(t *testing.T) {
 		resp.Groups = []kafka.ListGroupsResponseListedGroup{{GroupId: fmt.Sprint("g", node/2)}}
 		return nil
 	})
+
 	resp := must(kapi.Ask(t.Context(), n.connect(t, 0), kafka.NewListGroupsRequest()))
 	wantLog(t, resp, `{Groups: [{GroupId: "g0"}, {GroupId: "g1"}]}`)
 }
 
 // describeInPages serves topics a and b, with three partitions each, two at a time.
-func describeInPages(_ int32, req *kafka.DescribeTopicPartitionsRequest, resp *kafka.DescribeTopicPartitionsResponse) error {
+func describeInPages(
+	_ int32, req *kafka.DescribeTopicPartitionsRequest, resp *kafka.DescribeTopicPartitionsResponse,
+) error {
 	var at int32
 	if req.Cursor != nil {
 		at = 3*int32(req.Cursor.TopicName[0]-'a') + req.Cursor.PartitionIndex
 	}
+
 	for end := min(6, at+min(2, req.ResponsePartitionLimit)); at < end; at++ {
 		if len(resp.Topics) == 0 || at == 3 {
-			resp.Topics = append(resp.Topics, kafka.DescribeTopicPartitionsResponseTopic{Name: kwire.StringOf(string('a' + at/3))})
+			resp.Topics = append(resp.Topics, kafka.DescribeTopicPartitionsResponseTopic{
+				Name: kwire.StringOf(string('a' + at/3)),
+			})
 		}
 		t := &resp.Topics[len(resp.Topics)-1]
 		t.Partitions = append(t.Partitions, kafka.DescribeTopicPartitionsResponsePartition{PartitionIndex: at % 3})
 	}
+
 	if at < 6 {
-		resp.NextCursor = &kafka.DescribeTopicPartitionsResponseCursor{TopicName: string('a' + at/3), PartitionIndex: at % 3}
+		resp.NextCursor = &kafka.DescribeTopicPartitionsResponseCursor{
+			TopicName:      string('a' + at/3),
+			PartitionIndex: at % 3,
+		}
 	}
 	return nil
 }
@@ -114,6 +130,7 @@ func TestAskFollowsCursors(t *testing.T) {
 	n := newNetwork()
 	on(n, describeInPages)
 	c := n.connect(t, 0)
+
 	fromB := &kafka.DescribeTopicPartitionsRequestCursor{TopicName: "b"}
 	for req, want := range map[*kafka.DescribeTopicPartitionsRequest]string{
 		kafka.NewDescribeTopicPartitionsRequest(): "a012b012",
@@ -123,6 +140,7 @@ func TestAskFollowsCursors(t *testing.T) {
 	} {
 		before := *req
 		resp := must(kapi.Ask(t.Context(), c, req))
+
 		got := ""
 		for _, topic := range resp.Topics {
 			got += topic.Name.Value
@@ -133,6 +151,7 @@ func TestAskFollowsCursors(t *testing.T) {
 		if resp.NextCursor != nil {
 			got += "..."
 		}
+
 		if got != want || !reflect.DeepEqual(*req, before) {
 			t.Errorf("%+v: got %s, want %s; the request is now %+v", before, got, want, *req)
 		}
@@ -141,23 +160,29 @@ func TestAskFollowsCursors(t *testing.T) {
 
 func TestStuckCursorIsAnError(t *testing.T) {
 	n := newNetwork()
-	on(n, func(node int32, req *kafka.DescribeTopicPartitionsRequest, resp *kafka.DescribeTopicPartitionsResponse) error {
+	on(n, func(
+		node int32, req *kafka.DescribeTopicPartitionsRequest, resp *kafka.DescribeTopicPartitionsResponse,
+	) error {
 		req.Cursor = nil
 		return describeInPages(node, req, resp)
 	})
+
 	_, err := kapi.Ask(t.Context(), n.connect(t, 0), kafka.NewDescribeTopicPartitionsRequest())
 	wantErrorText(t, err, "does not advance past a-2")
 }
 
 func TestTopicDeletedBetweenPagesFailsAlone(t *testing.T) {
 	n := newNetwork()
-	on(n, func(node int32, req *kafka.DescribeTopicPartitionsRequest, resp *kafka.DescribeTopicPartitionsResponse) error {
+	on(n, func(
+		node int32, req *kafka.DescribeTopicPartitionsRequest, resp *kafka.DescribeTopicPartitionsResponse,
+	) error {
 		err := describeInPages(node, req, resp)
 		if req.Cursor != nil && req.Cursor.TopicName == "a" {
 			resp.Topics[0].ErrorCode, resp.Topics[0].Partitions = kerror.UnknownTopicOrPartition, nil
 		}
 		return err
 	})
+
 	resp, err := kapi.Ask(t.Context(), n.connect(t, 0), kafka.NewDescribeTopicPartitionsRequest())
 	wantError(t, err, kerror.UnknownTopicOrPartition.Err())
 	if got := resp.Topics; len(got) != 2 || len(got[0].Partitions) != 0 || len(got[1].Partitions) != 3 {
@@ -167,12 +192,15 @@ func TestTopicDeletedBetweenPagesFailsAlone(t *testing.T) {
 
 func TestLostPageYieldsNoPartialResponse(t *testing.T) {
 	n := newNetwork()
-	on(n, func(node int32, req *kafka.DescribeTopicPartitionsRequest, resp *kafka.DescribeTopicPartitionsResponse) error {
+	on(n, func(
+		node int32, req *kafka.DescribeTopicPartitionsRequest, resp *kafka.DescribeTopicPartitionsResponse,
+	) error {
 		if req.Cursor != nil {
 			return errHangUp
 		}
 		return describeInPages(node, req, resp)
 	})
+
 	resp, err := kapi.Ask(t.Context(), n.connect(t, 0), kafka.NewDescribeTopicPartitionsRequest())
 	if resp != nil || !errors.Is(err, io.EOF) {
 		t.Errorf("got %v, %v; want nil, EOF", kapi.Log(resp), err)
@@ -183,15 +211,19 @@ func TestResultsMatchByNameWithOrWithoutTopicID(t *testing.T) {
 	n := newNetwork()
 	on(n, func(_ int32, _ *kafka.DeleteTopicsRequest, resp *kafka.DeleteTopicsResponse) error {
 		resp.Responses = []kafka.DeleteTopicsResponseDeletableTopicResult{
-			{Name: kwire.StringOf("b"), TopicId: kwire.UUID{2}}, {Name: kwire.StringOf("a")},
+			{Name: kwire.StringOf("b"), TopicId: kwire.UUID{2}},
+			{Name: kwire.StringOf("a")},
 		}
 		return nil
 	})
+
 	req := &kafka.DeleteTopicsRequest{Topics: []kafka.DeleteTopicsRequestDeleteTopicState{
-		{Name: kwire.StringOf("a"), TopicId: kwire.UUID{1}}, {Name: kwire.StringOf("b")},
+		{Name: kwire.StringOf("a"), TopicId: kwire.UUID{1}},
+		{Name: kwire.StringOf("b")},
 	}}
 	c := n.connect(t, 0)
 	wantError(t, errOf(kapi.Ask(t.Context(), c, req)), nil)
+
 	req.Topics[0].Name = kwire.NullString{}
 	wantErrorText(t, errOf(kapi.Ask(t.Context(), c, req)), "no result for "+kwire.UUID{1}.String())
 }
@@ -202,6 +234,7 @@ func TestResultForOtherPartitionIsAnError(t *testing.T) {
 		resp.Topics[0].Partitions[0].PartitionIndex++
 		return nil
 	})
+
 	_, err := kapi.Ask(t.Context(), n.connect(t, 0), &kafka.DescribeProducersRequest{
 		Topics: []kafka.DescribeProducersRequestTopicRequest{{Name: "a", PartitionIndexes: []int32{4}}},
 	})
@@ -219,6 +252,7 @@ func TestRepeatedItemKeepsAllResults(t *testing.T) {
 		}
 		return nil
 	})
+
 	req := &kafka.DescribeConfigsRequest{Resources: []kafka.DescribeConfigsRequestResource{
 		{ResourceType: 2, ResourceName: "orders", ConfigurationKeys: []string{"a"}},
 		{ResourceType: 2, ResourceName: "forbidden", ConfigurationKeys: []string{"b"}},
@@ -226,6 +260,7 @@ func TestRepeatedItemKeepsAllResults(t *testing.T) {
 		{ResourceType: 2, ResourceName: "orders", ConfigurationKeys: []string{"d"}},
 		{ResourceType: 4, ResourceName: "1", ConfigurationKeys: []string{"e"}},
 	}}
+
 	got := ""
 	for _, r := range must(kapi.Ask(t.Context(), n.connect(t, 0), req)).Results {
 		got += r.ErrorMessage.Value

@@ -30,6 +30,7 @@ func (m *move) start(t *testing.T) *kapi.Cluster {
 		}
 		return &m.second
 	})
+
 	// Brokers since Kafka 4.4 answer like this if they are not the wanted one.
 	kapi.Handle(&m.old, func(_ *kafka.RequestHeader, req *kafka.ApiVersionsRequest, _ *kafka.ApiVersionsResponse) error {
 		if m.connections.Add(1); req.ClusterId.Value != "cluster" || req.NodeId != 2 {
@@ -37,12 +38,15 @@ func (m *move) start(t *testing.T) *kapi.Cluster {
 		}
 		return kerror.RebootstrapRequired.Err()
 	})
+
 	for _, s := range []*kapi.Server{&m.first, &m.second} {
-		kapi.Handle(s, func(*kafka.RequestHeader, *kafka.IncrementalAlterConfigsRequest, *kafka.IncrementalAlterConfigsResponse) error {
-			m.changes.Add(1)
-			return nil
-		})
+		kapi.Handle(s,
+			func(*kafka.RequestHeader, *kafka.IncrementalAlterConfigsRequest, *kafka.IncrementalAlterConfigsResponse) error {
+				m.changes.Add(1)
+				return nil
+			})
 	}
+
 	for _, s := range []*kapi.Server{&m.second, &m.old} {
 		if err := s.Start("127.0.0.1:0"); err != nil {
 			t.Fatal(err)
@@ -58,7 +62,8 @@ func describePair(s *kapi.Server, second func() *kapi.Server) {
 	kapi.Handle(s, func(_ *kafka.RequestHeader, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
 		resp.ClusterId = kwire.StringOf("cluster")
 		resp.Brokers = []kafka.MetadataResponseBroker{
-			{NodeId: 1, Host: "127.0.0.1", Port: int32(s.Addr().Port)}, {NodeId: 2, Host: "127.0.0.1", Port: int32(second().Addr().Port)},
+			{NodeId: 1, Host: "127.0.0.1", Port: int32(s.Addr().Port)},
+			{NodeId: 2, Host: "127.0.0.1", Port: int32(second().Addr().Port)},
 		}
 		return nil
 	})
@@ -69,7 +74,8 @@ func changeConfigs(nodes ...string) *kafka.IncrementalAlterConfigsRequest {
 	req := kafka.NewIncrementalAlterConfigsRequest()
 	for _, node := range nodes {
 		req.Resources = append(req.Resources, kafka.IncrementalAlterConfigsRequestAlterConfigsResource{
-			ResourceType: int8(kenum.ConfigResourceTypeBroker), ResourceName: node,
+			ResourceType: int8(kenum.ConfigResourceTypeBroker),
+			ResourceName: node,
 		})
 	}
 	return req
@@ -81,10 +87,13 @@ func TestMisrouted(t *testing.T) {
 	for _, nodes := range [][]string{{"2"}, {"1", "2"}} {
 		var m move
 		resp, err := kapi.Ask(t.Context(), m.start(t), changeConfigs(nodes...))
-		if err != nil || len(resp.Responses) != len(nodes) || int(m.changes.Load()) != len(nodes) || m.connections.Load() != 1 {
-			t.Errorf("brokers %s: got %+v, %v after %d changes and %d connections to the old address", nodes, resp, err, m.changes.Load(), m.connections.Load())
+		if err != nil || len(resp.Responses) != len(nodes) ||
+			int(m.changes.Load()) != len(nodes) || m.connections.Load() != 1 {
+			t.Errorf("brokers %s: got %+v, %v after %d changes and %d connections to the old address",
+				nodes, resp, err, m.changes.Load(), m.connections.Load())
 		}
 	}
+
 	var m move
 	conn, err := m.start(t).Broker(t.Context(), 2)
 	if err != nil || conn.RemoteAddr().String() != m.second.Addr().String() {
@@ -104,6 +113,7 @@ func TestMisroutedMetadata(t *testing.T) {
 	}
 	defer outdated.Close()
 	c.Use(outdated.Addr().String())
+
 	if _, err := c.Broker(t.Context(), 2); err != nil {
 		t.Error(err)
 	}
@@ -121,6 +131,7 @@ func TestSharedAddress(t *testing.T) {
 		}
 		return nil
 	})
+
 	c := start(t, &s)
 	if _, err := c.Metadata(t.Context()); err != nil {
 		t.Fatal(err)
@@ -129,6 +140,7 @@ func TestSharedAddress(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	conn.MakeIdle(10 * time.Minute)
 	if again, err := c.Broker(t.Context(), 2); err != nil || again == conn {
 		t.Errorf("got the old connection or error %v, want a new connection", err)
@@ -164,13 +176,16 @@ func TestAskReturnsToBootstrapServer(t *testing.T) {
 				return kerror.RebootstrapRequired.Err()
 			})
 		}
+
 		c := must(kapi.Config{Addrs: []string{"memory:0"}, Dial: n.dial}.Connect(t.Context()))
 		defer c.Close()
 		must(c.Metadata(t.Context()))
+
 		c.Close()
 		n.down[0].Store(true)
 		wantErrorText(t, errOf(c.Broker(t.Context(), 0)), "connection refused")
 		n.down[0].Store(false)
+
 		resp, err := kapi.Ask(t.Context(), c, kafka.NewDescribeClusterRequest())
 		if err != nil || resp.ClusterId != "from 0" {
 			t.Errorf("%s: got %v, %v; want a response from broker 0", stage, kapi.Log(resp), err)

@@ -23,6 +23,7 @@ func (s *session) askPages(ctx context.Context, req, resp kwire.Message) (kwire.
 	req = shallowCopy(req)
 	setInt(field(req, pageLimitField), defaultPageLimit(req))
 	cursor := field(req, "Cursor")
+
 	topics := reflect.New(field(resp, "Topics").Type()).Elem()
 	positions := map[string]int{} // in topics, by name
 	for {
@@ -31,14 +32,17 @@ func (s *session) askPages(ctx context.Context, req, resp kwire.Message) (kwire.
 			return nil, withCause(s.interrupted(ctx), err)
 		}
 		forEach(body(page), "Topics", func(topic reflect.Value) { mergeTopic(topics, positions, topic) })
+
 		next := field(page, "NextCursor")
 		if next.IsNil() {
 			field(page, "Topics").Set(topics)
 			return page, Err(page)
 		}
+
 		if !cursor.IsNil() && !positionOf(next).after(positionOf(cursor)) {
 			at := positionOf(cursor)
-			return nil, fmt.Errorf("%s: the cursor does not advance past %s-%d", resp.Info().Name, at.topic, at.partition)
+			return nil, fmt.Errorf("%s: the cursor does not advance past %s-%d",
+				resp.Info().Name, at.topic, at.partition)
 		}
 		cursor.Set(reflect.New(cursor.Type().Elem()))
 		assign(cursor.Elem(), next.Elem())

@@ -14,6 +14,7 @@ import (
 
 func TestPartition(t *testing.T) {
 	p, c := startPair(t)
+
 	for i, value := range []string{"x", "y"} {
 		batch, err := records.Build(nil, records.Record{Value: []byte(value)})
 		if err != nil {
@@ -25,6 +26,7 @@ func TestPartition(t *testing.T) {
 			t.Errorf("Produce: got offset %d, %v, want %d", offset, err, i)
 		}
 	}
+
 	got := ""
 	for rec, err := range records.Scan(0, func(offset int64) ([]byte, error) { return c.Fetch(t.Context(), "t", 0, offset) }) {
 		if err != nil {
@@ -38,22 +40,29 @@ func TestPartition(t *testing.T) {
 	if p.lookUps != 2 {
 		t.Errorf("looked up the leader %d times, want 2: at the start and after the refused request", p.lookUps)
 	}
+
 	p.second.Close()
 	c.Patience = -1
 	if _, err := c.Fetch(t.Context(), "t", 0, 0); err == nil {
 		t.Error("got a response from a closed broker")
 	}
+
 	if err := p.second.Start("127.0.0.1:0"); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := c.Fetch(t.Context(), "t", 0, 0); err != nil {
 		t.Errorf("Fetch after the leader has moved: %v", err)
 	}
+
 	for _, bad := range []struct {
 		topic     string
 		partition int32
 		want      kerror.Code
-	}{{"t", 1, kerror.LeaderNotAvailable}, {"t", 2, kerror.UnknownTopicOrPartition}, {"u", 0, kerror.InvalidTopicException}} {
+	}{
+		{"t", 1, kerror.LeaderNotAvailable},
+		{"t", 2, kerror.UnknownTopicOrPartition},
+		{"u", 0, kerror.InvalidTopicException},
+	} {
 		if _, err := c.Fetch(t.Context(), bad.topic, bad.partition, 0); !errors.Is(err, bad.want.Err()) {
 			t.Errorf("Fetch from %s-%d: got error %v, want %s", bad.topic, bad.partition, err, bad.want)
 		}
@@ -72,8 +81,11 @@ func TestBrokerTimesOutBeforeProduce(t *testing.T) {
 		return nil
 	})
 	c := n.connect(t, 0)
+
 	for timeout, want := range map[time.Duration]time.Duration{
-		0: 27 * time.Second, 20 * time.Second: 18 * time.Second, time.Hour: 30 * time.Second,
+		0:                27 * time.Second,
+		20 * time.Second: 18 * time.Second,
+		time.Hour:        30 * time.Second,
 	} {
 		c.Timeout = timeout
 		must(c.Produce(t.Context(), "t", 0, nil))
@@ -95,6 +107,7 @@ func TestErrorCodesNameThePartition(t *testing.T) {
 		return nil
 	})
 	c := n.connect(t, 0)
+
 	_, err := c.Fetch(t.Context(), "t", 2, 99)
 	if want := "t-2: " + kerror.OffsetOutOfRange.Err().Error(); err == nil || err.Error() != want {
 		t.Errorf("Fetch: got error %v, want %s", err, want)
@@ -102,6 +115,7 @@ func TestErrorCodesNameThePartition(t *testing.T) {
 	if _, ok := errors.Unwrap(err).(*kerror.Error); !ok {
 		t.Errorf("Fetch: the error wraps a %T, want the code itself", errors.Unwrap(err))
 	}
+
 	_, err = c.Produce(t.Context(), "t", 2, nil)
 	code := kerror.InvalidRecord.Err()
 	if want := "t-2: " + code.Error() + ": no key"; !errors.Is(err, code) || err.Error() != want {

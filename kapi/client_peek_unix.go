@@ -20,6 +20,7 @@ func isQuiet(conn net.Conn) bool {
 	if err != nil {
 		return false
 	}
+
 	var peekErr error
 	err = raw.Control(func(fd uintptr) {
 		_, _, peekErr = syscall.Recvfrom(int(fd), make([]byte, 1), syscall.MSG_PEEK)

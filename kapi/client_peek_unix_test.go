@@ -16,6 +16,7 @@ func TestIsQuiet(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	check(err)
 	defer l.Close()

@@ -66,6 +66,7 @@ func TestCanceledContextSendsNothing(t *testing.T) {
 	conn := must(c.Any(t.Context()))
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
+
 	wantError(t, errOf(c.Any(ctx)), context.Canceled)
 	wantError(t, errOf(n.config().Open(ctx, "memory:0")), context.Canceled)
 	for range 50 {
@@ -74,19 +75,23 @@ func TestCanceledContextSendsNothing(t *testing.T) {
 		must(kapi.Ask(t.Context(), c, heartbeat))
 		must(kapi.DoContext(t.Context(), conn, heartbeat))
 	}
+
 	if g.arrived.Load() != 100 || n.dials.Load() != 2 || n.lookups.Load() != 1 {
-		t.Errorf("%d requests, %d dials, %d lookups; want 100, 2, 1", g.arrived.Load(), n.dials.Load(), n.lookups.Load())
+		t.Errorf("%d requests, %d dials, %d lookups; want 100, 2, 1",
+			g.arrived.Load(), n.dials.Load(), n.lookups.Load())
 	}
 }
 
 func TestBurstStaysWithinDefaultLimit(t *testing.T) {
 	n, g := gatedNetwork(t)
 	c := n.connect(t, 0)
+
 	wait := background(t, 1000, func(int) { wantError(t, errOf(kapi.Ask(t.Context(), c, heartbeat)), nil) })
 	g.await(t, 16)
 	wantError(t, errOf(kapi.Ask(shortContext(t), c, heartbeat)), context.DeadlineExceeded)
 	g.open()
 	wait()
+
 	if _, peak := n.conns(); peak != 16 || g.arrived.Load() != 1000 {
 		t.Errorf("%d requests on %d connections, want 1000 on 16", g.arrived.Load(), peak)
 	}
@@ -101,9 +106,12 @@ func TestThrottleAppliesToAllConnectionsOfBroker(t *testing.T) {
 		return nil
 	})
 	c := n.connect(t, 0)
+
 	req := &kafka.HeartbeatRequest{GroupId: "g1"}
 	must(kapi.Ask(t.Context(), c, req))
-	background(t, 20, func(int) { wantError(t, errOf(kapi.Ask(shortContext(t), c, req)), context.DeadlineExceeded) })()
+	background(t, 20, func(int) {
+		wantError(t, errOf(kapi.Ask(shortContext(t), c, req)), context.DeadlineExceeded)
+	})()
 	must(c.Metadata(t.Context())) // from broker 0
 
 	conn := must(c.Broker(t.Context(), 1))
@@ -123,16 +131,19 @@ func TestLongPollsStarveNothing(t *testing.T) {
 	on(n, func(int32, *kafka.SyncGroupRequest, *kafka.SyncGroupResponse) error { return g.hold() })
 	on(n, func(int32, *kafka.FetchRequest, *kafka.FetchResponse) error { return g.hold() })
 	c, ctx := n.connect(t, 1), t.Context()
+
 	polls := []func() error{
 		func() error { return errOf(kapi.Ask(ctx, c, &kafka.JoinGroupRequest{GroupId: "g0"})) },
 		func() error { return errOf(kapi.Ask(ctx, c, &kafka.SyncGroupRequest{GroupId: "g0"})) },
 		func() error { return errOf(c.Fetch(ctx, "t", 0, 0)) },
 	}
+
 	wait := background(t, 15, func(i int) { wantError(t, polls[i%3](), nil) })
 	g.await(t, 5+5+1)
 	must(c.Metadata(ctx))
 	g.open()
 	wait()
+
 	if open, _ := n.conns(); open > 3 {
 		t.Errorf("%d connections stay open, want at most 3", open)
 	}
@@ -143,12 +154,15 @@ func TestSlowWritesStarveNothing(t *testing.T) {
 	on(n, func(int32, *kafka.ProduceRequest, *kafka.ProduceResponse) error { return g.hold() })
 	on(n, func(int32, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error { return nil })
 	c := n.bootstrap(t, "memory:0")
+
 	wait := background(t, 24, func(int) { wantError(t, errOf(c.Produce(t.Context(), "t", 0, nil)), nil) })
 	g.await(t, 16)
+
 	wantError(t, errOf(kapi.Ask(patientContext(t), c, heartbeat)), nil)
 	if got := g.arrived.Load(); got != 16 {
 		t.Errorf("%d writes are pending, want 16", got)
 	}
+
 	g.open()
 	wait()
 }
@@ -158,6 +172,7 @@ func TestSequentialCallsNeedOneConnection(t *testing.T) {
 	n := newNetwork()
 	on(n, func(int32, *kafka.ProduceRequest, *kafka.ProduceResponse) error { return nil })
 	c := n.connect(t, 0)
+
 	must(c.Produce(t.Context(), "t", 0, nil))
 	if must(c.Broker(t.Context(), 0)) != must(c.Any(t.Context())) || n.dials.Load() != 1 {
 		t.Errorf("%d dials, want 1", n.dials.Load())
@@ -169,13 +184,16 @@ func TestBrokerSharesBusyConnsButNotLongPolls(t *testing.T) {
 	on(n, func(int32, *kafka.FetchRequest, *kafka.FetchResponse) error { return g.hold() })
 	on(n, func(int32, *kafka.SyncGroupRequest, *kafka.SyncGroupResponse) error { return nil })
 	c := n.connect(t, 1)
+
 	polling := must(c.Broker(t.Context(), 0))
 	go kapi.Do(polling, kafka.NewFetchRequest())
 	g.await(t, 1)
+
 	busy := must(c.Broker(t.Context(), 0))
 	must(kapi.DoContext(t.Context(), busy, kafka.NewSyncGroupRequest())) // a finished long poll does not count
 	go kapi.Do(busy, heartbeat)
 	g.await(t, 2)
+
 	if must(c.Broker(t.Context(), 0)) != busy {
 		t.Error("Broker did not share the busy connection at the limit")
 	}
@@ -186,6 +204,7 @@ func TestBrokerAvoidsAbandonedLongPoll(t *testing.T) {
 	on(n, func(int32, *kafka.JoinGroupRequest, *kafka.JoinGroupResponse) error { return g.hold() })
 	c := n.connect(t, 1)
 	polling := must(c.Broker(t.Context(), 0))
+
 	ctx, cancel := context.WithCancel(t.Context())
 	wait := background(t, 1, func(int) {
 		wantError(t, errOf(kapi.DoContext(ctx, polling, kafka.NewJoinGroupRequest())), context.Canceled)
@@ -193,6 +212,7 @@ func TestBrokerAvoidsAbandonedLongPoll(t *testing.T) {
 	g.await(t, 1)
 	cancel()
 	wait()
+
 	if must(c.Broker(t.Context(), 0)) == polling {
 		t.Error("Broker returned a connection that still waits for a JoinGroup response")
 	}
@@ -203,12 +223,14 @@ func TestAbandonedTimeoutClosesConn(t *testing.T) {
 	conn := must(n.config().Open(t.Context(), "memory:0"))
 	defer conn.Close()
 	conn.Timeout = 10 * time.Millisecond
+
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	n.onWrite = func() error {
 		cancel()
 		return nil
 	}
+
 	if _, err := kapi.DoContext(ctx, conn, heartbeat); err == nil {
 		t.Fatal("got a response from a silent broker")
 	}
@@ -220,13 +242,16 @@ func TestCancellationSparesSharedConn(t *testing.T) {
 	n, g := gatedNetwork(t)
 	c := n.connect(t, 0)
 	conn := must(c.Broker(t.Context(), 0))
+
 	ctx, cancel := context.WithCancel(t.Context())
 	asked := background(t, 1, func(int) { wantError(t, errOf(kapi.Ask(ctx, c, heartbeat)), context.Canceled) })
 	done := background(t, 2, func(int) { wantError(t, errOf(kapi.DoContext(ctx, conn, heartbeat)), context.Canceled) })
 	g.await(t, 2)
+
 	cancel()
 	asked()
 	done()
+
 	g.open()
 	wantError(t, errOf(kapi.Call(conn, kafka.NewMetadataRequest())), nil)
 }
@@ -239,10 +264,13 @@ func TestCloseEndsRetriesButNotLaterCalls(t *testing.T) {
 		return kerror.NotEnoughReplicas.Err()
 	})
 	c := n.connect(t, 0)
+
 	wait := background(t, 1, func(int) { wantError(t, errOf(c.Produce(t.Context(), "t", 0, nil)), net.ErrClosed) })
 	eventually(t, "Produce retries", func() bool { return attempts.Load() > 2 })
+
 	wantError(t, c.Close(), nil)
 	wait()
+
 	eventually(t, "all connections are closed", n.allClosed)
 	wantError(t, errOf(c.Metadata(t.Context())), nil)
 }
@@ -260,6 +288,7 @@ func TestCancellationDuringRenewalSendsNothing(t *testing.T) {
 	g.open()
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
+
 	var sessions atomic.Int32
 	on(n, acceptMechanism)
 	on(n, func(_ int32, _ *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
@@ -269,8 +298,10 @@ func TestCancellationDuringRenewalSendsNothing(t *testing.T) {
 		}
 		return nil
 	})
+
 	conn := must(kapi.Config{Dial: n.dial, SASL: plainSASL}.Open(t.Context(), "memory:0"))
 	defer conn.Close()
+
 	conn.MakeIdle(time.Hour)
 	wantError(t, errOf(kapi.DoContext(ctx, conn, heartbeat)), context.Canceled)
 	must(kapi.Do(conn, kafka.NewMetadataRequest())) // waits for the abandoned call
@@ -284,6 +315,7 @@ func TestEveryCallTriesEveryAddress(t *testing.T) {
 	n.down[0].Store(true)
 	n.down[1].Store(true)
 	c := n.connect(t, 0)
+
 	background(t, 16, func(int) {
 		for i := range 20 {
 			ctx, cancel := context.WithTimeout(t.Context(), time.Duration(i)*10*time.Microsecond)
@@ -306,10 +338,12 @@ func TestQueueForDeadHostFailsTogether(t *testing.T) {
 		}
 		return n.dial(ctx, addr)
 	}
+
 	c := must(config.Connect(t.Context()))
 	c.Close()
 	n.down[0].Store(true)
 	c.Timeout = 100 * time.Millisecond
+
 	background(t, 1000, func(int) {
 		if _, err := c.Metadata(t.Context()); err == nil {
 			t.Error("got a response from a dead host")
@@ -351,6 +385,7 @@ func TestIdleConnWithClosedTLSSessionIsReplaced(t *testing.T) {
 	cert, roots := certificate(t)
 	l := must(net.Listen("tcp", "127.0.0.1:0"))
 	defer l.Close()
+
 	serve := func(raw *corkedConn) {
 		defer raw.Close()
 		var s kapi.Server
@@ -365,9 +400,11 @@ func TestIdleConnWithClosedTLSSessionIsReplaced(t *testing.T) {
 			go serve(&corkedConn{Conn: conn})
 		}
 	}()
+
 	config := kapi.Config{Addrs: []string{l.Addr().String()}, TLS: &tls.Config{RootCAs: roots}}
 	c := must(config.Connect(t.Context()))
 	defer c.Close()
+
 	for range 2 {
 		wantError(t, errOf(kapi.Ask(t.Context(), c, kafka.NewCreateDelegationTokenRequest())), nil)
 		c.MakeIdle(time.Second)
@@ -380,6 +417,7 @@ func TestBrokenConnClosesIdleConnsToSameBroker(t *testing.T) {
 	n, g := gatedNetwork(t)
 	on(n, func(int32, *kafka.OffsetDeleteRequest, *kafka.OffsetDeleteResponse) error { return errHangUp })
 	c := n.connect(t, 0)
+
 	wait := background(t, 3, func(int) { wantError(t, errOf(kapi.Ask(t.Context(), c, heartbeat)), nil) })
 	g.await(t, 3)
 	g.open()
@@ -388,6 +426,7 @@ func TestBrokenConnClosesIdleConnsToSameBroker(t *testing.T) {
 	if open := n.connsTo(coordinator); open < 3 {
 		t.Fatalf("after 3 concurrent calls, %d connections to the coordinator are open, want at least 3", open)
 	}
+
 	wantError(t, errOf(kapi.Ask(t.Context(), c, &kafka.OffsetDeleteRequest{GroupId: "g0"})), io.EOF)
 	if open := n.connsTo(coordinator); open != 0 {
 		t.Errorf("after it hung up, %d connections to the coordinator are open, want 0", open)

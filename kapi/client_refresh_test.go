@@ -54,7 +54,9 @@ func callEveryBroker(ctx context.Context, c *kapi.Cluster) error {
 }
 
 func callDeleteTopic(ctx context.Context, c *kapi.Cluster) error {
-	return errOf(kapi.Ask(ctx, c, &kafka.DeleteTopicsRequest{Topics: []kafka.DeleteTopicsRequestDeleteTopicState{{Name: kwire.StringOf("t")}}}))
+	return errOf(kapi.Ask(ctx, c, &kafka.DeleteTopicsRequest{
+		Topics: []kafka.DeleteTopicsRequestDeleteTopicState{{Name: kwire.StringOf("t")}},
+	}))
 }
 
 // hasStaleOffset reports whether c gets an older offset than the current coordinator has.
@@ -62,6 +64,7 @@ func (sim *simulation) hasStaleOffset(c *kapi.Cluster) bool {
 	req := kafka.NewOffsetFetchRequest()
 	group := kwire.Add(&req.Groups)
 	group.GroupId, group.Topics = "g", []kafka.OffsetFetchRequestTopics{{Name: "t", PartitionIndexes: []int32{0}}}
+
 	resp := must(kapi.Ask(sim.t.Context(), c, req))
 	return resp.Groups[0].Topics[0].Partitions[0].CommittedOffset < int64(sim.state.epoch)
 }
@@ -92,6 +95,7 @@ func TestRefreshAtHungBrokerSparesCalls(t *testing.T) {
 		c := sim.connect("memory:0")
 		mustCall(t, c, callProduce)
 		mustCall(t, c, callEveryBroker)
+
 		sim.freeze(1)
 		for range 36 {
 			time.Sleep(10 * time.Second)
@@ -106,8 +110,15 @@ func TestUnansweredRefreshGetsMoreTime(t *testing.T) {
 		mustCall(t, c, callFetch)
 		sim.setDelays(map[kafka.Key]time.Duration{kafka.KeyMetadata: time.Minute})
 		time.Sleep(routeAge)
+
 		for i, step := range []struct{ pause, timeout, wait time.Duration }{
-			{0, 60, 1}, {29, 60, 0}, {1, 60, 2}, {30, 60, 4}, {30, 60, 8}, {30, 60, 8}, {30, 6, 3},
+			{0, 60, 1},
+			{29, 60, 0},
+			{1, 60, 2},
+			{30, 60, 4},
+			{30, 60, 8},
+			{30, 60, 8},
+			{30, 6, 3},
 		} {
 			time.Sleep(step.pause * time.Second)
 			start := time.Now() // on the fake clock
@@ -123,6 +134,7 @@ func TestOneCallRefreshesRoute(t *testing.T) {
 	simulate(t, 10, func(t *testing.T, sim *simulation) {
 		c := sim.connect("memory:0")
 		mustCall(t, c, callProduce)
+
 		time.Sleep(routeAge)
 		wantAtMost(t, "failed calls", burst(500, time.Minute, c, callProduce), 0)
 		if got := sim.count(kafka.KeyMetadata); got != 2 {
@@ -137,9 +149,11 @@ func TestRefreshAppliesToAllItems(t *testing.T) {
 		c := sim.connect("memory:0")
 		req := &kafka.CreateTopicsRequest{Topics: []kafka.CreateTopicsRequestCreatableTopic{{Name: "a"}, {Name: "b"}}}
 		must(kapi.Ask(t.Context(), c, req))
+
 		sim.elect(1)
 		time.Sleep(routeAge)
 		must(kapi.Ask(t.Context(), c, req))
+
 		if old, current := sim.count(kafka.KeyCreateTopics, 0), sim.count(kafka.KeyCreateTopics, 1); old != 1 || current != 1 {
 			t.Errorf("the old controller got %d requests and the new one %d, want one each", old, current)
 		}
@@ -156,11 +170,13 @@ func TestOneRefreshCoversAllLeaders(t *testing.T) {
 		for p := range int32(brokers) {
 			kwire.Add(&topic.Partitions).PartitionIndex = p
 		}
+
 		c := sim.connect("memory:0")
 		for range 60 {
 			must(kapi.Ask(t.Context(), c, req))
 			time.Sleep(time.Minute)
 		}
+
 		wantAtMost(t, "lookups in an hour", sim.count(kafka.KeyMetadata), 13)
 		wantAtMost(t, "dials", sim.count(keyDial), brokers)
 	})
@@ -172,11 +188,13 @@ func TestOutrankedRefreshIsNotRepeated(t *testing.T) {
 		limits, _ := kapi.ReleaseVersions("2.7")
 		c := sim.connectWith(kapi.Config{Addrs: []string{"memory:0"}, Limits: limits})
 		mustCall(t, c, callProduce)
+
 		sim.update(func() { sim.state = leadership{topicID: kwire.UUID{2}} })
 		for range 360 {
 			mustCall(t, c, callProduce)
 			time.Sleep(10 * time.Second)
 		}
+
 		wantAtMost(t, "lookups in an hour", sim.count(kafka.KeyMetadata), 13)
 	})
 }
@@ -195,6 +213,7 @@ func TestSlowRefreshLeavesIsolatedLeader(t *testing.T) {
 				sim.handshake, sim.delays = test.dial, map[kafka.Key]time.Duration{kafka.KeyMetadata: test.lookup}
 				c := sim.connect("memory:0")
 				mustCall(t, c, callFetch)
+
 				sim.fence(0)
 				sim.elect(1)
 				wantAtMost(t, "reads at the isolated leader", sim.readsAt(0, c), 45) // 30 until the route is old
@@ -210,6 +229,7 @@ func TestCanceledCallOnlyPostponesRefresh(t *testing.T) {
 		sim.fence(0)
 		sim.elect(1)
 		time.Sleep(routeAge)
+
 		ctx, cancel := context.WithCancel(t.Context())
 		cancel()
 		wantError(t, callFetch(ctx, c), context.Canceled)
@@ -220,20 +240,26 @@ func TestCanceledCallOnlyPostponesRefresh(t *testing.T) {
 // A job closes its connections after each read. The new leader is further away than the old.
 func TestRefreshWorksBetweenCloses(t *testing.T) {
 	simulate(t, 2, func(t *testing.T, sim *simulation) {
-		c := sim.connectWith(kapi.Config{Addrs: []string{"memory:0"}, Dial: func(ctx context.Context, addr string) (net.Conn, error) {
-			if addr == "memory:1" {
-				time.Sleep(50 * time.Millisecond)
-			}
-			return sim.dial(ctx, addr)
-		}})
+		c := sim.connectWith(kapi.Config{
+			Addrs: []string{"memory:0"},
+			Dial: func(ctx context.Context, addr string) (net.Conn, error) {
+				if addr == "memory:1" {
+					time.Sleep(50 * time.Millisecond)
+				}
+				return sim.dial(ctx, addr)
+			},
+		})
+
 		mustCall(t, c, callFetch)
 		sim.fence(0)
 		sim.elect(1)
+
 		for range 20 {
 			c.Close()
 			time.Sleep(2 * routeAge)
 			mustCall(t, c, callFetch)
 		}
+
 		wantAtMost(t, "reads at the isolated leader", sim.count(kafka.KeyFetch, 0)-1, 0)
 	})
 }
@@ -252,10 +278,12 @@ func TestOldRouteEndsWithNewBootstrap(t *testing.T) {
 				sim.elect(1)
 				c := sim.connect("memory:0")
 				mustCall(t, c, callDeleteTopic)
+
 				time.Sleep(2 * routeAge) // the idle connections expire too
 				deletions := sim.giveAway(1)
 				sim.elect(0)
 				sim.update(func() { sim.brokers[0].refusing = test.isDown })
+
 				if failed := burst(test.calls, time.Minute, c, callDeleteTopic); (failed > 0) != test.isDown {
 					t.Errorf("%d of %d calls failed", failed, test.calls)
 				}
@@ -272,6 +300,7 @@ func TestNewBootstrapOutlastsRefresh(t *testing.T) {
 			sim.handshake, sim.delays = 450*time.Millisecond, map[kafka.Key]time.Duration{kafka.KeyMetadata: 200 * time.Millisecond}
 			c := sim.connect("memory:0")
 			mustCall(t, c, call)
+
 			time.Sleep(routeAge)
 			sim.giveAway(1)
 			wantError(t, call(t.Context(), c), nil)
@@ -293,15 +322,18 @@ func TestNewClusterLeavesIsolatedCoordinator(t *testing.T) {
 	simulate(t, 3, func(t *testing.T, sim *simulation) {
 		c := sim.connect("memory:0", "memory:1", "memory:2")
 		wantAtMost(t, "stale offsets", sim.staleOffsets(c), 0)
+
 		sim.fence(0)
 		sim.elect(2)
 		time.Sleep(2 * routeAge)
+
 		if c.Close(); !sim.hasStaleOffset(c) {
 			t.Error("the client left the isolated coordinator by itself; update the comment of Cluster")
 		}
 		if !sim.hasStaleOffset(sim.connect("memory:0", "memory:1", "memory:2")) {
 			t.Error("the order of the bootstrap servers does not matter; update the comment of Cluster")
 		}
+
 		wantAtMost(t, "stale offsets", sim.staleOffsets(sim.connect("memory:1", "memory:2", "memory:0")), 0)
 	})
 }
@@ -313,10 +345,12 @@ func TestUnansweredCoordinatorRefreshIsRepeated(t *testing.T) {
 		c := sim.connect("memory:0")
 		mustCall(t, c, callMetadata)
 		wantAtMost(t, "stale offsets", sim.staleOffsets(c), 0)
+
 		sim.fence(2)
 		sim.elect(1)
 		mustCall(t, c, callMetadata)
 		sim.setDelays(map[kafka.Key]time.Duration{kafka.KeyFindCoordinator: 1200 * time.Millisecond})
+
 		wantAtMost(t, "stale offsets", sim.staleOffsets(c), 1)
 	})
 }
@@ -334,9 +368,11 @@ func TestBurstOfMissesDoesNotDelayFailover(t *testing.T) {
 		sim.elect(2)
 		c := sim.connect("memory:0")
 		mustCall(t, c, callProduce)
+
 		sim.update(func() { sim.brokers[2].stuck = true })
 		burst(300, 2*time.Second, c, callProduce)
 		burst(1, 2*time.Second, c, callProduce)
+
 		sim.elect(1)
 		wantAtMost(t, "failed calls after the election", failuresUntilSuccess(c), 5)
 	})
@@ -348,6 +384,7 @@ func TestThrottleDoesNotHideNewLeader(t *testing.T) {
 		c := sim.connect("memory:0")
 		sim.update(func() { sim.throttle = time.Minute })
 		mustCall(t, c, callProduce)
+
 		sim.elect(2)
 		wantAtMost(t, "failed calls after the election", failuresUntilSuccess(c), 3)
 	})
@@ -364,12 +401,17 @@ func TestSlowCallsRecoverFromMisses(t *testing.T) {
 		{10 * time.Second, 3, 75},
 	} {
 		simulate(t, 3, func(t *testing.T, sim *simulation) {
-			sim.delays = map[kafka.Key]time.Duration{kafka.KeyMetadata: 600 * time.Millisecond, kafka.KeyProduce: 1500 * time.Millisecond}
+			sim.delays = map[kafka.Key]time.Duration{
+				kafka.KeyMetadata: 600 * time.Millisecond,
+				kafka.KeyProduce:  1500 * time.Millisecond,
+			}
 			c, failed := sim.connect("memory:0"), 0
+
 			for range 100 {
 				failed += burst(test.calls, 2*time.Second, c, callProduce)
 				time.Sleep(test.pause)
 			}
+
 			wantAtMost(t, "failed calls", failed, test.failures)
 		})
 	}
@@ -382,6 +424,7 @@ func TestSeparateMissesKeepHigherEpoch(t *testing.T) {
 		sim.elect(1)
 		c := sim.connect("memory:1", "memory:0")
 		mustCall(t, c, callFetch)
+
 		for range 2 {
 			sim.update(func() { sim.brokers[1].stuck = true })
 			wantError(t, within(2*time.Second, c, callProduce), context.DeadlineExceeded)
@@ -400,12 +443,15 @@ func TestAnyPrefersHealthyBrokerToBusyConnection(t *testing.T) {
 		}
 		return errOf(kapi.DoContext(ctx, conn, kafka.NewMetadataRequest()))
 	}
+
 	simulate(t, 3, func(t *testing.T, sim *simulation) {
 		c := sim.connect("memory:0", "memory:1", "memory:2")
 		mustCall(t, c, ping)
+
 		sim.update(func() { sim.brokers[0].frozen, sim.brokers[0].refusing = true, true })
 		go within(time.Minute, c, ping)
 		time.Sleep(time.Second)
+
 		wantError(t, within(5*time.Second, c, ping), nil)
 	})
 }
@@ -431,10 +477,12 @@ func TestSuspectRouteIsNotShared(t *testing.T) {
 				sim.elect(2)
 				c := sim.connect("memory:0")
 				mustCall(t, c, callProduce)
+
 				sim.fence(2)
 				sim.freeze(2)
 				sim.elect(1)
 				meanwhile(t, c)
+
 				wantAtMost(t, "failed calls", burst(20, 10*time.Second, c, callProduce), 0)
 			})
 		})
@@ -445,11 +493,13 @@ func TestOutrankedRefreshAfterPauseIsNotRepeated(t *testing.T) {
 	simulate(t, 3, func(t *testing.T, sim *simulation) {
 		c := sim.connect("memory:0")
 		mustCall(t, c, callFetch)
+
 		sim.update(func() { sim.state.epoch-- })
 		time.Sleep(time.Hour)
 		for range 100 {
 			within(time.Second, c, callProduce)
 		}
+
 		wantAtMost(t, "lookups", sim.count(kafka.KeyMetadata), 2)
 	})
 }
@@ -460,6 +510,7 @@ func TestLowerEpochReplacesStuckLeader(t *testing.T) {
 		sim.update(func() { sim.state.leader, sim.state.epoch = 2, 9 })
 		c := sim.connect("memory:0")
 		mustCall(t, c, callProduce)
+
 		sim.update(func() { sim.state.leader, sim.state.epoch, sim.brokers[2].stuck = 1, 3, true })
 		start := time.Now() // on the fake clock
 		for within(2*time.Second, c, callProduce) != nil {

@@ -32,11 +32,13 @@ func TestMissingControllerOrCoordinator(t *testing.T) {
 	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.CreateTopicsRequest, *kafka.CreateTopicsResponse) error { return nil })
 	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error { return nil })
 	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.EndTxnRequest, *kafka.EndTxnResponse) error { return nil })
+
 	c := start(t, &s)
 	c.Patience = -1
 	if _, err := kapi.Ask(t.Context(), c, create); err != nil {
 		t.Errorf("controller 0: %v", err)
 	}
+
 	second, err := kapi.Connect(t.Context(), s.Addr().String(), "test")
 	if err != nil {
 		t.Fatal(err)
@@ -58,10 +60,13 @@ func TestMissingControllerOrCoordinator(t *testing.T) {
 			}
 		}
 	}
+
 	check("no coordinator in the response", "no coordinator for g")
+
 	refused = kerror.GroupAuthorizationFailed.Err()
 	coordinators = []kafka.FindCoordinatorResponseCoordinator{{Key: "g"}}
 	check("refused", "GROUP_AUTHORIZATION_FAILED")
+
 	refused = nil
 	coordinators = []kafka.FindCoordinatorResponseCoordinator{{Key: "g", Host: "127.0.0.1", Port: int32(s.Addr().Port)}}
 	check("found", "")
@@ -81,7 +86,12 @@ func TestPartsKeepFields(t *testing.T) {
 		}
 		return nil
 	})
-	req := &kafka.CreateTopicsRequest{Topics: []kafka.CreateTopicsRequestCreatableTopic{{Name: "a"}, {Name: "b"}}, TimeoutMs: 1234, ValidateOnly: true}
+
+	req := &kafka.CreateTopicsRequest{
+		Topics:       []kafka.CreateTopicsRequestCreatableTopic{{Name: "a"}, {Name: "b"}},
+		TimeoutMs:    1234,
+		ValidateOnly: true,
+	}
 	if _, err := kapi.Ask(t.Context(), start(t, &s), req); err != nil || requests != 2 {
 		t.Errorf("got error %v after %d requests, want the second topic to be repeated", err, requests)
 	}
@@ -104,6 +114,7 @@ func TestCoordinatorIsKnown(t *testing.T) {
 		return nil
 	})
 	c := start(t, &s)
+
 	for _, test := range []struct {
 		group string
 		want  int
@@ -112,6 +123,7 @@ func TestCoordinatorIsKnown(t *testing.T) {
 			t.Errorf("group %q: error %v after %d lookups, want %d", test.group, err, lookUps, test.want)
 		}
 	}
+
 	// The lists also use the same connection.
 	for range 3 {
 		if _, err := kapi.Ask(t.Context(), c, &kafka.DescribeGroupsRequest{Groups: []string{"g", "h"}}); err != nil || lookUps != 2 || s.OpenConnections() > 2 {
@@ -125,9 +137,13 @@ func TestConfigsOfBroker(t *testing.T) {
 	var first, tenth kapi.Server
 	for _, s := range []*kapi.Server{&first, &tenth} {
 		kapi.Handle(s, func(_ *kafka.RequestHeader, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
-			resp.Brokers = []kafka.MetadataResponseBroker{{NodeId: 1, Host: "127.0.0.1", Port: int32(first.Addr().Port)}, {NodeId: 10, Host: "127.0.0.1", Port: int32(tenth.Addr().Port)}}
+			resp.Brokers = []kafka.MetadataResponseBroker{
+				{NodeId: 1, Host: "127.0.0.1", Port: int32(first.Addr().Port)},
+				{NodeId: 10, Host: "127.0.0.1", Port: int32(tenth.Addr().Port)},
+			}
 			return nil
 		})
+
 		answer := func() error {
 			if s != &tenth {
 				return kerror.InvalidRequest.Err()
@@ -140,21 +156,40 @@ func TestConfigsOfBroker(t *testing.T) {
 		kapi.Handle(s, func(*kafka.RequestHeader, *kafka.AlterConfigsRequest, *kafka.AlterConfigsResponse) error {
 			return answer()
 		})
-		kapi.Handle(s, func(*kafka.RequestHeader, *kafka.IncrementalAlterConfigsRequest, *kafka.IncrementalAlterConfigsResponse) error {
-			return answer()
-		})
+		kapi.Handle(s,
+			func(*kafka.RequestHeader, *kafka.IncrementalAlterConfigsRequest, *kafka.IncrementalAlterConfigsResponse) error {
+				return answer()
+			})
 	}
+
 	if err := tenth.Start("127.0.0.1:0"); err != nil {
 		t.Fatal(err)
 	}
 	defer tenth.Close()
 	c := start(t, &first)
 	c.Patience = -1
-	for _, kind := range []kenum.ConfigResourceType{kenum.ConfigResourceTypeBroker, kenum.ConfigResourceTypeBrokerLogger} {
-		for name, want := range map[string]string{"10": "", "11": "no broker with node ID 11", "ten": `invalid broker "ten"`} {
-			_, describeErr := kapi.Ask(t.Context(), c, &kafka.DescribeConfigsRequest{Resources: []kafka.DescribeConfigsRequestResource{{ResourceType: int8(kind), ResourceName: name}}})
-			_, alterErr := kapi.Ask(t.Context(), c, &kafka.AlterConfigsRequest{Resources: []kafka.AlterConfigsRequestResource{{ResourceType: int8(kind), ResourceName: name}}})
-			_, changeErr := kapi.Ask(t.Context(), c, &kafka.IncrementalAlterConfigsRequest{Resources: []kafka.IncrementalAlterConfigsRequestAlterConfigsResource{{ResourceType: int8(kind), ResourceName: name}}})
+
+	for _, kind := range []kenum.ConfigResourceType{
+		kenum.ConfigResourceTypeBroker,
+		kenum.ConfigResourceTypeBrokerLogger,
+	} {
+		for name, want := range map[string]string{
+			"10":  "",
+			"11":  "no broker with node ID 11",
+			"ten": `invalid broker "ten"`,
+		} {
+			_, describeErr := kapi.Ask(t.Context(), c, &kafka.DescribeConfigsRequest{
+				Resources: []kafka.DescribeConfigsRequestResource{{ResourceType: int8(kind), ResourceName: name}},
+			})
+			_, alterErr := kapi.Ask(t.Context(), c, &kafka.AlterConfigsRequest{
+				Resources: []kafka.AlterConfigsRequestResource{{ResourceType: int8(kind), ResourceName: name}},
+			})
+			_, changeErr := kapi.Ask(t.Context(), c, &kafka.IncrementalAlterConfigsRequest{
+				Resources: []kafka.IncrementalAlterConfigsRequestAlterConfigsResource{
+					{ResourceType: int8(kind), ResourceName: name},
+				},
+			})
+
 			for _, err := range []error{describeErr, alterErr, changeErr} {
 				if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
 					t.Errorf("%v %s: got error %v, want %q", kind, name, err, want)
@@ -170,6 +205,7 @@ func TestFailedLookUp(t *testing.T) {
 	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.CreateTopicsRequest, *kafka.CreateTopicsResponse) error { return nil })
 	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error { return nil })
 	c := start(t, &s)
+
 	if _, err := kapi.Ask(t.Context(), c, create); !errors.Is(err, kwire.ErrUnsupportedVersion) {
 		t.Errorf("without Metadata: got error %v, want ErrUnsupportedVersion", err)
 	}
@@ -185,9 +221,14 @@ func TestEmptyGroupIDHasCoordinator(t *testing.T) {
 		resp.Coordinators[0].Host, resp.Coordinators[0].Port = "memory", 2
 		return nil
 	})
-	kapi.Handle(&n.brokers[2], func(*header, *kafka.DeleteGroupsRequest, *kafka.DeleteGroupsResponse) error { return nil })
-	kapi.Handle(&n.brokers[2], func(*header, *kafka.OffsetCommitRequest, *kafka.OffsetCommitResponse) error { return nil })
+	kapi.Handle(&n.brokers[2], func(*header, *kafka.DeleteGroupsRequest, *kafka.DeleteGroupsResponse) error {
+		return nil
+	})
+	kapi.Handle(&n.brokers[2], func(*header, *kafka.OffsetCommitRequest, *kafka.OffsetCommitResponse) error {
+		return nil
+	})
 	c := n.connect(t, 0)
+
 	wantError(t, errOf(kapi.Ask(t.Context(), c, &kafka.DeleteGroupsRequest{GroupsNames: []string{""}})), nil)
 	wantError(t, errOf(kapi.Ask(t.Context(), c, kafka.NewOffsetCommitRequest())), nil)
 
@@ -203,6 +244,7 @@ func TestGroupAndTransactionWithSameIDHaveOwnCoordinators(t *testing.T) {
 		resp.Coordinators[0].Port = 1 + int32(req.KeyType) // 0 is a group, 1 a transaction
 		return nil
 	})
+
 	var nodes []int32
 	record := func(node int32) error {
 		nodes = append(nodes, node)
@@ -213,11 +255,13 @@ func TestGroupAndTransactionWithSameIDHaveOwnCoordinators(t *testing.T) {
 		return record(node)
 	})
 	c := n.connect(t, 0)
+
 	must(kapi.Ask(t.Context(), c, &kafka.HeartbeatRequest{GroupId: "app"}))
 	must(kapi.Ask(t.Context(), c, &kafka.AddPartitionsToTxnRequest{V3AndBelowTransactionalId: "app"}))
 	must(kapi.Ask(t.Context(), c, &kafka.AddPartitionsToTxnRequest{
 		Transactions: []kafka.AddPartitionsToTxnRequestTransaction{{TransactionalId: "app"}},
 	}))
+
 	if want := []int32{1, 2, 2}; !slices.Equal(nodes, want) {
 		t.Errorf("the requests went to brokers %v, want %v", nodes, want)
 	}
@@ -248,7 +292,10 @@ type renamedTopic struct {
 }
 
 func TestRenamedItemFieldsAreAnError(t *testing.T) {
-	req := &renamedRequest{kafka.NewOffsetForLeaderEpochRequest(), []renamedTopic{{"t", []struct{ PartitionIndex int32 }{{1}}}}}
+	req := &renamedRequest{
+		kafka.NewOffsetForLeaderEpochRequest(),
+		[]renamedTopic{{"t", []struct{ PartitionIndex int32 }{{1}}}},
+	}
 	c := newNetwork().connect(t, 0)
 	for range 2 {
 		wantErrorText(t, errOf(c.AskAny(t.Context(), req, kafka.NewOffsetForLeaderEpochResponse())), "renamedTopic has no field Topic")

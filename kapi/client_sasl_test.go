@@ -38,14 +38,15 @@ func newLoginServer(mechanism string) *loginServer {
 		}
 		return nil
 	})
-	kapi.Handle(&s.Server, func(_ *kafka.RequestHeader, req *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
-		if resp.SessionLifetimeMs = s.lifetime.Milliseconds(); string(req.AuthBytes) != "\x00u\x00p" {
-			resp.ErrorCode, resp.ErrorMessage = kerror.SaslAuthenticationFailed, kwire.StringOf("invalid credentials")
+	kapi.Handle(&s.Server,
+		func(_ *kafka.RequestHeader, req *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
+			if resp.SessionLifetimeMs = s.lifetime.Milliseconds(); string(req.AuthBytes) != "\x00u\x00p" {
+				resp.ErrorCode, resp.ErrorMessage = kerror.SaslAuthenticationFailed, kwire.StringOf("invalid credentials")
+				return nil
+			}
+			s.logins.Add(1)
 			return nil
-		}
-		s.logins.Add(1)
-		return nil
-	})
+		})
 	kapi.Handle(&s.Server, func(*kafka.RequestHeader, *kafka.MetadataRequest, *kafka.MetadataResponse) error { return nil })
 	return s
 }
@@ -54,6 +55,7 @@ func TestPlain(t *testing.T) {
 	s := newLoginServer("PLAIN")
 	addr := listen(t, &s.Server, nil)
 	config := kapi.Config{Addrs: []string{addr}, SASL: kapi.SASL{Mechanism: "PLAIN", User: "u", Password: "p"}}
+
 	c, err := config.Connect(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -80,6 +82,7 @@ func TestPlain(t *testing.T) {
 	if !errors.Is(err, kerror.SaslAuthenticationFailed.Err()) || err.Error() != want {
 		t.Errorf("wrong password: got error %v, want %s", err, want)
 	}
+
 	config.SASL.Mechanism = "SCRAM-SHA-256"
 	if _, err = config.Connect(t.Context()); !errors.Is(err, kerror.UnsupportedSaslMechanism.Err()) || !strings.Contains(err.Error(), "only supports PLAIN") {
 		t.Errorf("unsupported mechanism: got error %v, want one that names PLAIN", err)
@@ -95,6 +98,7 @@ func TestSessionIsRenewed(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer conn.Close()
+
 	for i, idle := range []time.Duration{0, 50 * time.Minute, 4 * time.Minute} {
 		conn.MakeIdle(idle)
 		if _, err := kapi.Do(conn, kafka.NewMetadataRequest()); err != nil {
@@ -116,6 +120,7 @@ func TestScram(t *testing.T) {
 		"r=rOprNGfwEbeRWgbNEkqO%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0,s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096",
 		"v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4=",
 	}
+
 	exchange := func(answers ...string) error {
 		i := 0
 		return kapi.ScramSHA256("user", "pencil", "rOprNGfwEbeRWgbNEkqO", func(message []byte) ([]byte, error) {
@@ -126,12 +131,18 @@ func TestScram(t *testing.T) {
 			return []byte(answers[i-1]), nil
 		})
 	}
+
 	if err := exchange(answers...); err != nil {
 		t.Error(err)
 	}
+
 	for _, bad := range [][]string{
-		{answers[0], "v=AAAA"}, {answers[0], ""}, {""}, {"r=other,s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096"},
-		{strings.Replace(answers[0], "4096", "2000000000", 1)}, {strings.Replace(answers[0], "W22", "W2!", 1)},
+		{answers[0], "v=AAAA"},
+		{answers[0], ""},
+		{""},
+		{"r=other,s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096"},
+		{strings.Replace(answers[0], "4096", "2000000000", 1)},
+		{strings.Replace(answers[0], "W22", "W2!", 1)},
 	} {
 		if err := exchange(bad...); err == nil {
 			t.Errorf("no error for the answers %q of the broker", bad)
@@ -146,6 +157,7 @@ func FuzzScram(f *testing.F) {
 		if strings.Contains(first, "i=") && len(first) > 60 {
 			t.Skip("many iterations take long")
 		}
+
 		answers := []string{first, second}
 		err := kapi.ScramSHA256("u", "p", "nonce", func([]byte) ([]byte, error) {
 			answer := answers[0]
@@ -174,18 +186,25 @@ func TestBearer(t *testing.T) {
 		}
 		return nil
 	})
+
 	addr := listen(t, &s, nil)
 	token := "good"
-	config := kapi.Config{SASL: kapi.SASL{Mechanism: "OAUTHBEARER", Token: func(context.Context) (string, error) { return token, nil }}}
+	config := kapi.Config{SASL: kapi.SASL{
+		Mechanism: "OAUTHBEARER",
+		Token:     func(context.Context) (string, error) { return token, nil },
+	}}
+
 	if conn, err := config.Open(t.Context(), addr); err != nil {
 		t.Errorf("%v after the messages %q", err, got)
 	} else {
 		conn.Close()
 	}
+
 	token = "bad"
 	if _, err := config.Open(t.Context(), addr); !errors.Is(err, kerror.SaslAuthenticationFailed.Err()) || !strings.Contains(err.Error(), "invalid_token") {
 		t.Errorf("got error %v, want the broker's reason", err)
 	}
+
 	config.SASL.Token = nil
 	if _, err := config.Open(t.Context(), addr); err == nil || !strings.Contains(err.Error(), "Token") {
 		t.Errorf("without Token: got error %v", err)
@@ -196,13 +215,17 @@ func TestBearer(t *testing.T) {
 func TestExchange(t *testing.T) {
 	s := newLoginServer("CUSTOM")
 	addr := listen(t, &s.Server, nil)
-	config := kapi.Config{SASL: kapi.SASL{Mechanism: "CUSTOM", Exchange: func(_ context.Context, to string, send func([]byte) ([]byte, error)) error {
-		if to != addr {
-			t.Errorf("got address %s, want %s", to, addr)
-		}
-		_, err := send([]byte("\x00u\x00p"))
-		return err
-	}}}
+	config := kapi.Config{SASL: kapi.SASL{
+		Mechanism: "CUSTOM",
+		Exchange: func(_ context.Context, to string, send func([]byte) ([]byte, error)) error {
+			if to != addr {
+				t.Errorf("got address %s, want %s", to, addr)
+			}
+			_, err := send([]byte("\x00u\x00p"))
+			return err
+		},
+	}}
+
 	conn, err := config.Open(t.Context(), addr)
 	if err != nil {
 		t.Fatal(err)
@@ -213,23 +236,27 @@ func TestExchange(t *testing.T) {
 // A port with SASL closes the connection at the first request. The error must say
 // what may be missing.
 func TestMissingLogin(t *testing.T) {
-	conn, err := kapi.Config{Dial: func(context.Context, string) (net.Conn, error) {
-		ours, theirs := net.Pipe()
-		go func() {
-			defer theirs.Close()
-			for range 2 {
-				frame, err := kwire.ReadFrame(theirs, nil, 1<<10)
-				if err != nil || frame[1] != byte(kafka.KeyApiVersions) {
-					return
+	conn, err := kapi.Config{
+		Dial: func(context.Context, string) (net.Conn, error) {
+			ours, theirs := net.Pipe()
+			go func() {
+				defer theirs.Close()
+				for range 2 {
+					frame, err := kwire.ReadFrame(theirs, nil, 1<<10)
+					if err != nil || frame[1] != byte(kafka.KeyApiVersions) {
+						return
+					}
+					theirs.Write(hextest.Bytes(t, "00000016 00000001 0000 00000002 0003 0000 0005 0011 0000 0001"))
 				}
-				theirs.Write(hextest.Bytes(t, "00000016 00000001 0000 00000002 0003 0000 0005 0011 0000 0001"))
-			}
-		}()
-		return ours, nil
-	}, Limits: kapi.Versions{kafka.KeyApiVersions: {}}}.Open(t.Context(), "")
+			}()
+			return ours, nil
+		},
+		Limits: kapi.Versions{kafka.KeyApiVersions: {}},
+	}.Open(t.Context(), "")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if _, err := kapi.Do(conn, kafka.NewMetadataRequest()); err == nil || !strings.Contains(err.Error(), "SASL") {
 		t.Errorf("got error %v, want one that mentions SASL", err)
 	}
@@ -259,6 +286,7 @@ func TestScramErrors(t *testing.T) {
 			}
 			return []byte("r=nonce1,s=W22ZaJ0SNY7soEsUEjb6gQ==,i=" + test.iterations), nil
 		})
+
 		if err == nil || !strings.Contains(err.Error(), test.want) || test.failAt > 0 && sent != test.failAt {
 			t.Errorf("%+v: got error %v after %d messages", test, err, sent)
 		}
@@ -278,20 +306,28 @@ func TestLoginErrors(t *testing.T) {
 		return nil
 	})
 	addr := listen(t, &s, nil)
+
 	var noToken error
-	config := kapi.Config{SASL: kapi.SASL{Mechanism: "OAUTHBEARER", Token: func(context.Context) (string, error) { return "token", noToken }}}
+	config := kapi.Config{SASL: kapi.SASL{
+		Mechanism: "OAUTHBEARER",
+		Token:     func(context.Context) (string, error) { return "token", noToken },
+	}}
 	check := func(want string) {
 		t.Helper()
 		if _, err := config.Open(t.Context(), addr); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got error %v, want %q", err, want)
 		}
 	}
+
 	noToken = errors.New("the file is missing")
 	check("SASL OAUTHBEARER: the file is missing")
+
 	noToken, answer = nil, []byte("expired")
 	check("the broker rejected the token: expired") // also if it accepts the message after that
+
 	code = kerror.IllegalSaslState
 	check("the port does not use SASL")
+
 	code = kerror.InvalidRequest
 	check("INVALID_REQUEST")
 }
@@ -304,6 +340,7 @@ func TestSessionWithoutEnd(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer conn.Close()
+
 	ask := func(want int32) {
 		t.Helper()
 		conn.MakeIdle(2 * time.Hour)
@@ -311,6 +348,7 @@ func TestSessionWithoutEnd(t *testing.T) {
 			t.Errorf("error %v after %d logins, want %d", err, s.logins.Load(), want)
 		}
 	}
+
 	ask(1)
 	ask(1)
 }
@@ -321,24 +359,33 @@ func TestRejectedRenewal(t *testing.T) {
 	s := newLoginServer("PLAIN")
 	s.lifetime = 2 * time.Minute
 	addr := listen(t, &s.Server, nil)
+
 	refuse := false
-	c, err := kapi.Config{Addrs: []string{addr}, SASL: kapi.SASL{Mechanism: "PLAIN", Exchange: func(_ context.Context, _ string, send func([]byte) ([]byte, error)) error {
-		message := "\x00u\x00p"
-		if refuse {
-			message = "\x00u\x00expired"
-		}
-		_, err := send([]byte(message))
-		return err
-	}}}.Connect(t.Context())
+	c, err := kapi.Config{
+		Addrs: []string{addr},
+		SASL: kapi.SASL{
+			Mechanism: "PLAIN",
+			Exchange: func(_ context.Context, _ string, send func([]byte) ([]byte, error)) error {
+				message := "\x00u\x00p"
+				if refuse {
+					message = "\x00u\x00expired"
+				}
+				_, err := send([]byte(message))
+				return err
+			},
+		},
+	}.Connect(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer c.Close()
 	c.Patience = -1
+
 	first, err := c.Any(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	first.MakeIdle(3 * time.Minute)
 	c.MakeIdle(3 * time.Minute)
 	refuse = true
@@ -348,6 +395,7 @@ func TestRejectedRenewal(t *testing.T) {
 	if _, err := c.Metadata(t.Context()); !errors.Is(err, kerror.SaslAuthenticationFailed.Err()) {
 		t.Errorf("got error %v, want SASL_AUTHENTICATION_FAILED", err)
 	}
+
 	refuse = false
 	if _, err := c.Metadata(t.Context()); err != nil {
 		t.Errorf("after the failure: %v", err)
@@ -359,14 +407,20 @@ func TestRejectedRenewal(t *testing.T) {
 
 func TestScramSendsNoProofForBadChallenge(t *testing.T) {
 	for _, challenge := range []string{
-		"r=nonce1,s=c2FsdA==,i=1", "r=nonce1,i=4096", "r=nonce1,s=,i=4096", "m=new,r=nonce1,s=c2FsdA==,i=4096",
-		"r=nonce,s=c2FsdA==,i=4096", "s=c2FsdA==,r=nonce1,i=4096", "r=nonce1,s=c2FsdA==,i=+4096",
+		"r=nonce1,s=c2FsdA==,i=1",
+		"r=nonce1,i=4096",
+		"r=nonce1,s=,i=4096",
+		"m=new,r=nonce1,s=c2FsdA==,i=4096",
+		"r=nonce,s=c2FsdA==,i=4096",
+		"s=c2FsdA==,r=nonce1,i=4096",
+		"r=nonce1,s=c2FsdA==,i=+4096",
 	} {
 		sent := 0
 		err := kapi.ScramSHA256("u", "p", "nonce", func([]byte) ([]byte, error) {
 			sent++
 			return []byte(challenge), nil
 		})
+
 		if err == nil || sent != 1 {
 			t.Errorf("challenge %s: got error %v after %d messages, want an error after 1", challenge, err, sent)
 		}
@@ -383,6 +437,7 @@ func acceptAnyone(sasl kapi.SASL, lifetimeMs int64) (kapi.Config, chan string) {
 		resp.SessionLifetimeMs = lifetimeMs
 		return nil
 	})
+
 	config := n.config()
 	config.SASL = sasl
 	return config, messages
@@ -396,17 +451,28 @@ func TestExtensions(t *testing.T) {
 		want       string // a pattern for the first message, or empty if none may be sent
 	}{
 		{"SCRAM-SHA-256", map[string]string{"tokenauth": "true"}, `^n,,n=id,r=\w+,tokenauth=true$`},
-		{"OAUTHBEARER", map[string]string{"pool": "a,b", "cluster": "c"}, "^n,,\x01auth=Bearer abc\x01cluster=c\x01pool=a,b\x01\x01$"},
+		{
+			"OAUTHBEARER",
+			map[string]string{"pool": "a,b", "cluster": "c"},
+			"^n,,\x01auth=Bearer abc\x01cluster=c\x01pool=a,b\x01\x01$",
+		},
 		{"SCRAM-SHA-256", map[string]string{"key": "a,b"}, ""},
 		{"SCRAM-SHA-256", map[string]string{"a=b": "c"}, ""},
 		{"OAUTHBEARER", map[string]string{"auth": "x"}, ""},
 		{"OAUTHBEARER", map[string]string{"key": "a\x01"}, ""},
 		{"PLAIN", map[string]string{"tokenauth": "true"}, ""},
 	} {
-		config, messages := acceptAnyone(kapi.SASL{Mechanism: test.mechanism, User: "id", Token: token, Extensions: test.extensions}, 0)
+		config, messages := acceptAnyone(kapi.SASL{
+			Mechanism:  test.mechanism,
+			User:       "id",
+			Token:      token,
+			Extensions: test.extensions,
+		}, 0)
+
 		c, err := config.Connect(t.Context())
 		c.Close()
 		close(messages)
+
 		if got := <-messages; !regexp.MustCompile(cmp.Or(test.want, "^$")).MatchString(got) {
 			t.Errorf("%s with %q: sent %q, want %q", test.mechanism, test.extensions, got, test.want)
 		}
@@ -421,9 +487,11 @@ func TestLongSessionIsNotRenewedEarly(t *testing.T) {
 	for _, lifetimeMs := range []int64{5 * year, 20 * year, 290 * year, 300 * year, math.MaxInt64} {
 		config, messages := acceptAnyone(kapi.SASL{Mechanism: "PLAIN"}, lifetimeMs)
 		conn := must(config.Open(t.Context(), config.Addrs[0]))
+
 		conn.MakeIdle(4 * year * time.Millisecond)
 		must(kapi.Do(conn, kafka.NewMetadataRequest()))
 		conn.Close()
+
 		if len(messages) != 1 {
 			t.Errorf("lifetime %d ms: authenticated %d times, want 1", lifetimeMs, len(messages))
 		}
@@ -435,6 +503,7 @@ func TestPasswordIsNeverPrinted(t *testing.T) {
 	config, _ := acceptAnyone(kapi.SASL{Mechanism: "PLAIN", User: "alice", Password: password}, 0)
 	c := must(config.Connect(t.Context()))
 	defer c.Close()
+
 	for _, value := range []any{config, &config, config.SASL, &config.SASL, c, must(c.Any(t.Context()))} {
 		for _, verb := range strings.Fields("%v %+v %#v %s %q %x %d %t %f %c") {
 			text := fmt.Sprintf(verb, value)
@@ -453,6 +522,7 @@ func TestConnectionsHoldNoPrintablePassword(t *testing.T) {
 	defer c.Close()
 	conn := must(c.Any(t.Context()))
 	must(kapi.Do(conn, &kafka.SaslAuthenticateRequest{AuthBytes: []byte("\x00alice\x00" + password)}))
+
 	type service struct {
 		cluster *kapi.Cluster
 		conn    *kapi.Conn
@@ -484,8 +554,10 @@ func TestCloseEndsRenewal(t *testing.T) {
 	c := must(config.Connect(t.Context()))
 	c.Timeout = time.Hour
 	c.MakeIdle(time.Minute)
+
 	wait := background(t, 1, func(int) { wantError(t, errOf(c.Metadata(t.Context())), net.ErrClosed) })
 	eventually(t, "the renewal starts", stuck)
+
 	c.Close()
 	wait()
 }
@@ -495,6 +567,7 @@ func TestStuckRenewalTimesOutAndClosesConn(t *testing.T) {
 	conn := must(config.Open(t.Context(), "memory:0"))
 	conn.Timeout = 20 * time.Millisecond
 	conn.MakeIdle(time.Minute)
+
 	background(t, 1, func(int) {
 		wantErrorText(t, errOf(kapi.Do(conn, kafka.NewMetadataRequest())), "SASL OAUTHBEARER")
 		wantError(t, errOf(conn.Write([]byte{0})), io.ErrClosedPipe)
@@ -522,12 +595,15 @@ func TestFailedHandshakeReportsCauseAndClosesConn(t *testing.T) {
 		}, kerror.InvalidRequest.Err()},
 		{"broker hangs up", func(n *network) {
 			on(n, acceptMechanism)
-			on(n, func(int32, *kafka.SaslAuthenticateRequest, *kafka.SaslAuthenticateResponse) error { return errHangUp })
+			on(n, func(int32, *kafka.SaslAuthenticateRequest, *kafka.SaslAuthenticateResponse) error {
+				return errHangUp
+			})
 		}, io.EOF},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			n := newNetwork()
 			test.prepare(n)
+
 			wantError(t, errOf(kapi.Config{Dial: n.dial, SASL: plainSASL}.Open(t.Context(), "memory:0")), test.want)
 			if !n.allClosed() {
 				t.Error("the connection is still open")
@@ -546,10 +622,12 @@ func TestRejectedPasswordIsNotRetried(t *testing.T) {
 		}
 		return nil
 	})
+
 	config := n.config()
 	config.SASL = plainSASL
 	c := must(config.Connect(t.Context()))
 	defer c.Close()
+
 	_, err := kapi.Ask(t.Context(), c, &kafka.HeartbeatRequest{GroupId: "g1"})
 	wantError(t, err, kerror.SaslAuthenticationFailed.Err())
 }
@@ -568,6 +646,7 @@ func TestScramUsesNamedHashAndReportsRejection(t *testing.T) {
 			proof, resp.AuthBytes = must(base64.StdEncoding.DecodeString(encoded)), []byte("e=invalid-proof")
 			return nil
 		})
+
 		config := kapi.Config{Dial: n.dial, SASL: kapi.SASL{Mechanism: mechanism, User: "u", Password: "p"}}
 		wantErrorText(t, errOf(config.Open(t.Context(), "memory:0")), `rejected the proof: "invalid-proof"`)
 		if 8*len(proof) != bits {
@@ -582,8 +661,10 @@ func TestConnectCopiesExtensions(t *testing.T) {
 	config, messages := acceptAnyone(kapi.SASL{Mechanism: "OAUTHBEARER", Token: token, Extensions: extensions}, 0)
 	c := must(config.Connect(t.Context()))
 	defer c.Close()
+
 	extensions["pool"] = "b"
 	must(c.Broker(t.Context(), 1))
+
 	first, second := <-messages, <-messages
 	if second != first {
 		t.Errorf("the second connection sent %q, want %q", second, first)

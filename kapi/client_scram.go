@@ -38,6 +38,7 @@ func (s scram) exchangeWith(nonce string, send sendFunc) error {
 	if err != nil {
 		return err
 	}
+
 	c, err := parseChallenge(string(reply), nonce)
 	if err != nil {
 		return err
@@ -46,6 +47,7 @@ func (s scram) exchangeWith(nonce string, send sendFunc) error {
 	if err != nil {
 		return err
 	}
+
 	last := "c=biws,r=" + c.nonce // biws is "n,," in base64
 	signed := first + "," + string(reply) + "," + last
 	clientKey := s.sign(salted, "Client Key")
@@ -53,10 +55,12 @@ func (s scram) exchangeWith(nonce string, send sendFunc) error {
 	digest.Write(clientKey)
 	proof := s.sign(digest.Sum(nil), signed)
 	subtle.XORBytes(proof, proof, clientKey)
+
 	reply, err = send([]byte(last + ",p=" + base64.StdEncoding.EncodeToString(proof)))
 	if err != nil {
 		return err
 	}
+
 	// Only a broker that knows the password can compute this signature.
 	want := base64.StdEncoding.EncodeToString(s.sign(s.sign(salted, "Server Key"), signed))
 	verdict, _, _ := strings.Cut(string(reply), ",")
@@ -87,6 +91,7 @@ func parseChallenge(text, clientNonce string) (challenge, error) {
 	if strings.HasPrefix(text, "m=") {
 		return challenge{}, errors.New("the broker requires an unsupported SCRAM extension")
 	}
+
 	var values [3]string
 	for i, prefix := range []string{"r=", "s=", "i="} {
 		rest, found := strings.CutPrefix(text, prefix)
@@ -95,14 +100,17 @@ func parseChallenge(text, clientNonce string) (challenge, error) {
 		}
 		values[i], text, _ = strings.Cut(rest, ",")
 	}
+
 	nonce := values[0]
 	if !strings.HasPrefix(nonce, clientNonce) || nonce == clientNonce {
 		return challenge{}, errors.New("the broker's nonce does not extend the client's")
 	}
+
 	salt, err := base64.StdEncoding.DecodeString(values[1])
 	if err != nil || len(salt) == 0 {
 		return challenge{}, fmt.Errorf("invalid salt %.40q", values[1])
 	}
+
 	iterations, err := strconv.ParseUint(values[2], 10, 32)
 	if err != nil || iterations < minIterations || iterations > maxIterations {
 		return challenge{}, fmt.Errorf("invalid number of iterations %.40q: want %d to %d",

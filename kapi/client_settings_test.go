@@ -22,14 +22,17 @@ func TestSettingsOfOpenConnections(t *testing.T) {
 		return nil
 	})
 	c := start(t, &s)
+
 	for _, highest := range []int16{4, 99, 3} {
 		c.Limits = kapi.Versions{kafka.KeyMetadata: {Highest: highest}}
 		_, err := c.Metadata(t.Context(), "t")
 		want := min(highest, kafka.NewMetadataRequest().Info().HighestStable())
 		if err != nil || version != want || creates != (want < 4) { // version 4 added the field
-			t.Errorf("limit %d: got version %d, %v, want %d; topics are created: %v", highest, version, err, want, creates)
+			t.Errorf("limit %d: got version %d, %v, want %d; topics are created: %v",
+				highest, version, err, want, creates)
 		}
 	}
+
 	c.MaxFrame = 20
 	if _, err := c.Metadata(t.Context(), "a topic with a long name"); err == nil {
 		t.Error("got a response of more than MaxFrame bytes")
@@ -42,12 +45,15 @@ func TestSettingsOfOpenConnections(t *testing.T) {
 // Ask must refuse requests that it cannot route.
 func TestAskRefuses(t *testing.T) {
 	c := start(t, new(kapi.Server))
+
 	if _, err := kapi.Ask(t.Context(), c, kafka.NewFetchRequest()); err == nil || !strings.Contains(err.Error(), "use Cluster.Fetch") {
 		t.Errorf("Fetch: got error %v", err)
 	}
+
 	if _, err := kapi.Ask(t.Context(), c, kafka.NewProduceRequest()); err == nil || !strings.Contains(err.Error(), "use Cluster.Produce") {
 		t.Errorf("Produce: got error %v", err)
 	}
+
 	if _, err := kapi.Ask(t.Context(), c, kafka.NewReadShareGroupStateRequest()); err == nil || !strings.Contains(err.Error(), "must be sent to the") {
 		t.Errorf("ReadShareGroupState: got error %v", err)
 	}
@@ -66,6 +72,7 @@ func TestInvalidFirstResponse(t *testing.T) {
 			kwire.ReadFrame(theirs, nil, 1<<10)
 			theirs.Write(hextest.Bytes(t, answer))
 		}()
+
 		if conn, err := kapi.NewConn(ours, "test"); err == nil {
 			t.Errorf("answer %s: got the versions %v", answer, conn.Versions())
 		}
@@ -76,7 +83,14 @@ func TestInvalidFirstResponse(t *testing.T) {
 // Addresses must skip unknown brokers, and fields that the version does not have.
 func TestUnknownAddresses(t *testing.T) {
 	resp := kafka.NewFindCoordinatorResponse()
-	resp.Coordinators = []kafka.FindCoordinatorResponseCoordinator{{Host: "", Port: 5}, {Host: "x", Port: 0}, {Host: "y", Port: -1}, {Host: "a", Port: 1}, {Host: "b", Port: 2}}
+	resp.Coordinators = []kafka.FindCoordinatorResponseCoordinator{
+		{Host: "", Port: 5},
+		{Host: "x", Port: 0},
+		{Host: "y", Port: -1},
+		{Host: "a", Port: 1},
+		{Host: "b", Port: 2},
+	}
+
 	for version, want := range map[int16]string{3: "", 4: "a:1 b:2 "} {
 		got := ""
 		for a := range kapi.Addresses(resp, version) {
@@ -86,6 +100,7 @@ func TestUnknownAddresses(t *testing.T) {
 			t.Errorf("version %d: got %q, want %q", version, got, want)
 		}
 	}
+
 	for a := range kapi.Addresses((*kafka.FindCoordinatorResponse)(nil), 4) {
 		t.Errorf("a nil response has the address %v", a)
 	}

@@ -32,7 +32,11 @@ func startTrio(t *testing.T, prepare func(node int32, s *kapi.Server)) *trio {
 		handle(s, func(_ *kafka.RequestHeader, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
 			resp.ControllerId = 3
 			for node := range int32(3) {
-				resp.Brokers = append(resp.Brokers, kafka.MetadataResponseBroker{NodeId: node + 1, Host: "127.0.0.1", Port: port(node + 1)})
+				resp.Brokers = append(resp.Brokers, kafka.MetadataResponseBroker{
+					NodeId: node + 1,
+					Host:   "127.0.0.1",
+					Port:   port(node + 1),
+				})
 			}
 			return nil
 		})
@@ -46,6 +50,7 @@ func startTrio(t *testing.T, prepare func(node int32, s *kapi.Server)) *trio {
 		})
 		prepare(int32(i+1), s)
 	}
+
 	for i := range c.nodes {
 		if err := c.nodes[i].Start("127.0.0.1:0"); err != nil {
 			t.Fatal(err)
@@ -72,15 +77,19 @@ func TestSplitByCoordinator(t *testing.T) {
 		})
 		handle(s, func(_ *kafka.RequestHeader, req *kafka.OffsetFetchRequest, resp *kafka.OffsetFetchResponse) error {
 			for i := range resp.Groups {
-				resp.Groups[i].Topics = []kafka.OffsetFetchResponseTopics{{Partitions: []kafka.OffsetFetchResponsePartitions{{CommittedOffset: int64(node)}}}}
+				resp.Groups[i].Topics = []kafka.OffsetFetchResponseTopics{{
+					Partitions: []kafka.OffsetFetchResponsePartitions{{CommittedOffset: int64(node)}},
+				}}
 			}
 			return nil
 		})
 	})
+
 	resp, err := ask(t.Context(), c.Cluster, &kafka.DescribeGroupsRequest{Groups: []string{"g3", "g1", "g2", "g1b"}})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	got := ""
 	for _, g := range resp.Groups {
 		got += g.GroupId + " " + g.GroupState + ", "
@@ -97,6 +106,7 @@ func TestSplitByCoordinator(t *testing.T) {
 			g.GroupId = id
 			req.Groups = append(req.Groups, g)
 		}
+
 		resp, err := ask(t.Context(), c.Cluster, req)
 		if err != nil {
 			t.Fatal(err)
@@ -134,7 +144,10 @@ func TestRepeatRefusedTopics(t *testing.T) {
 			return nil
 		})
 	})
-	req := &kafka.CreateTopicsRequest{Topics: []kafka.CreateTopicsRequestCreatableTopic{{Name: "a"}, {Name: "b"}, {Name: "c"}}}
+
+	req := &kafka.CreateTopicsRequest{
+		Topics: []kafka.CreateTopicsRequestCreatableTopic{{Name: "a"}, {Name: "b"}, {Name: "c"}},
+	}
 	resp, err := ask(t.Context(), c.Cluster, req)
 	if err != nil || len(resp.Topics) != 3 || resp.Topics[0].Name != "a" || resp.Topics[2].Name != "c" {
 		t.Errorf("got %+v, %v", resp, err)
@@ -145,11 +158,13 @@ func TestRepeatRefusedTopics(t *testing.T) {
 	if len(req.Topics) != 3 {
 		t.Errorf("Ask has changed the request: %+v", req)
 	}
+
 	// One topic of two exists, which is not temporary.
 	req.Topics = []kafka.CreateTopicsRequestCreatableTopic{{Name: "d"}, {Name: "a"}}
 	if resp, err = ask(t.Context(), c.Cluster, req); !errors.Is(err, kerror.TopicAlreadyExists.Err()) || len(resp.Topics) != 2 {
 		t.Errorf("got %+v, %v, want TOPIC_ALREADY_EXISTS and both results", resp, err)
 	}
+
 	// If patience ends, the error must be that of a refused topic.
 	c.Patience = -1
 	req.Topics = []kafka.CreateTopicsRequestCreatableTopic{{Name: "e"}, {Name: "f"}}
@@ -173,9 +188,14 @@ func TestRepeatTopicIDs(t *testing.T) {
 			return nil
 		})
 	})
-	deleted, err := ask(t.Context(), c.Cluster, &kafka.DeleteTopicsRequest{Topics: []kafka.DeleteTopicsRequestDeleteTopicState{
-		{Name: kwire.StringOf("a")}, {TopicId: kwire.UUID{1}}, {TopicId: kwire.UUID{2}},
-	}})
+
+	deleted, err := ask(t.Context(), c.Cluster, &kafka.DeleteTopicsRequest{
+		Topics: []kafka.DeleteTopicsRequestDeleteTopicState{
+			{Name: kwire.StringOf("a")},
+			{TopicId: kwire.UUID{1}},
+			{TopicId: kwire.UUID{2}},
+		},
+	})
 	if err != nil || len(deleted.Responses) != 3 || deleted.Responses[2].TopicId != (kwire.UUID{2}) {
 		t.Errorf("got %+v, %v, want three deleted topics", deleted, err)
 	}
@@ -194,19 +214,30 @@ func TestBrokerConfigs(t *testing.T) {
 			return nil
 		})
 	})
+
 	broker := func(name string) kafka.DescribeConfigsRequestResource {
-		return kafka.DescribeConfigsRequestResource{ResourceType: int8(kenum.ConfigResourceTypeBroker), ResourceName: name}
+		return kafka.DescribeConfigsRequestResource{
+			ResourceType: int8(kenum.ConfigResourceTypeBroker),
+			ResourceName: name,
+		}
 	}
 	topic := kafka.DescribeConfigsRequestResource{ResourceType: int8(kenum.ConfigResourceTypeTopic), ResourceName: "t"}
+
 	for _, resources := range [][]kafka.DescribeConfigsRequestResource{
-		{broker("3")}, {topic}, {broker("2"), topic, broker("1"), broker("3")},
+		{broker("3")},
+		{topic},
+		{broker("2"), topic, broker("1"), broker("3")},
 	} {
 		resp, err := ask(t.Context(), c.Cluster, &kafka.DescribeConfigsRequest{Resources: resources})
-		if err != nil || len(resp.Results) != len(resources) || resp.Results[0].ResourceName != resources[0].ResourceName {
+		if err != nil || len(resp.Results) != len(resources) ||
+			resp.Results[0].ResourceName != resources[0].ResourceName {
 			t.Errorf("%+v: got %+v, %v", resources, resp, err)
 		}
 	}
-	if _, err := ask(t.Context(), c.Cluster, &kafka.DescribeConfigsRequest{Resources: []kafka.DescribeConfigsRequestResource{broker("x")}}); err == nil || !strings.Contains(err.Error(), "node ID") {
+
+	if _, err := ask(t.Context(), c.Cluster, &kafka.DescribeConfigsRequest{
+		Resources: []kafka.DescribeConfigsRequestResource{broker("x")},
+	}); err == nil || !strings.Contains(err.Error(), "node ID") {
 		t.Errorf("broker x: got error %v", err)
 	}
 }
@@ -225,6 +256,7 @@ func TestAskAll(t *testing.T) {
 			return nil
 		})
 	})
+
 	resp, err := ask(t.Context(), c.Cluster, kafka.NewListGroupsRequest())
 	var ids []string
 	for _, g := range resp.Groups {
@@ -234,9 +266,11 @@ func TestAskAll(t *testing.T) {
 	if err != nil || !slices.Equal(ids, []string{"g1", "g2", "g3"}) {
 		t.Errorf("got the groups %v, %v, want one of each broker", ids, err)
 	}
+
 	if _, err := ask(t.Context(), c.Cluster, kafka.NewListTransactionsRequest()); !errors.Is(err, kerror.ClusterAuthorizationFailed.Err()) {
 		t.Errorf("got error %v, want that of the second broker", err)
 	}
+
 	// The answers of the others must not look complete if one broker is down.
 	c.nodes[1].Close()
 	if _, err := ask(t.Context(), c.Cluster, kafka.NewListGroupsRequest()); err == nil {
@@ -255,11 +289,13 @@ func TestConcurrentUse(t *testing.T) {
 			return nil
 		})
 	})
+
 	joined := make(chan error)
 	go func() {
 		_, err := kapi.Ask(t.Context(), c.Cluster, &kafka.JoinGroupRequest{GroupId: "g1"})
 		joined <- err
 	}()
+
 	var all sync.WaitGroup
 	for i := range 8 {
 		all.Add(1)
@@ -281,6 +317,7 @@ func TestConcurrentUse(t *testing.T) {
 		}()
 	}
 	all.Wait()
+
 	slow.Done()
 	if err := <-joined; err != nil {
 		t.Error(err)
@@ -302,8 +339,12 @@ func TestErrorOfRepeatedTopic(t *testing.T) {
 	})
 	c := start(t, &s)
 	c.Patience = 200 * time.Millisecond
-	resp, err := kapi.Ask(t.Context(), c, &kafka.CreateTopicsRequest{Topics: []kafka.CreateTopicsRequestCreatableTopic{{Name: "a"}, {Name: "refused"}}})
-	if err == nil || !strings.Contains(err.Error(), "Topics[1].ErrorCode") || resp.Topics[1].ErrorCode != kerror.ThrottlingQuotaExceeded {
+
+	resp, err := kapi.Ask(t.Context(), c, &kafka.CreateTopicsRequest{
+		Topics: []kafka.CreateTopicsRequestCreatableTopic{{Name: "a"}, {Name: "refused"}},
+	})
+	if err == nil || !strings.Contains(err.Error(), "Topics[1].ErrorCode") ||
+		resp.Topics[1].ErrorCode != kerror.ThrottlingQuotaExceeded {
 		t.Errorf("got %+v, %v, want an error about Topics[1]", resp, err)
 	}
 }
@@ -312,14 +353,17 @@ func TestUnsendableItemFailsAlone(t *testing.T) {
 	n := newNetwork()
 	on(n, func(int32, *kafka.OffsetFetchRequest, *kafka.OffsetFetchResponse) error { return nil })
 	c := n.connect(t, 0)
+
 	for _, version := range []int16{7, 9} {
 		c.Limits = kapi.Versions{kafka.KeyOffsetFetch: {Highest: version}}
 		resp, err := kapi.Ask(t.Context(), c, &kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{
 			{GroupId: "a1", Topics: []kafka.OffsetFetchRequestTopics{{TopicId: kwire.UUID{1}}}},
 			{GroupId: "b1", Topics: []kafka.OffsetFetchRequestTopics{{Name: "t"}}},
 		}})
+
 		wantError(t, err, kwire.ErrUnsupportedVersion)
-		if resp == nil || resp.Groups[0].ErrorCode != kerror.UnsupportedVersion || resp.Groups[1].ErrorCode != kerror.None {
+		if resp == nil || resp.Groups[0].ErrorCode != kerror.UnsupportedVersion ||
+			resp.Groups[1].ErrorCode != kerror.None {
 			t.Errorf("v%d: got %+v, want an error for the first group only", version, resp)
 		}
 	}
@@ -343,9 +387,11 @@ func TestLegacyTopicNamesAreItems(t *testing.T) {
 				}
 				return nil
 			})
+
 			c := n.connect(t, 0)
 			c.Limits = kapi.Versions{kafka.KeyDeleteTopics: {Highest: version}}
 			resp, err := kapi.Ask(t.Context(), c, req)
+
 			wantError(t, err, nil)
 			wantLog(t, resp, `{Responses: [{Name: "a"}, {Name: "b"}]}`)
 			if want := []string{"a", "b", "b"}; !slices.Equal(received, want) {
@@ -362,6 +408,7 @@ func TestLegacyTopicNamesAreItems(t *testing.T) {
 func TestLegacyTopicNamesYieldToIDs(t *testing.T) {
 	n := newNetwork()
 	on(n, func(int32, *kafka.DeleteTopicsRequest, *kafka.DeleteTopicsResponse) error { return nil })
+
 	resp := must(kapi.Ask(t.Context(), n.connect(t, 0), &kafka.DeleteTopicsRequest{
 		TopicNames: []string{"a"},
 		Topics:     []kafka.DeleteTopicsRequestDeleteTopicState{{TopicId: kwire.UUID{1}}},
@@ -377,8 +424,13 @@ func TestItemThatNeedsNewerVersionFailsAlone(t *testing.T) {
 	on(n, func(int32, *kafka.ListOffsetsRequest, *kafka.ListOffsetsResponse) error { return nil })
 	c := n.connect(t, 0)
 	c.Limits = kapi.Versions{kafka.KeyListOffsets: {Lowest: 1, Highest: 6}}
+
 	sameLeader := []kafka.ListOffsetsRequestPartition{{Timestamp: maxTimestamp}, {PartitionIndex: 3, Timestamp: latest}}
-	req := &kafka.ListOffsetsRequest{ReplicaId: -1, Topics: []kafka.ListOffsetsRequestTopic{{Name: "t", Partitions: sameLeader}}}
+	req := &kafka.ListOffsetsRequest{
+		ReplicaId: -1,
+		Topics:    []kafka.ListOffsetsRequestTopic{{Name: "t", Partitions: sameLeader}},
+	}
+
 	resp, err := kapi.Ask(t.Context(), c, req)
 	wantError(t, err, kwire.ErrUnsupportedVersion)
 	results := resp.Topics[0].Partitions

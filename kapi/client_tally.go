@@ -29,6 +29,7 @@ func codeLayoutOf(resp kwire.Message) *codeLayout {
 	if cached, found := codeLayouts.Load(t); found {
 		return cached.(*codeLayout)
 	}
+
 	schema, err := kreflect.Of(resp)
 	if err != nil {
 		panic("kapi: " + err.Error())
@@ -42,6 +43,7 @@ func newCodeLayout(s *kreflect.Struct, t reflect.Type) *codeLayout {
 	if t.Kind() != reflect.Struct {
 		t = t.Elem()
 	}
+
 	l := new(codeLayout)
 	for _, f := range s.Fields {
 		index := fieldIndex(t, f.GoName)
@@ -87,6 +89,7 @@ func (t *tally) addStruct(l *codeLayout, v reflect.Value) {
 			return
 		}
 	}
+
 	before := *t
 	for _, n := range l.nested {
 		t.add(n.layout, v.FieldByIndex(n.index))

@@ -17,6 +17,7 @@ func TestThrottledVersions(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for pair := range strings.FieldsSeq(string(text)) {
 		keyText, versionText, _ := strings.Cut(pair, "=")
 		number, err := strconv.ParseInt(keyText, 10, 16)
@@ -27,15 +28,18 @@ func TestThrottledVersions(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		key := kafka.Key(number)
 		resp, err := kafka.NewResponse(key)
 		if err != nil {
 			t.Fatal(err)
 		}
 		field(resp, "ThrottleTimeMs").SetInt(5)
+
 		if throttleTime(resp, int16(first)) == 0 {
 			t.Errorf("%s v%d: the client does not wait", key, first)
 		}
+
 		schema, err := kreflect.Of(resp)
 		if err != nil {
 			t.Fatal(err)

@@ -19,6 +19,7 @@ func TestAskNamesTheTopicsOfAGroup(t *testing.T) {
 	}
 	orders, deleted := kwire.UUID{1}, kwire.UUID{2}
 	named, unnamed := []topic{{"orders", orders}, {"", deleted}}, []topic{{"", orders}, {"", deleted}}
+
 	for name, test := range map[string]struct {
 		topics           []kafka.OffsetFetchRequestTopics
 		limits           kapi.Versions
@@ -28,19 +29,32 @@ func TestAskNamesTheTopicsOfAGroup(t *testing.T) {
 		"all topics":      {lookups: 1, want: named},
 		"lost connection": {hangUps: 1, lookups: 2, want: named},
 		"failed lookup":   {hangUps: 100, lookups: 4, want: unnamed},
-		"by ID":           {topics: []kafka.OffsetFetchRequestTopics{{TopicId: orders}, {TopicId: deleted}}, want: unnamed},
-		"by name and ID":  {topics: []kafka.OffsetFetchRequestTopics{{TopicId: deleted}, {Name: "orders", TopicId: orders}}, want: named},
-		"old Metadata":    {limits: kapi.Versions{kafka.KeyMetadata: {Highest: 11}}, want: unnamed},
-		"old OffsetFetch": {limits: kapi.Versions{kafka.KeyOffsetFetch: {Highest: 9}}, want: []topic{{name: "orders"}, {name: "old"}}},
+		"by ID": {
+			topics: []kafka.OffsetFetchRequestTopics{{TopicId: orders}, {TopicId: deleted}},
+			want:   unnamed,
+		},
+		"by name and ID": {
+			topics: []kafka.OffsetFetchRequestTopics{{TopicId: deleted}, {Name: "orders", TopicId: orders}},
+			want:   named,
+		},
+		"old Metadata": {limits: kapi.Versions{kafka.KeyMetadata: {Highest: 11}}, want: unnamed},
+		"old OffsetFetch": {
+			limits: kapi.Versions{kafka.KeyOffsetFetch: {Highest: 9}},
+			want:   []topic{{name: "orders"}, {name: "old"}},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			n := newNetwork()
 			on(n, func(_ int32, _ *kafka.OffsetFetchRequest, resp *kafka.OffsetFetchResponse) error {
 				for i := range resp.Groups {
-					resp.Groups[i].Topics = []kafka.OffsetFetchResponseTopics{{Name: "orders", TopicId: orders}, {Name: "old", TopicId: deleted}}
+					resp.Groups[i].Topics = []kafka.OffsetFetchResponseTopics{
+						{Name: "orders", TopicId: orders},
+						{Name: "old", TopicId: deleted},
+					}
 				}
 				return nil
 			})
+
 			var lookups atomic.Int32
 			coordinator := &n.brokers[1] // no other broker knows the IDs
 			kapi.Handle(coordinator, func(_ *header, req *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
@@ -56,12 +70,15 @@ func TestAskNamesTheTopicsOfAGroup(t *testing.T) {
 				}
 				return nil
 			})
+
 			c := n.connect(t, 1)
 			c.Limits = test.limits
 			req := &kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{
-				{GroupId: "a1", Topics: test.topics}, {GroupId: "b1", Topics: test.topics},
+				{GroupId: "a1", Topics: test.topics},
+				{GroupId: "b1", Topics: test.topics},
 			}}
 			resp := must(kapi.Ask(t.Context(), c, req))
+
 			for i := range req.Groups {
 				var got []topic
 				for _, result := range resp.Groups[i].Topics {
@@ -84,6 +101,7 @@ func TestTopicNamesAfterCoordinatorFails(t *testing.T) {
 		resp.Groups[0].Topics = []kafka.OffsetFetchResponseTopics{{TopicId: kwire.UUID{1}}}
 		return nil
 	})
+
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	on(n, func(node int32, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
@@ -99,10 +117,12 @@ func TestTopicNamesAfterCoordinatorFails(t *testing.T) {
 		return nil
 	})
 	c := n.connect(t, 0)
+
 	req := &kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{{GroupId: "g1"}}}
 	if got := must(kapi.Ask(ctx, c, req)).Groups[0].Topics[0].Name; got != "orders" {
 		t.Errorf("got name %q, want orders from another broker", got)
 	}
+
 	req.Groups[0].GroupId = "g2"
 	wantError(t, errOf(kapi.Ask(ctx, c, req)), context.Canceled)
 }
@@ -116,12 +136,17 @@ func TestAskNamesCommittedTopics(t *testing.T) {
 	})
 	on(n, func(int32, *kafka.TxnOffsetCommitRequest, *kafka.TxnOffsetCommitResponse) error { return nil })
 	c := n.connect(t, 0)
+
 	topics := []kafka.OffsetCommitRequestTopic{{Name: "a", TopicId: a}, {Name: "b", TopicId: b}}
 	got := must(kapi.Ask(t.Context(), c, &kafka.OffsetCommitRequest{GroupId: "g1", Topics: topics})).Topics
 	if got[0].TopicId != b || got[0].Name != "b" || got[1].Name != "a" {
 		t.Errorf("OffsetCommit: got %+v, want b and a with names and IDs", got)
 	}
-	txn := &kafka.TxnOffsetCommitRequest{GroupId: "g1", Topics: []kafka.TxnOffsetCommitRequestTopic{{Name: "a", TopicId: a}}}
+
+	txn := &kafka.TxnOffsetCommitRequest{
+		GroupId: "g1",
+		Topics:  []kafka.TxnOffsetCommitRequestTopic{{Name: "a", TopicId: a}},
+	}
 	if got := must(kapi.Ask(t.Context(), c, txn)).Topics[0]; got.TopicId != a || got.Name != "a" {
 		t.Errorf("TxnOffsetCommit: got %+v, want a with name and ID", got)
 	}

@@ -29,12 +29,14 @@ func TestEmbeddedMatchesTable(t *testing.T) {
 			want = append(want, f.Message+"."+f.Name+" "+f.Holds)
 		}
 	}
+
 	for _, key := range kafka.Keys() {
 		for _, create := range []func(kafka.Key) (kwire.Message, error){kafka.NewRequest, kafka.NewResponse} {
 			m, err := create(key)
 			if err != nil {
 				continue // kgen supports no version
 			}
+
 			fields := map[*byte]string{}
 			fill(reflect.ValueOf(m).Elem(), "", fields)
 			for d := range kapi.Embedded(m) {
@@ -46,6 +48,7 @@ func TestEmbeddedMatchesTable(t *testing.T) {
 			}
 		}
 	}
+
 	slices.Sort(want)
 	slices.Sort(got)
 	if diff := cmp.Diff(want, got); diff != "" {
@@ -72,6 +75,7 @@ func fill(v reflect.Value, name string, fields map[*byte]string) {
 	case kwire.Tags:
 		return
 	}
+
 	switch v.Kind() {
 	case reflect.Slice:
 		v.Set(reflect.MakeSlice(v.Type(), 1, 1))
@@ -95,6 +99,7 @@ func TestTopicNamesLikeEmbedded(t *testing.T) {
 			if err != nil {
 				continue // kgen supports no version
 			}
+
 			fill(reflect.ValueOf(m).Elem(), "", map[*byte]string{})
 			var want []string
 			for d := range kapi.Embedded(m) {
@@ -114,6 +119,7 @@ func TestTopicNamesLikeEmbedded(t *testing.T) {
 			if len(want) == 0 {
 				continue
 			}
+
 			tested++
 			version := m.Info().HighestStable()
 			kreflect.Trim(m, version)
@@ -122,6 +128,7 @@ func TestTopicNamesLikeEmbedded(t *testing.T) {
 			}
 		}
 	}
+
 	if tested < 5 {
 		t.Errorf("tested only %d messages", tested)
 	}
@@ -135,10 +142,12 @@ func TestLogShowsEmbedded(t *testing.T) {
 	m := &kafka.JoinGroupRequest{GroupId: "g", ProtocolType: "consumer", Protocols: []kafka.JoinGroupRequestProtocol{
 		{Name: "empty"}, {Name: "range", Metadata: data},
 	}}
+
 	const want = `{Name: "range", Metadata: ConsumerProtocolSubscription{Topics: ["orders"]}}`
 	if got := kapi.Log(sent(m)).String(); !strings.Contains(got, want) {
 		t.Errorf("got  %s\nwant it to contain %s", got, want)
 	}
+
 	for _, other := range []*kafka.JoinGroupRequest{
 		{ProtocolType: "connect", Protocols: m.Protocols},
 		{ProtocolType: "consumer", Protocols: []kafka.JoinGroupRequestProtocol{{Metadata: data[:len(data)-5]}}},
@@ -156,6 +165,7 @@ func TestVersioned(t *testing.T) {
 	if err != nil || !bytes.Equal(data, want) {
 		t.Errorf("got  %x, %v\nwant %x", data, err, want)
 	}
+
 	// An unknown newer version must be decoded like version 3, and the rest
 	// ignored.
 	newer := hextest.Bytes(t, "0063", "00000001", "0001 61", "ffffffff", "00000000", "00000005", "0001 72", "cafe")
@@ -164,6 +174,7 @@ func TestVersioned(t *testing.T) {
 	if err != nil || version != 3 || back.Topics[0] != "a" || back.RackId.Value != "r" || back.GenerationId != 5 {
 		t.Errorf("got %+v in version %d, %v", back, version, err)
 	}
+
 	for _, bad := range [][]byte{nil, {0}, {0xff, 0xff, 0, 0}, want[:7]} {
 		if _, err := kapi.DecodeVersioned(bad, &back); err == nil {
 			t.Errorf("no error for the invalid data %x", bad)
@@ -184,6 +195,7 @@ func TestEmbedded(t *testing.T) {
 			if inner == nil {
 				continue
 			}
+
 			n++
 			if s, ok := inner.(*kafka.ConsumerProtocolSubscription); ok {
 				s.Topics[0] = "bc"
@@ -194,23 +206,39 @@ func TestEmbedded(t *testing.T) {
 		}
 		return n
 	}
-	join := &kafka.JoinGroupRequest{ProtocolType: "consumer", Protocols: []kafka.JoinGroupRequestProtocol{{Metadata: sub}, {Metadata: sub}}}
+
+	join := &kafka.JoinGroupRequest{
+		ProtocolType: "consumer",
+		Protocols:    []kafka.JoinGroupRequestProtocol{{Metadata: sub}, {Metadata: sub}},
+	}
 	if n := count(join); n != 2 {
 		t.Errorf("found %d subscriptions, want 2", n)
 	}
 	if want := hextest.Bytes(t, "0000", "00000001", "0002 6263", "ffffffff"); !bytes.Equal(join.Protocols[1].Metadata, want) {
 		t.Errorf("got %x, want %x", join.Protocols[1].Metadata, want)
 	}
+
 	for _, c := range []struct {
 		m    kwire.Message
 		want int
 	}{
-		{&kafka.JoinGroupRequest{ProtocolType: "connect", Protocols: []kafka.JoinGroupRequestProtocol{{Metadata: []byte("other")}}}, 0},
+		{&kafka.JoinGroupRequest{
+			ProtocolType: "connect",
+			Protocols:    []kafka.JoinGroupRequestProtocol{{Metadata: []byte("other")}},
+		}, 0},
 		{&kafka.JoinGroupResponse{Members: []kafka.JoinGroupResponseMember{{Metadata: sub}}}, 1},
-		{&kafka.SyncGroupRequest{Assignments: []kafka.SyncGroupRequestAssignment{{Assignment: hextest.Bytes(t, "0000 00000000 ffffffff")}}}, 1},
+		{&kafka.SyncGroupRequest{
+			Assignments: []kafka.SyncGroupRequestAssignment{
+				{Assignment: hextest.Bytes(t, "0000 00000000 ffffffff")},
+			},
+		}, 1},
 		{&kafka.SyncGroupResponse{}, 0},
 		{&kafka.DescribeGroupsResponse{Groups: []kafka.DescribeGroupsResponseDescribedGroup{{
-			ProtocolType: "consumer", Members: []kafka.DescribeGroupsResponseDescribedGroupMember{{MemberMetadata: sub, MemberAssignment: hextest.Bytes(t, "0000 00000000 ffffffff")}},
+			ProtocolType: "consumer",
+			Members: []kafka.DescribeGroupsResponseDescribedGroupMember{{
+				MemberMetadata:   sub,
+				MemberAssignment: hextest.Bytes(t, "0000 00000000 ffffffff"),
+			}},
 		}}}, 2},
 		{kafka.NewFetchRequest(), 0},
 	} {
@@ -218,6 +246,7 @@ func TestEmbedded(t *testing.T) {
 			t.Errorf("%s: found %d messages, want %d", c.m.Info().Name, n, c.want)
 		}
 	}
+
 	for range kapi.Embedded((*kafka.JoinGroupResponse)(nil)) {
 		t.Error("found data in a nil message")
 	}

@@ -23,6 +23,7 @@ func connectToFakeBroker() (cluster *kapi.Cluster, stop func()) {
 		log.Fatal(err)
 	}
 	broker.AddTopic("orders", 1)
+
 	cluster, err = kapi.Connect(context.Background(), broker.Addr().String(), "example")
 	if err != nil {
 		log.Fatal(err)
@@ -107,13 +108,15 @@ func ExampleCluster_Fetch() {
 // This program has a server for one API and a client that calls it.
 func ExampleHandle() {
 	var server kapi.Server
-	kapi.Handle(&server, func(_ *kapi.RequestHeader, _ *kafka.CreateTopicsRequest, resp *kafka.CreateTopicsResponse) error {
-		for i := range resp.Topics {
-			resp.Topics[i].ErrorCode = kerror.PolicyViolation
-			resp.Topics[i].ErrorMessage = kwire.StringOf("this cluster is read-only")
-		}
-		return nil
-	})
+	kapi.Handle(&server,
+		func(_ *kapi.RequestHeader, _ *kafka.CreateTopicsRequest, resp *kafka.CreateTopicsResponse) error {
+			for i := range resp.Topics {
+				resp.Topics[i].ErrorCode = kerror.PolicyViolation
+				resp.Topics[i].ErrorMessage = kwire.StringOf("this cluster is read-only")
+			}
+			return nil
+		})
+
 	ours, theirs := net.Pipe()
 	defer ours.Close()
 	go server.ServeConn(theirs)
@@ -122,6 +125,7 @@ func ExampleHandle() {
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	req := kafka.NewCreateTopicsRequest()
 	kwire.Add(&req.Topics).Name = "orders"
 	resp, err := kapi.DoContext(context.Background(), conn, req) // a *kafka.CreateTopicsResponse
@@ -157,6 +161,7 @@ func ExampleDoContext() {
 	if err != nil {
 		log.Fatal(err) // there is no usable response
 	}
+
 	for _, topic := range resp.Topics {
 		fmt.Println(topic.Name.Value, len(topic.Partitions), topic.ErrorCode)
 	}
@@ -202,6 +207,7 @@ func ExampleAsk() {
 		p := kwire.Add(&topic.Partitions)
 		p.PartitionIndex, p.Timestamp = index, int64(kenum.OffsetSpecLatest)
 	}
+
 	resp, err := kapi.Ask(ctx, cluster, req)
 	if resp == nil {
 		log.Fatal(err)
@@ -232,6 +238,7 @@ func ExampleHandleContext() {
 			fmt.Println("heartbeat", s.heartbeats, "from", s.peer)
 			return nil
 		})
+
 	ours, theirs := net.Pipe()
 	defer ours.Close()
 	go server.ServeConn(theirs)
@@ -240,6 +247,7 @@ func ExampleHandleContext() {
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	for range 2 {
 		if _, err := kapi.DoContext(context.Background(), conn, kafka.NewHeartbeatRequest()); err != nil {
 			log.Fatal(err)

@@ -23,7 +23,12 @@ func TestFailedResults(t *testing.T) {
 	})
 	conn := serve(t, &s)
 
-	produce := &kafka.ProduceRequest{Acks: -1, TopicData: []kafka.ProduceRequestTopicProduceData{{PartitionData: make([]kafka.ProduceRequestPartitionProduceData, 2)}}}
+	produce := &kafka.ProduceRequest{
+		Acks: -1,
+		TopicData: []kafka.ProduceRequestTopicProduceData{
+			{PartitionData: make([]kafka.ProduceRequestPartitionProduceData, 2)},
+		},
+	}
 	for _, want := range []int64{-1, 0} {
 		produced, err := kapi.Do(conn, produce)
 		if err != nil {
@@ -34,17 +39,26 @@ func TestFailedResults(t *testing.T) {
 		}
 		refused = nil
 	}
+
 	refused = kerror.TopicAuthorizationFailed.Err()
-	deleted, err := kapi.Do(conn, &kafka.DeleteRecordsRequest{Topics: []kafka.DeleteRecordsRequestTopic{{Partitions: make([]kafka.DeleteRecordsRequestPartition, 1)}}})
+	deleted, err := kapi.Do(conn, &kafka.DeleteRecordsRequest{
+		Topics: []kafka.DeleteRecordsRequestTopic{
+			{Partitions: make([]kafka.DeleteRecordsRequestPartition, 1)},
+		},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	if p := deleted.Topics[0].Partitions[0]; p.LowWatermark != -1 {
 		t.Errorf("DeleteRecords: got %+v, want the low watermark -1", p)
 	}
-	conn.Limits = kapi.Versions{kafka.KeyFetch: {Lowest: 4, Highest: 12}} // later versions only have an error code for all partitions
+
+	// Later versions only have an error code for all partitions.
+	conn.Limits = kapi.Versions{kafka.KeyFetch: {Lowest: 4, Highest: 12}}
 	req := kafka.NewFetchRequest()
-	req.Topics = []kafka.FetchRequestTopic{{Partitions: []kafka.FetchRequestPartition{*kafka.NewFetchRequestPartition()}}}
+	req.Topics = []kafka.FetchRequestTopic{
+		{Partitions: []kafka.FetchRequestPartition{*kafka.NewFetchRequestPartition()}},
+	}
 	fetched, err := kapi.Do(conn, req)
 	if err != nil {
 		t.Fatal(err)
@@ -81,11 +95,16 @@ func TestPartitionFailures(t *testing.T) {
 		resp.Responses = produced
 		return refused
 	})
+
 	topic := func(name string, leader int32) *kafka.MetadataResponse {
-		return &kafka.MetadataResponse{Topics: []kafka.MetadataResponseTopic{{Name: kwire.StringOf(name), Partitions: []kafka.MetadataResponsePartition{{LeaderId: leader}}}}}
+		return &kafka.MetadataResponse{Topics: []kafka.MetadataResponseTopic{{
+			Name:       kwire.StringOf(name),
+			Partitions: []kafka.MetadataResponsePartition{{LeaderId: leader}},
+		}}}
 	}
 	onePartition := make([]kafka.FetchResponsePartitionData, 1)
 	oneResult := make([]kafka.ProduceResponsePartitionProduceResponse, 1)
+
 	for _, test := range []struct {
 		name     string
 		metadata *kafka.MetadataResponse
@@ -93,12 +112,27 @@ func TestPartitionFailures(t *testing.T) {
 		produced []kafka.ProduceResponseTopicProduceResponse
 		want     string // in the errors
 	}{
-		{"leader 0", topic("t", 0), []kafka.FetchResponseFetchableTopicResponse{{Partitions: onePartition}}, []kafka.ProduceResponseTopicProduceResponse{{PartitionResponses: oneResult}}, ""},
-		{"no topics", topic("t", 0), nil, nil, "Response does not contain partition t-0"},
-		{"no partitions", topic("t", 0), make([]kafka.FetchResponseFetchableTopicResponse, 1), make([]kafka.ProduceResponseTopicProduceResponse, 1), "Response does not contain partition t-0"},
 		{
-			"two topics", topic("t", 0), []kafka.FetchResponseFetchableTopicResponse{{Partitions: onePartition}, {}},
-			[]kafka.ProduceResponseTopicProduceResponse{{PartitionResponses: oneResult}, {}}, "Response does not contain partition t-0",
+			"leader 0",
+			topic("t", 0),
+			[]kafka.FetchResponseFetchableTopicResponse{{Partitions: onePartition}},
+			[]kafka.ProduceResponseTopicProduceResponse{{PartitionResponses: oneResult}},
+			"",
+		},
+		{"no topics", topic("t", 0), nil, nil, "Response does not contain partition t-0"},
+		{
+			"no partitions",
+			topic("t", 0),
+			make([]kafka.FetchResponseFetchableTopicResponse, 1),
+			make([]kafka.ProduceResponseTopicProduceResponse, 1),
+			"Response does not contain partition t-0",
+		},
+		{
+			"two topics",
+			topic("t", 0),
+			[]kafka.FetchResponseFetchableTopicResponse{{Partitions: onePartition}, {}},
+			[]kafka.ProduceResponseTopicProduceResponse{{PartitionResponses: oneResult}, {}},
+			"Response does not contain partition t-0",
 		},
 		{"another topic", topic("u", 0), nil, nil, "UNKNOWN_TOPIC_OR_PARTITION"},
 		{"unknown leader", topic("t", 5), nil, nil, "no broker with node ID 5"},
@@ -106,6 +140,7 @@ func TestPartitionFailures(t *testing.T) {
 		metadata, fetched, produced = test.metadata, test.fetched, test.produced
 		c := start(t, &s)
 		c.Patience = -1
+
 		_, fetchErr := c.Fetch(t.Context(), "t", 0, 0)
 		_, produceErr := c.Produce(t.Context(), "t", 0, nil)
 		for _, err := range []error{fetchErr, produceErr} {
@@ -115,11 +150,13 @@ func TestPartitionFailures(t *testing.T) {
 		}
 		s.Close()
 	}
+
 	metadata, refused = topic("t", 0), kerror.TopicAuthorizationFailed.Err()
 	c := start(t, &s)
 	if _, err := c.Fetch(t.Context(), "t", 0, 0); !errors.Is(err, refused) {
 		t.Errorf("refused: got error %v, want TOPIC_AUTHORIZATION_FAILED", err)
 	}
+
 	c = start(t, new(kapi.Server))
 	if _, err := c.Fetch(t.Context(), "t", 0, 0); !errors.Is(err, kwire.ErrUnsupportedVersion) {
 		t.Errorf("without Metadata: got error %v, want ErrUnsupportedVersion", err)

@@ -20,10 +20,12 @@ func TestPrivateProtocolWithHeaderV3(t *testing.T) {
 		return nil
 	})
 	c := start(t, &s)
+
 	wantLog(t, must(kapi.Ask(t.Context(), c, &private.PutRequest{Label: "v"})), `{Label: "v2 0"}`)
 	if got := must(c.Any(t.Context())).Versions()[0].String(); got != "1-2" {
 		t.Errorf("the server advertises versions %s, want 1-2", got)
 	}
+
 	const clientInstanceID = "01 00 10 000102030405060708090a0b0c0d0e0f"
 	wantAnswer(t, &s, "0000 0002 00000007 ffff"+clientInstanceID+"0000 0276 00", "00000007 00 05 76322031 00")
 }

@@ -108,6 +108,7 @@ func (s *listShape) entries(m kwire.Message) []entry {
 			all = append(all, entry{key: key, value: elem})
 			continue
 		}
+
 		partitions := elem.FieldByName(s.partitions)
 		all = slices.Grow(all, partitions.Len())
 		for j := range partitions.Len() {
@@ -142,6 +143,7 @@ func (s *listShape) with(m kwire.Message, entries ...entry) kwire.Message {
 	m = shallowCopy(m)
 	list := field(m, s.list)
 	list.SetZero()
+
 	var partitions reflect.Value
 	for i, e := range entries {
 		if s.partitions == "" {

@@ -21,6 +21,7 @@ func TestMetadataV0AllTopics(t *testing.T) {
 		}
 		return nil
 	})
+
 	wantAnswer(t, &s, "0003 0000 00000007 ffff 00000000", "00000007 00000000 00000001 0000 000174 00000000")
 	wantAnswer(t, &s, "0003 0001 00000007 ffff 00000000", "00000007 00000000 ffffffff 00000000")
 }
@@ -33,14 +34,17 @@ func TestListOffsetsV0(t *testing.T) {
 		}
 		return nil
 	})
+
 	const partition = "00000001 000174 00000001 00000000"
 	wantAnswer(t, &n.brokers[0], "0002 0000 00000007 ffff ffffffff"+partition+"ffffffffffffffff 00000001",
 		"00000007"+partition+"0000 00000001 0000000000000028")
 
 	c := n.connect(t, 0)
 	req := &history.ListOffsetsRequest{Topics: []history.ListOffsetsRequestTopic{{
-		Name: "t", Partitions: []history.ListOffsetsRequestPartition{{PartitionIndex: 1, Timestamp: -1}, {Timestamp: 5}},
+		Name:       "t",
+		Partitions: []history.ListOffsetsRequestPartition{{PartitionIndex: 1, Timestamp: -1}, {Timestamp: 5}},
 	}}}
+
 	for version := range int16(2) {
 		c.Limits = kapi.Versions{kafka.KeyListOffsets: {Highest: version}}
 		got := must(kapi.Ask(t.Context(), c, req)).Topics[0].Partitions
@@ -60,11 +64,13 @@ func TestDescribeConfigsV0(t *testing.T) {
 		resp.Results[0].Configs = configs
 		return nil
 	})
+
 	wantAnswer(t, &s, "0020 0000 00000007 ffff 00000001 02 000174 ffffffff",
 		"00000007 00000000 00000001 0000 0000 02 000174 00000002 000161 ffff 000100 000162 ffff 000000")
 	if configs[0].IsDefault {
 		t.Error("the server modified the handler's data")
 	}
+
 	conn := serve(t, &s)
 	conn.Limits = kapi.Versions{kafka.KeyDescribeConfigs: {}}
 	req := &history.DescribeConfigsRequest{Resources: []history.DescribeConfigsRequestResource{{ResourceType: 2}}}
@@ -72,6 +78,7 @@ func TestDescribeConfigsV0(t *testing.T) {
 	if got[0].ConfigSource != configs[0].ConfigSource || got[1].ConfigSource != configs[1].ConfigSource {
 		t.Errorf("got %+v, want the sources in %+v", got, configs)
 	}
+
 	req.Resources[0].ResourceType = int8(kenum.ConfigResourceTypeBroker)
 	got = must(kapi.Call(conn, req)).Results[0].Configs
 	if source := kenum.ConfigSource(got[1].ConfigSource); source != kenum.ConfigSourceStaticBrokerConfig {
@@ -90,16 +97,20 @@ func TestMessageSets(t *testing.T) {
 		resp.Responses[0].Partitions[0].Records = <-stored
 		return nil
 	})
+
 	produce := func(data []byte) *history.ProduceRequest {
 		return &history.ProduceRequest{Acks: 1, TopicData: []history.ProduceRequestTopicProduceData{{
-			Name: "t", PartitionData: []history.ProduceRequestPartitionProduceData{{Records: data}},
+			Name:          "t",
+			PartitionData: []history.ProduceRequestPartitionProduceData{{Records: data}},
 		}}}
 	}
 	set := hextest.Bytes(t, "0000000000000000 0000000e a7ec6803 00 00 ffffffff ffffffff")
 	conn := serve(t, &s)
+
 	if got := must(conn.Version(produce(set))); got != 2 {
 		t.Errorf("a message set is sent in v%d, want v2", got)
 	}
+
 	conn.Limits = kapi.Versions{kafka.KeyProduce: {}, kafka.KeyFetch: {}}
 	must(kapi.Call(conn, produce(set)))
 	topics := []history.FetchRequestTopic{{Topic: "t", Partitions: make([]history.FetchRequestPartition, 1)}}
@@ -107,6 +118,7 @@ func TestMessageSets(t *testing.T) {
 	if got := resp.Responses[0].Partitions[0].Records; !bytes.Equal(got, set) {
 		t.Errorf("fetched %x, want %x", got, set)
 	}
+
 	batch := must(records.Build(nil, records.Record{}))
 	wantErrorText(t, errOf(kapi.Do(conn, produce(batch))), "a record batch needs version 3")
 }
@@ -116,15 +128,18 @@ func TestOmitAbsentKeepsMeaning(t *testing.T) {
 	n := newNetwork()
 	on(n, func(int32, *history.CreateTopicsRequest, *history.CreateTopicsResponse) error { return nil })
 	c := n.connect(t, 0)
+
 	if got := must(kapi.Ask(t.Context(), c, &history.FindCoordinatorRequest{Key: "g2"})); got.Coordinators[0].Port != 2 {
 		t.Errorf("legacy field: got %+v, want broker 2", got)
 	}
+
 	c.Limits = kapi.Versions{kafka.KeyFindCoordinator: {Highest: 3}, kafka.KeyCreateTopics: {}}
 	two := &history.FindCoordinatorRequest{CoordinatorKeys: []string{"g1", "g2"}}
 	wantError(t, errOf(kapi.Do(must(c.Any(t.Context())), two)), kwire.ErrFieldNotInVersion)
 	if got := must(kapi.Ask(t.Context(), c, two)).Coordinators; len(got) != 2 || got[1].Key != "g2" || got[1].Port != 2 {
 		t.Errorf("two keys: got %+v", got)
 	}
+
 	_, err := kapi.Ask(t.Context(), c, &history.CreateTopicsRequest{ValidateOnly: true})
 	wantErrorText(t, err, "ValidateOnly needs version 1")
 }

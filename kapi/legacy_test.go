@@ -22,26 +22,66 @@ func TestForms(t *testing.T) {
 	group.Topics = []kafka.OffsetFetchRequestTopics{{Name: "t", PartitionIndexes: []int32{3}}}
 	all := group
 	all.Topics = nil
+
 	for _, c := range []struct {
 		m       kwire.Message
 		version int16
 		wire    []byte
 	}{
 		{&kafka.FindCoordinatorRequest{CoordinatorKeys: []string{"g"}}, 0, hextest.Bytes(t, "0001 67")},
-		{&kafka.FindCoordinatorRequest{KeyType: 1, CoordinatorKeys: []string{"x"}}, 2, hextest.Bytes(t, "0001 78", "01")},
-		{&kafka.FindCoordinatorResponse{Coordinators: []kafka.FindCoordinatorResponseCoordinator{{NodeId: 2, Host: "h", Port: 9092, ErrorMessage: kwire.StringOf("")}}}, 0,
-			hextest.Bytes(t, "0000", "00000002", "0001 68", "00002384")},
-		{&kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{group}}, 1,
-			hextest.Bytes(t, "0001 67", "00000001", "0001 74", "00000001 00000003")},
-		{&kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{all}}, 2, hextest.Bytes(t, "0001 67", "ffffffff")},
-		{&kafka.OffsetFetchResponse{Groups: []kafka.OffsetFetchResponseGroup{{ErrorCode: 14, Topics: []kafka.OffsetFetchResponseTopics{{
-			Name: "t", Partitions: []kafka.OffsetFetchResponsePartitions{{
-				PartitionIndex: 3, CommittedOffset: 7, CommittedLeaderEpoch: -1, Metadata: kwire.StringOf("m"), ErrorCode: 5}},
-		}}}}}, 2, hextest.Bytes(t, "00000001", "0001 74", "00000001", "00000003", "0000000000000007", "0001 6d", "0005", "000e")},
-		{&kafka.DeleteTopicsRequest{TimeoutMs: 5, Topics: []kafka.DeleteTopicsRequestDeleteTopicState{{Name: kwire.StringOf("t")}}}, 1,
-			hextest.Bytes(t, "00000001", "0001 74", "00000005")},
-		{&kafka.LeaveGroupRequest{GroupId: "g", Members: []kafka.LeaveGroupRequestMemberIdentity{{MemberId: "m"}}}, 0,
-			hextest.Bytes(t, "0001 67", "0001 6d")},
+		{
+			&kafka.FindCoordinatorRequest{KeyType: 1, CoordinatorKeys: []string{"x"}},
+			2,
+			hextest.Bytes(t, "0001 78", "01"),
+		},
+		{
+			&kafka.FindCoordinatorResponse{Coordinators: []kafka.FindCoordinatorResponseCoordinator{
+				{NodeId: 2, Host: "h", Port: 9092, ErrorMessage: kwire.StringOf("")},
+			}},
+			0,
+			hextest.Bytes(t, "0000", "00000002", "0001 68", "00002384"),
+		},
+		{
+			&kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{group}},
+			1,
+			hextest.Bytes(t, "0001 67", "00000001", "0001 74", "00000001 00000003"),
+		},
+		{
+			&kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{all}},
+			2,
+			hextest.Bytes(t, "0001 67", "ffffffff"),
+		},
+		{
+			&kafka.OffsetFetchResponse{Groups: []kafka.OffsetFetchResponseGroup{{
+				ErrorCode: 14,
+				Topics: []kafka.OffsetFetchResponseTopics{{
+					Name: "t",
+					Partitions: []kafka.OffsetFetchResponsePartitions{{
+						PartitionIndex:       3,
+						CommittedOffset:      7,
+						CommittedLeaderEpoch: -1,
+						Metadata:             kwire.StringOf("m"),
+						ErrorCode:            5,
+					}},
+				}},
+			}}},
+			2,
+			hextest.Bytes(t, "00000001", "0001 74",
+				"00000001", "00000003", "0000000000000007", "0001 6d", "0005", "000e"),
+		},
+		{
+			&kafka.DeleteTopicsRequest{
+				TimeoutMs: 5,
+				Topics:    []kafka.DeleteTopicsRequestDeleteTopicState{{Name: kwire.StringOf("t")}},
+			},
+			1,
+			hextest.Bytes(t, "00000001", "0001 74", "00000005"),
+		},
+		{
+			&kafka.LeaveGroupRequest{GroupId: "g", Members: []kafka.LeaveGroupRequestMemberIdentity{{MemberId: "m"}}},
+			0,
+			hextest.Bytes(t, "0001 67", "0001 6d"),
+		},
 	} {
 		name := c.m.Info().Name
 		given := kreflect.Clone(c.m)
@@ -52,6 +92,7 @@ func TestForms(t *testing.T) {
 		if diff := cmp.Diff(given, c.m, cmp.AllowUnexported(kwire.Tags{})); diff != "" {
 			t.Errorf("OldForm has changed its argument, %s v%d:\n%s", name, c.version, diff)
 		}
+
 		back := kreflect.Clone(c.m)
 		if err := back.Decode(c.wire, c.version); err != nil {
 			t.Fatal(err)
@@ -60,11 +101,13 @@ func TestForms(t *testing.T) {
 		if diff := cmp.Diff(c.m, back, cmp.AllowUnexported(kwire.Tags{}), cmpopts.EquateEmpty()); diff != "" {
 			t.Errorf("%s v%d, decoded (-want +got):\n%s", name, c.version, diff)
 		}
+
 		newest := c.m.Info().HighestStable()
 		if kapi.OldForm(c.m, newest) != c.m {
 			t.Errorf("%s v%d: OldForm has changed the newest version", name, newest)
 		}
 	}
+
 	left := &kafka.LeaveGroupResponse{Members: []kafka.LeaveGroupResponseMemberResponse{{MemberId: "m", ErrorCode: 25}}}
 	if wire, err := kapi.OldForm(left, 0).Encode(nil, 0); err != nil || !bytes.Equal(wire, hextest.Bytes(t, "0019")) {
 		t.Errorf("LeaveGroupResponse v0: got %x, %v, want 0019", wire, err)
@@ -85,7 +128,10 @@ func TestNewFormIsComplete(t *testing.T) {
 // OldForm must not write into the memory of its argument.
 func TestOldFormCopies(t *testing.T) {
 	names := []string{"", "mine"}
-	m := &kafka.DeleteTopicsRequest{TopicNames: names[:1], Topics: []kafka.DeleteTopicsRequestDeleteTopicState{{Name: kwire.StringOf("a")}}}
+	m := &kafka.DeleteTopicsRequest{
+		TopicNames: names[:1],
+		Topics:     []kafka.DeleteTopicsRequestDeleteTopicState{{Name: kwire.StringOf("a")}},
+	}
 	if kapi.OldForm(m, 1); names[1] != "mine" {
 		t.Errorf("OldForm has written %q into the memory behind TopicNames", names[1])
 	}
@@ -96,9 +142,14 @@ func TestOldFormLosesNothing(t *testing.T) {
 	id := kwire.UUID{1}
 	for _, m := range []kwire.Message{
 		&kafka.FindCoordinatorRequest{CoordinatorKeys: []string{"a", "b"}},
-		&kafka.OffsetFetchRequest{Topics: []kafka.OffsetFetchRequestTopic{}, Groups: make([]kafka.OffsetFetchRequestGroup, 2)},
+		&kafka.OffsetFetchRequest{
+			Topics: []kafka.OffsetFetchRequestTopic{},
+			Groups: make([]kafka.OffsetFetchRequestGroup, 2),
+		},
 		&kafka.DeleteTopicsRequest{Topics: []kafka.DeleteTopicsRequestDeleteTopicState{{TopicId: id}}},
-		&kafka.LeaveGroupRequest{Members: []kafka.LeaveGroupRequestMemberIdentity{{GroupInstanceId: kwire.StringOf("i")}}},
+		&kafka.LeaveGroupRequest{
+			Members: []kafka.LeaveGroupRequestMemberIdentity{{GroupInstanceId: kwire.StringOf("i")}},
+		},
 	} {
 		if _, err := kapi.OldForm(m, 2).Encode(nil, 2); !errors.Is(err, kwire.ErrFieldNotInVersion) {
 			t.Errorf("%s: got error %v, want ErrFieldNotInVersion", m.Info().Name, err)
@@ -114,6 +165,7 @@ func TestNewFormInNewVersion(t *testing.T) {
 	m := kafka.NewOffsetFetchRequest()
 	m.Groups = []kafka.OffsetFetchRequestGroup{group}
 	m.UnknownTags.Set(9, []byte("tag"))
+
 	old, err := kapi.OldForm(m, 7).Encode(nil, 7)
 	if err != nil {
 		t.Fatal(err)
@@ -122,6 +174,7 @@ func TestNewFormInNewVersion(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	decoded := kafka.NewOffsetFetchRequest()
 	if err := decoded.Decode(old, 7); err != nil {
 		t.Fatal(err)
@@ -135,7 +188,10 @@ func TestNewFormInNewVersion(t *testing.T) {
 // OldForm must not change the memory after a list in its argument.
 func TestOldFormMemory(t *testing.T) {
 	names := []string{"a", "not deleted"}
-	m := &kafka.DeleteTopicsRequest{TopicNames: names[:1], Topics: []kafka.DeleteTopicsRequestDeleteTopicState{{Name: kwire.StringOf("b")}}}
+	m := &kafka.DeleteTopicsRequest{
+		TopicNames: names[:1],
+		Topics:     []kafka.DeleteTopicsRequestDeleteTopicState{{Name: kwire.StringOf("b")}},
+	}
 	kapi.OldForm(m, 5)
 	if names[1] != "not deleted" {
 		t.Errorf("got %q", names)
@@ -147,6 +203,7 @@ func TestConversionKeepsUnknownTags(t *testing.T) {
 	wire := hextest.Bytes(t, "0267 02", topic, "00")
 	req := kafka.NewOffsetFetchRequest()
 	wantError(t, req.Decode(wire, 6), nil)
+
 	kapi.NewForm(req, 6)
 	if got := must(kapi.OldForm(req, 6).Encode(nil, 6)); !bytes.Equal(got, wire) {
 		t.Errorf("got %x, want %x", got, wire)

@@ -46,6 +46,7 @@ func newNetwork() *network {
 		for node := range int32(3) {
 			resp.Brokers = append(resp.Brokers, kafka.MetadataResponseBroker{NodeId: node, Host: "memory", Port: node})
 		}
+
 		for i := range resp.Topics {
 			t := &resp.Topics[i]
 			if t.Name.Value == "missing" {
@@ -53,11 +54,15 @@ func newNetwork() *network {
 				continue
 			}
 			for p := range int32(6) {
-				t.Partitions = append(t.Partitions, kafka.MetadataResponsePartition{PartitionIndex: p, LeaderId: n.leader(p)})
+				t.Partitions = append(t.Partitions, kafka.MetadataResponsePartition{
+					PartitionIndex: p,
+					LeaderId:       n.leader(p),
+				})
 			}
 		}
 		return n.lookup()
 	})
+
 	on(n, func(_ int32, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
 		for i := range resp.Coordinators {
 			c := &resp.Coordinators[i]
@@ -115,6 +120,7 @@ func (n *network) dial(_ context.Context, addr string) (net.Conn, error) {
 	if down && !n.proxied {
 		return nil, errors.New("connection refused")
 	}
+
 	client, server := net.Pipe()
 	go func() {
 		defer server.Close()
@@ -122,6 +128,7 @@ func (n *network) dial(_ context.Context, addr string) (net.Conn, error) {
 			n.brokers[node].ServeConn(server)
 		}
 	}()
+
 	n.dials.Add(1)
 	n.count(node, 1)
 	return &networkConn{client, n, sync.OnceFunc(func() { n.count(node, -1) })}, nil

@@ -38,10 +38,21 @@ func TestPackages(t *testing.T) {
 	conditions.pruned = true
 	defer func() { conditions.pruned = false }()
 	for name, test := range map[string]func(*testing.T){
-		"RepeatTopicIDs": TestRepeatTopicIDs, "Server": TestServer, "Answer": TestAnswer, "FailureWithoutAcks": TestFailureWithoutAcks,
-		"OldClientOfNewHandler": TestOldClientOfNewHandler, "Forms": TestForms, "OldFormLosesNothing": TestOldFormLosesNothing, "Pick": TestPick,
-		"PickRefusesNewValues": TestPickRefusesNewValues, "ErrWithMessage": TestErrWithMessage, "Addresses": TestAddresses, "Embedded": TestEmbedded,
-		"LogShowsEmbedded": TestLogShowsEmbedded, "Throttled": TestThrottled, "TimeoutOfJoinGroup": TestTimeoutOfJoinGroup,
+		"RepeatTopicIDs":        TestRepeatTopicIDs,
+		"Server":                TestServer,
+		"Answer":                TestAnswer,
+		"FailureWithoutAcks":    TestFailureWithoutAcks,
+		"OldClientOfNewHandler": TestOldClientOfNewHandler,
+		"Forms":                 TestForms,
+		"OldFormLosesNothing":   TestOldFormLosesNothing,
+		"Pick":                  TestPick,
+		"PickRefusesNewValues":  TestPickRefusesNewValues,
+		"ErrWithMessage":        TestErrWithMessage,
+		"Addresses":             TestAddresses,
+		"Embedded":              TestEmbedded,
+		"LogShowsEmbedded":      TestLogShowsEmbedded,
+		"Throttled":             TestThrottled,
+		"TimeoutOfJoinGroup":    TestTimeoutOfJoinGroup,
 	} {
 		t.Run(name, test)
 	}
@@ -52,8 +63,13 @@ func TestPackages(t *testing.T) {
 func TestOldServers(t *testing.T) {
 	defer func() { conditions.pruned, conditions.age = false, 0 }()
 	for name, test := range map[string]func(*testing.T){
-		"AskRoutes": TestAskRoutes, "ChangedAPIs": TestChangedAPIs, "Partition": TestPartition, "SplitByCoordinator": TestSplitByCoordinator,
-		"RepeatRefusedTopics": TestRepeatRefusedTopics, "BrokerConfigs": TestBrokerConfigs, "AskAll": TestAskAll,
+		"AskRoutes":           TestAskRoutes,
+		"ChangedAPIs":         TestChangedAPIs,
+		"Partition":           TestPartition,
+		"SplitByCoordinator":  TestSplitByCoordinator,
+		"RepeatRefusedTopics": TestRepeatRefusedTopics,
+		"BrokerConfigs":       TestBrokerConfigs,
+		"AskAll":              TestAskAll,
 	} {
 		for _, conditions.pruned = range []bool{false, true} {
 			conditions.older = true
@@ -77,6 +93,7 @@ func converted(m kwire.Message, forClient bool) kwire.Message {
 	if forClient {
 		create = clientside.NewMessage
 	}
+
 	other := create(m.Info().Name)
 	if other == nil {
 		other = someapis.NewMessage(m.Info().Name)
@@ -100,7 +117,9 @@ func convert(to, from kwire.Message) {
 }
 
 // handle is like kapi.Handle.
-func handle[Req kapi.Request[Resp], Resp kwire.Message](s *kapi.Server, f func(h *kafka.RequestHeader, req Req, resp Resp) error) {
+func handle[Req kapi.Request[Resp], Resp kwire.Message](
+	s *kapi.Server, f func(h *kafka.RequestHeader, req Req, resp Resp) error,
+) {
 	var req Req
 	var resp Resp
 	kapi.HandleAny(s, received(kafka.NewMessage(req.Info().Name)), sent(kafka.NewMessage(resp.Info().Name)), func(h *kafka.RequestHeader, in, out kwire.Message) error {
@@ -110,6 +129,7 @@ func handle[Req kapi.Request[Resp], Resp kwire.Message](s *kapi.Server, f func(h
 		defer convert(out, resp)
 		return f(h, req.(Req), resp.(Resp))
 	})
+
 	key := kafka.Key(req.Info().APIKey)
 	conditions.older = s.RemoveVersions(key, conditions.age, oldest[key]) || conditions.older
 }
@@ -171,10 +191,13 @@ func TestChangedAPIs(t *testing.T) {
 		return nil
 	})
 	conn := serve(t, &s)
+
 	found, err := call(conn, &kafka.FindCoordinatorRequest{CoordinatorKeys: []string{"g"}})
-	if err != nil || found.Coordinators[0].NodeId != 7 || found.Coordinators[0].Host != "g" || found.Coordinators[0].Port != 9092 {
+	if err != nil || found.Coordinators[0].NodeId != 7 ||
+		found.Coordinators[0].Host != "g" || found.Coordinators[0].Port != 9092 {
 		t.Errorf("FindCoordinator: got %+v, %v", found, err)
 	}
+
 	group := *kafka.NewOffsetFetchRequestGroup()
 	group.GroupId = "g"
 	group.Topics = []kafka.OffsetFetchRequestTopics{{Name: "t", TopicId: kwire.UUID{1}, PartitionIndexes: []int32{3}}}
@@ -186,11 +209,20 @@ func TestChangedAPIs(t *testing.T) {
 	} else if p := offsets.Groups[0].Topics[0].Partitions[0]; p.PartitionIndex != 3 || p.CommittedOffset != 42 {
 		t.Errorf("OffsetFetch: got %+v, want offset 42 of partition 3", p)
 	}
-	deleted, err := do(conn, &kafka.DeleteTopicsRequest{Topics: []kafka.DeleteTopicsRequestDeleteTopicState{{Name: kwire.StringOf("a")}, {Name: kwire.StringOf("b")}}})
-	if err != nil || deleted.Responses[0].ErrorCode != kerror.None || deleted.Responses[1].Name.Value != "b" || deleted.Responses[1].ErrorCode != kerror.TopicDeletionDisabled {
+
+	deleted, err := do(conn, &kafka.DeleteTopicsRequest{Topics: []kafka.DeleteTopicsRequestDeleteTopicState{
+		{Name: kwire.StringOf("a")},
+		{Name: kwire.StringOf("b")},
+	}})
+	if err != nil || deleted.Responses[0].ErrorCode != kerror.None ||
+		deleted.Responses[1].Name.Value != "b" || deleted.Responses[1].ErrorCode != kerror.TopicDeletionDisabled {
 		t.Errorf("DeleteTopics: got %+v, %v", deleted, err)
 	}
-	left, err := do(conn, &kafka.LeaveGroupRequest{GroupId: "g", Members: []kafka.LeaveGroupRequestMemberIdentity{{MemberId: "m"}}})
+
+	left, err := do(conn, &kafka.LeaveGroupRequest{
+		GroupId: "g",
+		Members: []kafka.LeaveGroupRequestMemberIdentity{{MemberId: "m"}},
+	})
 	if err != nil || left.ErrorCode != kerror.UnknownMemberId {
 		t.Errorf("LeaveGroup: got %+v, %v", left, err)
 	}
@@ -199,18 +231,22 @@ func TestChangedAPIs(t *testing.T) {
 // A package may have only the old or only the new fields.
 func TestPackageWithSomeVersions(t *testing.T) {
 	var s kapi.Server
-	kapi.Handle(&s, func(_ *kafka.RequestHeader, req *someversions.OffsetFetchRequest, resp *someversions.OffsetFetchResponse) error {
-		resp.Topics[0].Partitions[0].CommittedOffset = 42
-		return nil
-	})
+	kapi.Handle(&s,
+		func(_ *kafka.RequestHeader, req *someversions.OffsetFetchRequest, resp *someversions.OffsetFetchResponse) error {
+			resp.Topics[0].Partitions[0].CommittedOffset = 42
+			return nil
+		})
+
 	group := *kafka.NewOffsetFetchRequestGroup()
 	group.Topics = []kafka.OffsetFetchRequestTopics{{Name: "t", PartitionIndexes: []int32{3}}}
 	req := kafka.NewOffsetFetchRequest()
 	req.Groups = []kafka.OffsetFetchRequestGroup{group}
+
 	resp, err := kapi.Do(serve(t, &s), req)
 	if err != nil || resp.Groups[0].Topics[0].Partitions[0].CommittedOffset != 42 {
 		t.Errorf("got %+v, %v, want offset 42", resp, err)
 	}
+
 	find := &someversions.FindCoordinatorRequest{CoordinatorKeys: []string{"g"}}
 	if _, err := kapi.OldForm(find, 3).Encode(nil, 3); !errors.Is(err, kwire.ErrUnsupportedVersion) {
 		t.Errorf("FindCoordinator v3: got error %v, want ErrUnsupportedVersion", err)
@@ -224,9 +260,11 @@ func TestWrongSide(t *testing.T) {
 		return nil
 	})
 	conn := serve(t, &s)
+
 	if _, err := kapi.Do(conn, serverside.NewFindCoordinatorRequest()); !errors.Is(err, kwire.ErrOtherSide) {
 		t.Errorf("client with a package for servers: got error %v, want ErrOtherSide", err)
 	}
+
 	defer func() {
 		if r := fmt.Sprint(recover()); !strings.Contains(r, "-side client") {
 			t.Errorf("server with a package for clients: Handle panicked with %q, want it to name -side client", r)
@@ -250,6 +288,7 @@ func TestHandlerErrorReachesEveryVersionOfLegacyOnlyPackage(t *testing.T) {
 	req := &kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{
 		{GroupId: "g0", Topics: []kafka.OffsetFetchRequestTopics{{Name: "t", PartitionIndexes: []int32{3}}}},
 	}}
+
 	for version := int16(1); version <= 7; version++ {
 		c.Limits = kapi.Versions{kafka.KeyOffsetFetch: {Highest: version}}
 		wantError(t, errOf(kapi.Ask(t.Context(), c, req)), want)

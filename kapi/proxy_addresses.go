@@ -55,6 +55,7 @@ func (p addressStruct) visit(v reflect.Value, path []*kreflect.Field, version in
 	if !path[0].Versions.Contains(version) {
 		return true
 	}
+
 	v = v.FieldByName(path[0].GoName)
 	switch v.Kind() {
 	case reflect.Slice:
@@ -86,6 +87,7 @@ func addressStructs(m kwire.Message) []addressStruct {
 	if err != nil {
 		panic("kapi: " + err.Error())
 	}
+
 	var structs []addressStruct
 	var find func(s *kreflect.Struct, path []*kreflect.Field)
 	find = func(s *kreflect.Struct, path []*kreflect.Field) {
@@ -101,6 +103,7 @@ func addressStructs(m kwire.Message) []addressStruct {
 		}
 	}
 	find(schema.Body, nil)
+
 	known, _ := addressStructCache.LoadOrStore(t, structs)
 	return known.([]addressStruct)
 }

@@ -49,12 +49,14 @@ func TestAddresses(t *testing.T) {
 		if err != nil {
 			continue
 		}
+
 		resp = received(resp)
 		missing := map[*int32]bool{}
 		for _, port := range fillAddresses(reflect.ValueOf(resp).Elem()) {
 			missing[port] = true
 			total++
 		}
+
 		for version := resp.Info().Lowest; version <= resp.Info().Highest; version++ {
 			for a := range kapi.Addresses(resp, version) {
 				if *a.Host != "h" {
@@ -70,8 +72,13 @@ func TestAddresses(t *testing.T) {
 	if total < 8 {
 		t.Errorf("found only %d addresses in all responses, want at least 8", total)
 	}
+
 	// Addresses must skip a missing coordinator, and stop when the loop does.
-	none := &kafka.FindCoordinatorResponse{Coordinators: []kafka.FindCoordinatorResponseCoordinator{{NodeId: -1, Port: -1}, {Host: "a", Port: 1}, {Host: "b", Port: 2}}}
+	none := &kafka.FindCoordinatorResponse{Coordinators: []kafka.FindCoordinatorResponseCoordinator{
+		{NodeId: -1, Port: -1},
+		{Host: "a", Port: 1},
+		{Host: "b", Port: 2},
+	}}
 	for a := range kapi.Addresses(none, 4) {
 		if *a.Host != "a" {
 			t.Errorf("host is %q, want a", *a.Host)
@@ -85,6 +92,7 @@ func TestAddressesContinuePastNullStructAndFirstList(t *testing.T) {
 		Followers: []private.LocateResponseNode{{Host: "a", Port: 1}},
 		Observers: []private.LocateResponseNode{{Host: "b", Port: 1}},
 	}
+
 	var hosts []string
 	for addr := range kapi.Addresses(resp, 0) {
 		hosts = append(hosts, *addr.Host)

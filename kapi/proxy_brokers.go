@@ -28,6 +28,7 @@ func selectBrokers() *kframe.Selection[Broker] {
 	add := func(m kwire.Message, path string) {
 		all = append(all, kframe.Must(kframe.Fields[Broker](m, path)))
 	}
+
 	add((*kafka.MetadataResponse)(nil), "Brokers")
 	add((*kafka.DescribeClusterResponse)(nil), "Brokers")
 	add((*kafka.FindCoordinatorResponse)(nil), "") // up to version 3
@@ -35,13 +36,18 @@ func selectBrokers() *kframe.Selection[Broker] {
 	add((*kafka.DescribeQuorumResponse)(nil), "Nodes.Listeners")
 	add((*kafka.UpdateRaftVoterResponse)(nil), "CurrentLeader")
 	for _, m := range []kwire.Message{
-		(*kafka.ProduceResponse)(nil), (*kafka.FetchResponse)(nil),
-		(*kafka.ShareFetchResponse)(nil), (*kafka.ShareAcknowledgeResponse)(nil),
-		(*kafka.VoteResponse)(nil), (*kafka.BeginQuorumEpochResponse)(nil),
-		(*kafka.EndQuorumEpochResponse)(nil), (*kafka.FetchSnapshotResponse)(nil),
+		(*kafka.ProduceResponse)(nil),
+		(*kafka.FetchResponse)(nil),
+		(*kafka.ShareFetchResponse)(nil),
+		(*kafka.ShareAcknowledgeResponse)(nil),
+		(*kafka.VoteResponse)(nil),
+		(*kafka.BeginQuorumEpochResponse)(nil),
+		(*kafka.EndQuorumEpochResponse)(nil),
+		(*kafka.FetchSnapshotResponse)(nil),
 	} {
 		add(m, "NodeEndpoints")
 	}
+
 	// A coordinator can be missing. Its response then has an empty host.
 	return kframe.Join(all...).Where(func(b *Broker) bool { return b.Host != "" })
 }

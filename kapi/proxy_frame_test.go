@@ -16,6 +16,7 @@ func TestFramesOfUnknownKeys(t *testing.T) {
 	for _, key := range keys {
 		known[key] = true
 	}
+
 	for key := kafka.Key(-2); key < keys[len(keys)-1]+3; key++ {
 		want := kwire.ErrUnknownKey
 		switch {
@@ -24,6 +25,7 @@ func TestFramesOfUnknownKeys(t *testing.T) {
 		case known[key]:
 			want = nil
 		}
+
 		frame, err := kapi.RequestFrame([]byte{byte(key >> 8), byte(key), 0, 0})
 		if !errors.Is(err, want) || err == nil && frame.Message.Info().APIKey != int16(key) {
 			t.Errorf("key %d: got %+v, %v, want %v", key, frame, err, want)

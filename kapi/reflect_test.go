@@ -22,10 +22,12 @@ func TestStructsThatEmbedMessages(t *testing.T) {
 		trace string
 		*kafka.DeleteGroupsResponse
 	}
+
 	n := newNetwork()
 	on(n, func(int32, *kafka.DeleteGroupsRequest, *kafka.DeleteGroupsResponse) error { return nil })
 	on(n, describeInPages)
 	c := n.connect(t, 0)
+
 	req := &kafka.DeleteGroupsRequest{GroupsNames: []string{"g0", "g1", "forbidden"}}
 	for _, wrapped := range []kapi.Request[*kafka.DeleteGroupsResponse]{&byValue{"x", *req}, &byPointer{"x", req}} {
 		resp, _ := kapi.Ask(t.Context(), c, wrapped)
@@ -65,7 +67,9 @@ func TestSplitSharesFieldsBesideEmbeddedRequest(t *testing.T) {
 	b := &batch{Encoded: make(chan *batch, 2)}
 	req := &batchedRequest{kafka.DeleteGroupsRequest{GroupsNames: []string{"g0", "g1"}}, b}
 	b.Requests = append(b.Requests, req)
+
 	must(kapi.Ask(t.Context(), n.connect(t, 0), req))
+
 	first, second := <-b.Encoded, <-b.Encoded
 	if first != b || second != b {
 		t.Error("a part of the request refers to a copy of the batch")
@@ -87,15 +91,18 @@ func TestAskFillsResponseThatEmbedsMessage(t *testing.T) {
 	n := newNetwork()
 	on(n, func(int32, *kafka.DeleteGroupsRequest, *kafka.DeleteGroupsResponse) error { return nil })
 	c := n.connect(t, 0)
+
 	for _, groups := range [][]string{{"g0"}, {"g0", "g1", "forbidden"}} {
 		req := &struct{ *tracedRequest }{&tracedRequest{&kafka.DeleteGroupsRequest{GroupsNames: groups}}}
 		resp, _ := kapi.Ask(t.Context(), c, req)
+
 		var got []string
 		for _, result := range resp.Results {
 			got = append(got, result.GroupId)
 		}
 		if resp.trace != "x" || !slices.Equal(got, groups) || !slices.Equal(req.GroupsNames, groups) {
-			t.Errorf("groups %q: got trace %q, results for %q and request for %q", groups, resp.trace, got, req.GroupsNames)
+			t.Errorf("groups %q: got trace %q, results for %q and request for %q",
+				groups, resp.trace, got, req.GroupsNames)
 		}
 	}
 }

@@ -16,6 +16,7 @@ var releaseVersions = sync.OnceValue(func() []Versions {
 	for i := range all {
 		all[i] = Versions{}
 	}
+
 	for _, api := range releases.APIs() {
 		for i, r := range api.Ranges {
 			if !r.Empty() {

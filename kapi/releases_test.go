@@ -15,6 +15,7 @@ func TestReleases(t *testing.T) {
 	if len(all) < 21 || all[0] != "2.3" || !slices.Contains(all, "3.9") {
 		t.Errorf("Releases returned %v", all)
 	}
+
 	for release, want := range map[string]int16{"2.6": 11, "2.7": 12, "3.0": 12, "3.1": 13} {
 		v, found := kapi.ReleaseVersions(release)
 		if !found || v[kafka.KeyFetch].Highest != want {
@@ -24,6 +25,7 @@ func TestReleases(t *testing.T) {
 	if _, found := kapi.ReleaseVersions("1.0"); found {
 		t.Error("found the versions of release 1.0, which is too old for the table")
 	}
+
 	newest, _ := kapi.ReleaseVersions(all[len(all)-1])
 	for key, r := range newest {
 		if ours := kapi.Ours()[key]; ours != r {
@@ -42,9 +44,11 @@ func TestGuessRelease(t *testing.T) {
 		if !exact || len(same.Common(v)) != len(v) {
 			t.Errorf("release %s: guessed %s, exact: %v", release, guess, exact)
 		}
+
 		v[kafka.KeyMetadata] = kapi.Range{Lowest: 0, Highest: 99}
 		if odd, exact := kapi.GuessRelease(v); odd != guess || exact {
-			t.Errorf("release %s with an unknown version of Metadata: guessed %s, exact: %v, want an inexact match", release, odd, exact)
+			t.Errorf("release %s with an unknown version of Metadata: guessed %s, exact: %v, want an inexact match",
+				release, odd, exact)
 		}
 	}
 }

@@ -12,7 +12,8 @@ import (
 // version (KIP-511), and either both or neither of the cluster ID and the node ID.
 func validApiVersionsRequest(req *kafka.ApiVersionsRequest) bool {
 	validName := softwareName.get(compileSoftwareName)
-	return validName.MatchString(req.ClientSoftwareName) && validName.MatchString(req.ClientSoftwareVersion) &&
+	return validName.MatchString(req.ClientSoftwareName) &&
+		validName.MatchString(req.ClientSoftwareVersion) &&
 		req.ClusterId.Valid == (req.NodeId != -1)
 }
 
@@ -33,10 +34,13 @@ func (s *Server) apiVersions() *kafka.ApiVersionsResponse {
 		}
 		if !r.empty() {
 			resp.ApiKeys = append(resp.ApiKeys, kafka.ApiVersionsResponseApiVersion{
-				ApiKey: int16(key), MinVersion: r.Lowest, MaxVersion: r.Highest,
+				ApiKey:     int16(key),
+				MinVersion: r.Lowest,
+				MaxVersion: r.Highest,
 			})
 		}
 	}
+
 	if _, found := s.handlers[kafka.KeyApiVersions]; !found {
 		info := (*kafka.ApiVersionsRequest)(nil).Info()
 		offer(kafka.KeyApiVersions, Range{info.Lowest, info.HighestStable()})
@@ -44,6 +48,7 @@ func (s *Server) apiVersions() *kafka.ApiVersionsResponse {
 	for key, handler := range s.handlers {
 		offer(key, handler.versions)
 	}
+
 	slices.SortFunc(resp.ApiKeys, func(a, b kafka.ApiVersionsResponseApiVersion) int {
 		return cmp.Compare(a.ApiKey, b.ApiKey)
 	})

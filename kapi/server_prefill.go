@@ -70,6 +70,7 @@ func samplePrefill(resp kwire.Message) prefillSample {
 		s.depth++
 		v, fields = list.Index(0), fields[0].layout.nested
 	}
+
 	if s.depth > 0 {
 		s.result = reflect.New(v.Type())
 		s.result.Elem().Set(v)
@@ -93,6 +94,7 @@ func (s *prefillSample) overlooked(resp kwire.Message) string {
 		}
 		v = list.Index(0)
 	}
+
 	if grown == "" || !reflect.DeepEqual(v.Addr().Interface(), s.result.Interface()) {
 		return ""
 	}

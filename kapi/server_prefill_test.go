@@ -29,7 +29,9 @@ func frameToAnswer(req kwire.Message, version int16) []byte {
 }
 
 // warningsFor serves req twice with f, and returns the output of the standard logger.
-func warningsFor[Req kapi.Request[Resp], Resp kwire.Message](t *testing.T, req Req, version int16, f func(Req, Resp)) string {
+func warningsFor[Req kapi.Request[Resp], Resp kwire.Message](
+	t *testing.T, req Req, version int16, f func(Req, Resp),
+) string {
 	t.Helper()
 	out := captureLog(t)
 	s := kapi.Server{Log: func(err error) { t.Errorf("Log got %v", err) }}
@@ -37,6 +39,7 @@ func warningsFor[Req kapi.Request[Resp], Resp kwire.Message](t *testing.T, req R
 		f(req, resp)
 		return nil
 	})
+
 	for range 2 {
 		must(s.Answer(frameToAnswer(req, version)))
 	}
@@ -66,7 +69,8 @@ func TestWarningAboutAppendedResults(t *testing.T) {
 	type request = *kafka.ProduceRequest
 	type response = *kafka.ProduceResponse
 	req := &kafka.ProduceRequest{Acks: -1, TopicData: []kafka.ProduceRequestTopicProduceData{{
-		Name: "t", TopicId: kwire.UUID{1},
+		Name:          "t",
+		TopicId:       kwire.UUID{1},
 		PartitionData: []kafka.ProduceRequestPartitionProduceData{{Index: 0}, {Index: 1}},
 	}}}
 	appendTopics := func(req request, resp response) {
@@ -78,6 +82,7 @@ func TestWarningAboutAppendedResults(t *testing.T) {
 			}
 		}
 	}
+
 	for _, test := range []struct {
 		name, list string
 		f          func(request, response)
@@ -159,6 +164,7 @@ func TestOnlyTheFirstPrefilledResponsesAreChecked(t *testing.T) {
 				}
 				return nil
 			})
+
 			for range test.times {
 				must(s.Answer(test.earlier))
 			}
@@ -172,10 +178,12 @@ func TestCheckOfAppendedResultsStopsAllocating(t *testing.T) {
 	if alloc.Race {
 		t.Skip("the race detector allocates, too")
 	}
+
 	var s kapi.Server
 	kapi.Handle(&s, func(*header, *kafka.MetadataRequest, *kafka.MetadataResponse) error { return nil })
 	frame := frameToAnswer(metadataOfOneTopic(), 12)
 	answer := func() { must(s.Answer(frame)) }
+
 	checked := testing.AllocsPerRun(99, answer) // and one run to warm up
 	later := testing.AllocsPerRun(99, answer)
 	if later != checked-1 {
@@ -191,6 +199,7 @@ func TestConcurrentRequestsWarnOnceAndKeepAppendedResults(t *testing.T) {
 		return nil
 	})
 	frame := frameToAnswer(metadataOfOneTopic(), 12)
+
 	var wg sync.WaitGroup
 	for range 200 {
 		wg.Add(1)
@@ -204,5 +213,6 @@ func TestConcurrentRequestsWarnOnceAndKeepAppendedResults(t *testing.T) {
 		}()
 	}
 	wg.Wait()
+
 	checkWarning(t, out.String(), "Topics")
 }

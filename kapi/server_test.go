@@ -30,6 +30,7 @@ func serve(t *testing.T, s *kapi.Server) *kapi.Conn {
 	}
 	done := make(chan error)
 	go func() { done <- s.Serve(l) }()
+
 	conn, err := kapi.Dial(context.Background(), l.Addr().String(), "test")
 	if err != nil {
 		t.Fatal(err)
@@ -60,6 +61,7 @@ func TestServer(t *testing.T) {
 	handle(&s, func(*kafka.RequestHeader, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error {
 		return errors.New("broken")
 	})
+
 	logged := make(chan error, 1)
 	s.Log = func(err error) { logged <- err }
 	conn := serve(t, &s)
@@ -104,6 +106,7 @@ func TestServer(t *testing.T) {
 func TestAnswer(t *testing.T) {
 	var s kapi.Server
 	handle(&s, func(*kafka.RequestHeader, *kafka.ProduceRequest, *kafka.ProduceResponse) error { return nil })
+
 	// ApiVersions in version 99. The server can only read the header.
 	newer := hextest.Bytes(t, "0012 0063 00000007 ffff 00", "01020304")
 	got, err := s.Answer(newer)
@@ -124,13 +127,20 @@ func TestAnswer(t *testing.T) {
 		}
 		return got
 	}
+
 	if got := ask(&kafka.ProduceRequest{Acks: 0}, 9); len(got) > 0 {
 		t.Errorf("Produce with Acks 0: got %x, want no response", got)
 	}
+
 	if got, want := ask(kafka.NewHeartbeatRequest(), 0), hextest.Bytes(t, "00000006", "00000007", "0023"); !bytes.Equal(got, want) {
 		t.Errorf("request without a handler: got %x, want %x", got, want)
 	}
-	for _, bad := range [][]byte{nil, hextest.Bytes(t, "7fff 0000 00000007 ffff"), hextest.Bytes(t, "0000 0009 00000007 ffff 00 07")} {
+
+	for _, bad := range [][]byte{
+		nil,
+		hextest.Bytes(t, "7fff 0000 00000007 ffff"),
+		hextest.Bytes(t, "0000 0009 00000007 ffff 00 07"),
+	} {
 		if got, err := s.Answer(bad); err == nil {
 			t.Errorf("invalid request %x: got %x, want an error", bad, got)
 		}
@@ -146,8 +156,12 @@ func TestClientName(t *testing.T) {
 		node          int32
 		want          kerror.Code
 	}{
-		{"", "", -1, kerror.InvalidRequest}, {"kgen", "", -1, kerror.InvalidRequest}, {"my client", "1", -1, kerror.InvalidRequest},
-		{"kgen-", "1", -1, kerror.InvalidRequest}, {"kgen", "1.0-rc.1", -1, kerror.None}, {"kgen", "1", 2, kerror.InvalidRequest},
+		{"", "", -1, kerror.InvalidRequest},
+		{"kgen", "", -1, kerror.InvalidRequest},
+		{"my client", "1", -1, kerror.InvalidRequest},
+		{"kgen-", "1", -1, kerror.InvalidRequest},
+		{"kgen", "1.0-rc.1", -1, kerror.None},
+		{"kgen", "1", 2, kerror.InvalidRequest},
 	} {
 		req := kafka.NewApiVersionsRequest()
 		req.ClientSoftwareName, req.ClientSoftwareVersion, req.NodeId = c.name, c.version, c.node
@@ -155,6 +169,7 @@ func TestClientName(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		got, err := s.Answer(frame[4:])
 		if err != nil {
 			t.Fatal(err)
@@ -174,9 +189,11 @@ func TestLenient(t *testing.T) {
 		t.Fatal(err)
 	}
 	frame = append(frame[4:], 7)
+
 	if _, err := s.Answer(frame); !errors.Is(err, kwire.ErrTrailingBytes) {
 		t.Errorf("got error %v, want ErrTrailingBytes", err)
 	}
+
 	s.Lenient = true
 	if _, err := s.Answer(frame); err != nil {
 		t.Error(err)
@@ -188,9 +205,12 @@ func TestLenient(t *testing.T) {
 func TestOldClientOfNewHandler(t *testing.T) {
 	var s kapi.Server
 	handle(&s, func(_ *kafka.RequestHeader, _ *kafka.ListOffsetsRequest, resp *kafka.ListOffsetsResponse) error {
-		resp.Topics = []kafka.ListOffsetsResponseTopicResponse{{Partitions: []kafka.ListOffsetsResponsePartitionResponse{{Offset: 9, LeaderEpoch: 3}}}}
+		resp.Topics = []kafka.ListOffsetsResponseTopicResponse{{
+			Partitions: []kafka.ListOffsetsResponsePartitionResponse{{Offset: 9, LeaderEpoch: 3}},
+		}}
 		return nil
 	})
+
 	for version := int16(1); version <= 10; version++ {
 		conn := serve(t, &s)
 		conn.Limits = kapi.Versions{kafka.KeyListOffsets: {Lowest: version, Highest: version}}
@@ -233,6 +253,7 @@ func TestOldClientGetsNoUnknownTags(t *testing.T) {
 func TestOfferedProduceVersions(t *testing.T) {
 	var s kapi.Server
 	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.ProduceRequest, *kafka.ProduceResponse) error { return nil })
+
 	got, err := s.Answer(hextest.Bytes(t, "0012 0000", "00000007 ffff"))
 	if err != nil {
 		t.Fatal(err)
@@ -241,6 +262,7 @@ func TestOfferedProduceVersions(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	produce := resp.ApiKeys[0]
 	if produce.ApiKey != int16(kafka.KeyProduce) || produce.MinVersion != 0 || produce.MaxVersion != 13 {
 		t.Errorf("got %+v, want versions 0 to 13 of Produce", produce)
@@ -259,15 +281,18 @@ func TestHandleApiVersions(t *testing.T) {
 		resp.ApiKeys = []kafka.ApiVersionsResponseApiVersion{{ApiKey: 3, MaxVersion: 7}}
 		return nil
 	})
+
 	for _, version := range []string{"0003", "0063"} {
 		got, err := s.Answer(hextest.Bytes(t, "0012", version, "00000007 ffff 00", "01 01 00"))
 		if err != nil {
 			t.Fatal(err)
 		}
 		if resp, used, err := kapi.DecodeApiVersions(got[4:], 3); err != nil || used != 0 || resp.ErrorCode != kerror.UnsupportedVersion {
-			t.Errorf("version %s: decoded %x as %+v in version %d, %v, want UNSUPPORTED_VERSION in version 0", version, got, resp, used, err)
+			t.Errorf("version %s: decoded %x as %+v in version %d, %v, want UNSUPPORTED_VERSION in version 0",
+				version, got, resp, used, err)
 		}
 	}
+
 	if v, err := serve(t, &s).Version(kafka.NewMetadataRequest()); v != 7 || err != nil {
 		t.Errorf("Metadata has version %d, %v, want 7", v, err)
 	}
@@ -293,11 +318,14 @@ func TestFailureWithoutAcks(t *testing.T) {
 	handle(&s, func(*kafka.RequestHeader, *kafka.ProduceRequest, *kafka.ProduceResponse) error {
 		return kerror.NotLeaderOrFollower.Err()
 	})
-	req := &kafka.ProduceRequest{TopicData: []kafka.ProduceRequestTopicProduceData{{PartitionData: make([]kafka.ProduceRequestPartitionProduceData, 1)}}}
+	req := &kafka.ProduceRequest{TopicData: []kafka.ProduceRequestTopicProduceData{
+		{PartitionData: make([]kafka.ProduceRequestPartitionProduceData, 1)},
+	}}
 	frame, err := kafka.AppendRequest(nil, 1, "", req, 9)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if got, err := s.Answer(frame[4:]); len(got) > 0 || !errors.Is(err, kerror.NotLeaderOrFollower.Err()) {
 		t.Errorf("got %x, %v, want no response and NOT_LEADER_OR_FOLLOWER", got, err)
 	}
@@ -309,9 +337,11 @@ func TestTooLargeRequest(t *testing.T) {
 	logged := make(chan error, 1)
 	s := kapi.Server{MaxFrame: 100, Log: func(err error) { logged <- err }}
 	conn := serve(t, &s)
+
 	if _, err := conn.Write(hextest.Bytes(t, "00000065")); err != nil {
 		t.Fatal(err)
 	}
+
 	select {
 	case err := <-logged:
 		if !errors.Is(err, kwire.ErrBadLength) {
@@ -331,6 +361,7 @@ func TestAddrOfServe(t *testing.T) {
 	if got, want := s.Addr().String(), conn.RemoteAddr().String(); got != want {
 		t.Errorf("got address %s, want %s", got, want)
 	}
+
 	req := kafka.NewFindCoordinatorRequest()
 	req.CoordinatorKeys = []string{"billing"}
 	resp, err := kapi.Do(conn, req)
@@ -349,6 +380,7 @@ func TestCloseWithoutStart(t *testing.T) {
 	if err := s.Close(); err != nil {
 		t.Error(err)
 	}
+
 	s = kapi.Server{}
 	conn := serve(t, &s)
 	if err := s.Close(); err != nil {
@@ -379,11 +411,13 @@ func TestTooManyConnections(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var s kapi.Server
 	var logged error
 	s.Log = func(err error) { logged = err }
 	done := make(chan error)
 	go func() { done <- s.Serve(&fullListener{Listener: l}) }()
+
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
 	defer cancel()
 	conn, err := kapi.Dial(ctx, l.Addr().String(), "test")
@@ -392,6 +426,7 @@ func TestTooManyConnections(t *testing.T) {
 	} else {
 		conn.Close()
 	}
+
 	l.Close()
 	if err := <-done; err != nil || !errors.Is(logged, syscall.EMFILE) {
 		t.Errorf("Serve returned %v, want nil; got %v in the log, want EMFILE", err, logged)
@@ -411,6 +446,7 @@ func TestServerLock(t *testing.T) {
 		return nil
 	})
 	addr := listen(t, &s, nil)
+
 	var all sync.WaitGroup
 	for range 4 {
 		all.Add(1)
@@ -430,6 +466,7 @@ func TestServerLock(t *testing.T) {
 		}()
 	}
 	all.Wait()
+
 	if err := new(kapi.Server).Start(addr); err == nil {
 		t.Errorf("two servers listen on %s", addr)
 	}
@@ -440,7 +477,12 @@ func TestServerLock(t *testing.T) {
 func TestTruncatedRequest(t *testing.T) {
 	var s kapi.Server
 	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error { return nil })
-	for _, m := range []kwire.Message{&kafka.HeartbeatRequest{GroupId: "g"}, kafka.NewListGroupsRequest(), kafka.NewMetadataRequest()} {
+
+	for _, m := range []kwire.Message{
+		&kafka.HeartbeatRequest{GroupId: "g"},
+		kafka.NewListGroupsRequest(),
+		kafka.NewMetadataRequest(),
+	} {
 		frame, err := kafka.AppendRequest(nil, 7, "client", m, 0)
 		if err != nil {
 			t.Fatal(err)
@@ -451,17 +493,20 @@ func TestTruncatedRequest(t *testing.T) {
 			}
 		}
 	}
+
 	conn, err := net.Dial("tcp", listen(t, &s, nil))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer conn.Close()
+
 	if err := kwire.WriteFrame(conn, []byte{0, 12, 0, 0}); err != nil {
 		t.Fatal(err)
 	}
 	if answer, err := io.ReadAll(conn); len(answer) > 0 || err != nil {
 		t.Errorf("got the answer %x, %v, want the end of the connection", answer, err)
 	}
+
 	for wait := time.Millisecond; s.OpenConnections() > 0; wait *= 2 {
 		if wait > 5*time.Second {
 			t.Fatal("the server still has the connection")

@@ -54,14 +54,18 @@ func TestErr(t *testing.T) {
 	if err := kerror.None.Err(); err != nil {
 		t.Errorf("None.Err() returned %v, want nil", err)
 	}
+
 	// If Code was an error type, None would be an error, too.
 	if _, isError := any(kerror.None).(error); isError {
 		t.Error("Code implements error")
 	}
+
 	err := fmt.Errorf("fetch: %w", kerror.Code(6).Err())
-	if !errors.Is(err, kerror.NotLeaderOrFollower.Err()) || errors.Is(err, kerror.NotCoordinator.Err()) || errors.Is(err, io.EOF) {
+	if !errors.Is(err, kerror.NotLeaderOrFollower.Err()) ||
+		errors.Is(err, kerror.NotCoordinator.Err()) || errors.Is(err, io.EOF) {
 		t.Errorf("errors.Is does not distinguish between the codes in %v", err)
 	}
+
 	var e *kerror.Error
 	if !errors.As(err, &e) || e.Code != kerror.NotLeaderOrFollower || !e.Code.Retriable() {
 		t.Errorf("errors.As found %v for %v", e, err)

@@ -29,6 +29,7 @@ type enum struct {
 func main() {
 	log.SetFlags(0)
 	log.SetPrefix("generate: ")
+
 	table, err := os.ReadFile("values.json")
 	if err != nil {
 		log.Fatal(err)
@@ -50,6 +51,7 @@ func generate(text []byte) ([]byte, error) {
 	if err := d.Decode(&table); err != nil {
 		return nil, err
 	}
+
 	var b bytes.Buffer
 	b.WriteString("// Code generated from values.json. DO NOT EDIT.\n\npackage kenum\n")
 	for _, e := range table {
@@ -61,6 +63,7 @@ func generate(text []byte) ([]byte, error) {
 func (e enum) write(b *bytes.Buffer) {
 	fmt.Fprintf(b, "\n// %s %s.\n// It is used in these fields:\n//   - %s\ntype %s %s\n",
 		e.Name, e.About, strings.Join(e.Fields, "\n//   - "), e.Name, e.Type)
+
 	fmt.Fprintf(b, "\n// The values of [%s].\nconst (\n", e.Name)
 	for _, word := range e.Words {
 		fmt.Fprintf(b, "%s%s %s = %q\n", e.Name, strcase.ToCamel(word), e.Name, word)
@@ -73,6 +76,7 @@ func (e enum) write(b *bytes.Buffer) {
 	if e.Words != nil {
 		return
 	}
+
 	list := strings.ToLower(e.Name[:1]) + e.Name[1:] + "Names"
 	if strings.HasPrefix(e.Name, "ACL") {
 		list = "acl" + e.Name[3:] + "Names"
@@ -85,7 +89,8 @@ func (e enum) write(b *bytes.Buffer) {
 	fmt.Fprintf(b, conversions, e.Name, list)
 }
 
-// conversions is the format of a type's String method and Parse function. Its arguments are the type and its name table.
+// conversions is the format of a type's String method and Parse function.
+// Its arguments are the type and its name table.
 const conversions = `
 // String returns Kafka's name for the value, or "UNKNOWN(n)" if it has none.
 func (v %[1]s) String() string { return nameOf(%[2]s, v) }

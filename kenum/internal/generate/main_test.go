@@ -30,6 +30,7 @@ func TestValuesAreUpToDate(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if diff := cmp.Diff(string(want), string(got)); diff != "" {
 		t.Errorf("values.go is out of date, run go generate ./kenum (-want +got):\n%s", diff)
 	}
@@ -41,6 +42,7 @@ func TestFieldsAreInTheSchemas(t *testing.T) {
 	if err := json.Unmarshal(table(t), &list); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, e := range list {
 		for _, path := range e.Fields {
 			message, rest, _ := strings.Cut(path, ".")
@@ -48,6 +50,7 @@ func TestFieldsAreInTheSchemas(t *testing.T) {
 			if err != nil {
 				t.Fatalf("%s: %v", path, err)
 			}
+
 			s := facts.Body
 			var f *kreflect.Field
 			for step := range strings.SplitSeq(rest, ".") {
@@ -60,10 +63,12 @@ func TestFieldsAreInTheSchemas(t *testing.T) {
 				}
 				s = f.Struct
 			}
+
 			if f == nil || strings.TrimPrefix(f.Type(), "[]") != e.Type {
 				t.Errorf("%s is not a field of type %s", path, e.Type)
 			}
 		}
+
 		if (e.Values == nil) == (e.Words == nil) {
 			t.Errorf("%s must have either values or words", e.Name)
 		}
@@ -78,12 +83,19 @@ func TestGenerateRefusesUnknownKeys(t *testing.T) {
 
 // Constants must have exported CamelCase names, however Kafka writes the words.
 func TestGenerateWords(t *testing.T) {
-	source, err := generate([]byte(`[{"name": "GroupType", "type": "string", "words": ["classic", "NotReady", "two_words"]}]`))
+	source, err := generate([]byte(
+		`[{"name": "GroupType", "type": "string", "words": ["classic", "NotReady", "two_words"]}]`,
+	))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	text := strings.Join(strings.Fields(string(source)), " ")
-	for _, want := range []string{`GroupTypeClassic GroupType = "classic"`, `GroupTypeNotReady GroupType = "NotReady"`, `GroupTypeTwoWords GroupType = "two_words"`} {
+	for _, want := range []string{
+		`GroupTypeClassic GroupType = "classic"`,
+		`GroupTypeNotReady GroupType = "NotReady"`,
+		`GroupTypeTwoWords GroupType = "two_words"`,
+	} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the source does not contain %s:\n%s", want, source)
 		}

@@ -18,6 +18,7 @@ func TestUpToDate(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	want, err := os.ReadFile("../../codes.go")
 	if err != nil {
 		t.Fatal(err)
