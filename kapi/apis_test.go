@@ -37,7 +37,8 @@ func TestRoute(t *testing.T) {
 
 // Ask resends read-only requests, so a change that is marked as one could be executed twice.
 func TestOnlyQueriesAreReadOnly(t *testing.T) {
-	query := regexp.MustCompile(`Describe|^(List|Read|Fetch|Find)|^(ApiVersions|Metadata|OffsetFetch|OffsetForLeaderEpoch)$`)
+	query := regexp.MustCompile(`Describe|^(List|Read|Fetch|Find)|` +
+		`^(ApiVersions|Metadata|OffsetFetch|OffsetForLeaderEpoch)$`)
 	for _, key := range kafka.Keys() {
 		if got, want := apiByKey(key).readOnly, query.MatchString(key.String()); got != want {
 			t.Errorf("%s: readOnly is %v, want %v", key, got, want)

@@ -83,7 +83,8 @@ func answerWithoutAllocating(l net.Listener, answer []byte) {
 		}
 
 		copy(answer[4:8], frame[4:8]) // the correlation ID
-		if answer[9] = 0; frame[3] != 0 {
+		answer[9] = 0
+		if frame[3] != 0 {
 			answer[9] = byte(kerror.UnsupportedVersion)
 		}
 		if _, err := conn.Write(answer); err != nil {

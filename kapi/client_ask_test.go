@@ -45,7 +45,8 @@ func TestAskRoutes(t *testing.T) {
 		t.Errorf("Metadata, for any broker: %v", err)
 	}
 
-	if _, err := ask(t.Context(), c, kafka.NewFetchRequest()); err == nil || !strings.Contains(err.Error(), "partition leader") {
+	_, err := ask(t.Context(), c, kafka.NewFetchRequest())
+	if err == nil || !strings.Contains(err.Error(), "partition leader") {
 		t.Errorf("Fetch: got error %v, want one that names the partition leader", err)
 	}
 
@@ -81,7 +82,8 @@ func TestAskRetries(t *testing.T) {
 	c.Patience = -1
 	p.refusals.Store(2)
 	p.code = kerror.NotController
-	if _, err := kapi.Ask(t.Context(), c, create); !errors.Is(err, kerror.NotController.Err()) || p.refusals.Load() != 1 {
+	_, err := kapi.Ask(t.Context(), c, create)
+	if !errors.Is(err, kerror.NotController.Err()) || p.refusals.Load() != 1 {
 		t.Errorf("negative Patience: got error %v with %d refusals left, want NOT_CONTROLLER and 1 left",
 			err, p.refusals.Load())
 	}
@@ -164,7 +166,8 @@ func TestTimeoutOfSilentBroker(t *testing.T) {
 	c := n.connect(t, 0)
 	c.Timeout, c.Patience = 10*time.Millisecond, -1
 
-	if _, err := kapi.Ask(t.Context(), c, create); !errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, os.ErrDeadlineExceeded) {
+	_, err := kapi.Ask(t.Context(), c, create)
+	if !errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, os.ErrDeadlineExceeded) {
 		t.Errorf("got error %v, want a timeout", err)
 	}
 }

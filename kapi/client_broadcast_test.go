@@ -17,7 +17,7 @@ import (
 func TestAskAllByNode(t *testing.T) {
 	var requests atomic.Int32
 	c := startTrio(t, func(node int32, s *kapi.Server) {
-		kapi.Handle(s, func(_ *kafka.RequestHeader, _ *kafka.DescribeLogDirsRequest, resp *kafka.DescribeLogDirsResponse) error {
+		kapi.Handle(s, func(_ *header, _ *kafka.DescribeLogDirsRequest, resp *kafka.DescribeLogDirsResponse) error {
 			resp.Results = []kafka.DescribeLogDirsResponseResult{{LogDir: fmt.Sprint("/data", node)}}
 			if requests.Add(1) == 2 {
 				resp.ErrorCode = kerror.RequestTimedOut
@@ -38,13 +38,15 @@ func TestAskAllByNode(t *testing.T) {
 	}
 
 	got, err := kapi.AskAll(t.Context(), c.Cluster, kafka.NewDescribeLogDirsRequest())
-	if check(got, 1, 2, 3); err != nil || requests.Load() != 4 {
+	check(got, 1, 2, 3)
+	if err != nil || requests.Load() != 4 {
 		t.Errorf("got error %v after %d requests, want none after 4", err, requests.Load())
 	}
 
 	c.nodes[1].Close()
 	got, err = kapi.AskAll(t.Context(), c.Cluster, kafka.NewDescribeLogDirsRequest())
-	if check(got, 1, 3); err == nil || !strings.Contains(err.Error(), "broker 2: ") {
+	check(got, 1, 3)
+	if err == nil || !strings.Contains(err.Error(), "broker 2: ") {
 		t.Errorf("broker 2 is down: got error %v, want one that contains its node ID", err)
 	}
 }
@@ -119,7 +121,8 @@ func TestAskAllSharedAddress(t *testing.T) {
 	}
 	defer second.Close()
 
-	if resp, err := kapi.Ask(t.Context(), start(t, &first), kafka.NewListGroupsRequest()); err != nil || len(resp.Groups) != 2 {
+	resp, err := kapi.Ask(t.Context(), start(t, &first), kafka.NewListGroupsRequest())
+	if err != nil || len(resp.Groups) != 2 {
 		t.Errorf("got %+v, %v, want the groups a and b", resp, err)
 	}
 }

@@ -55,19 +55,19 @@ func startPair(t *testing.T) (*pair, *kapi.Cluster) {
 	handle(&p.first, metadata)
 	handle(&p.second, metadata) // clients ask it if the first one was slow
 
-	handle(&p.first, func(_ *kafka.RequestHeader, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
+	handle(&p.first, func(_ *header, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
 		c := &resp.Coordinators[0]
 		c.NodeId, c.Host, c.Port = 2, "127.0.0.1", int32(p.second.Addr().Port)
 		return nil
 	})
 
-	handle(&p.second, func(_ *kafka.RequestHeader, req *kafka.CreateTopicsRequest, _ *kafka.CreateTopicsResponse) error {
+	handle(&p.second, func(_ *header, req *kafka.CreateTopicsRequest, _ *kafka.CreateTopicsResponse) error {
 		return p.refuse()
 	})
-	handle(&p.second, func(_ *kafka.RequestHeader, req *kafka.OffsetDeleteRequest, _ *kafka.OffsetDeleteResponse) error {
+	handle(&p.second, func(_ *header, req *kafka.OffsetDeleteRequest, _ *kafka.OffsetDeleteResponse) error {
 		return p.refuse()
 	})
-	handle(&p.second, func(h *kafka.RequestHeader, _ *kafka.AddPartitionsToTxnRequest, _ *kafka.AddPartitionsToTxnResponse) error {
+	handle(&p.second, func(h *header, _ *kafka.AddPartitionsToTxnRequest, _ *kafka.AddPartitionsToTxnResponse) error {
 		if h.RequestApiVersion > 3 {
 			return kerror.ClusterAuthorizationFailed.Err() // only brokers send these versions
 		}

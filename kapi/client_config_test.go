@@ -112,7 +112,8 @@ func TestTLS(t *testing.T) {
 	}
 
 	var unknown x509.UnknownAuthorityError
-	if _, err := (kapi.Config{TLS: &tls.Config{}}).Open(t.Context(), addr); err == nil || runtime.GOOS != "windows" && !errors.As(err, &unknown) {
+	_, err = (kapi.Config{TLS: &tls.Config{}}).Open(t.Context(), addr)
+	if err == nil || runtime.GOOS != "windows" && !errors.As(err, &unknown) {
 		t.Errorf("unknown certificate: got error %v", err)
 	}
 
@@ -120,7 +121,8 @@ func TestTLS(t *testing.T) {
 		t.Errorf("plain text to a TLS port: got error %v, want one that mentions TLS", err)
 	}
 
-	if _, err := secure.Open(t.Context(), listen(t, new(kapi.Server), nil)); err == nil || !strings.Contains(err.Error(), "may not use TLS") {
+	_, err = secure.Open(t.Context(), listen(t, new(kapi.Server), nil))
+	if err == nil || !strings.Contains(err.Error(), "may not use TLS") {
 		t.Errorf("TLS to a plain port: got error %v, want one that mentions TLS", err)
 	}
 }
@@ -154,7 +156,8 @@ func TestConfigDial(t *testing.T) {
 	conn.Close()
 
 	config.SASL = kapi.SASL{Mechanism: "GSSAPI"}
-	if _, err := config.Open(t.Context(), "broker:1"); err == nil || !strings.Contains(err.Error(), `unknown SASL mechanism "GSSAPI"`) {
+	_, err = config.Open(t.Context(), "broker:1")
+	if err == nil || !strings.Contains(err.Error(), `unknown SASL mechanism "GSSAPI"`) {
 		t.Errorf("got error %v, want an unknown mechanism", err)
 	}
 	if _, err := closed[1].Write(nil); !errors.Is(err, io.ErrClosedPipe) {
@@ -177,7 +180,8 @@ func dialOldBroker(
 			}
 
 			version := int16(binary.BigEndian.Uint16(frame[2:]))
-			if *asked = append(*asked, version); version > highest {
+			*asked = append(*asked, version)
+			if version > highest {
 				return
 			}
 			out, _ := kafka.AppendResponse(nil, 1, resp, version)

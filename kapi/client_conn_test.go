@@ -127,7 +127,8 @@ func TestDialTLS(t *testing.T) {
 		theirs.Write(hextest.Bytes(t, "15 0303 0002 0250"))
 	}()
 
-	if _, err := kapi.NewConn(ours, "test"); !errors.Is(err, kwire.ErrBadLength) || !strings.Contains(err.Error(), "TLS") {
+	_, err := kapi.NewConn(ours, "test")
+	if !errors.Is(err, kwire.ErrBadLength) || !strings.Contains(err.Error(), "TLS") {
 		t.Error(err)
 	}
 }
@@ -175,7 +176,8 @@ func TestInvalidResponse(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		if resp, err := kapi.Do(conn, kafka.NewMetadataRequest()); (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
+		resp, err := kapi.Do(conn, kafka.NewMetadataRequest())
+		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %+v, %v, want %q", response, resp, err, want)
 		}
 		ours.Close()

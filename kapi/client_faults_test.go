@@ -301,7 +301,8 @@ func (run *faultRun) handleOps() {
 	})
 	on(run.network, func(node int32, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
 		items := []faultItem{{0, &resp.Responses[0].PartitionResponses[0].ErrorCode}}
-		return run.execute(node, int(req.TopicData[0].PartitionData[0].Records[0]), items, notLeader, &resp.ThrottleTimeMs)
+		id := int(req.TopicData[0].PartitionData[0].Records[0])
+		return run.execute(node, id, items, notLeader, &resp.ThrottleTimeMs)
 	})
 }
 

@@ -78,7 +78,8 @@ func TestHandshakeWithOddApiVersions(t *testing.T) {
 	} {
 		var asked int16
 		conn, err := editResponses(newNetwork(), func(_ kafka.Key, version int16, rest []byte) []byte {
-			if asked = version; version > 2 {
+			asked = version
+			if version > 2 {
 				return hextest.Bytes(t, test.response)
 			}
 			return rest

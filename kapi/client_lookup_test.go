@@ -148,7 +148,7 @@ func TestConfiguredAddress(t *testing.T) {
 func TestPartsWithoutBroker(t *testing.T) {
 	c := startTrio(t, func(_ int32, s *kapi.Server) {
 		kapi.Handle(s,
-			func(*kafka.RequestHeader, *kafka.IncrementalAlterConfigsRequest, *kafka.IncrementalAlterConfigsResponse) error {
+			func(*header, *kafka.IncrementalAlterConfigsRequest, *kafka.IncrementalAlterConfigsResponse) error {
 				return nil
 			})
 	})
@@ -165,7 +165,8 @@ func TestPartsWithoutBroker(t *testing.T) {
 		t.Errorf("got %+v, %v, want only an error", resp, err)
 	}
 
-	if _, err = kapi.Ask(t.Context(), c.Cluster, changeConfigs("1", "x")); err == nil || !strings.Contains(err.Error(), `invalid broker "x"`) {
+	_, err = kapi.Ask(t.Context(), c.Cluster, changeConfigs("1", "x"))
+	if err == nil || !strings.Contains(err.Error(), `invalid broker "x"`) {
 		t.Errorf("got error %v, want one about the broker's name", err)
 	}
 }

@@ -130,7 +130,8 @@ func (c *splitCall) err(merged kwire.Message) error {
 			continue
 		}
 		if code := resultCode(it.err); !slices.Contains(reported, code) {
-			errs, reported = append(errs, it.err), append(reported, code)
+			errs = append(errs, it.err)
+			reported = append(reported, code)
 		}
 	}
 

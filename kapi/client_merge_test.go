@@ -41,7 +41,8 @@ func TestSplitByLeader(t *testing.T) {
 
 	wantErrorText(t, err, "missing-1: Kafka error 3")
 	wantLog(t, resp, `{Topics: [`+
-		`{Name: "a", Partitions: [{PartitionIndex: 4, ErrorMessage: "from 1"}, {PartitionIndex: 2, ErrorMessage: "from 2"}]}, `+
+		`{Name: "a", Partitions: [{PartitionIndex: 4, ErrorMessage: "from 1"}, `+
+		`{PartitionIndex: 2, ErrorMessage: "from 2"}]}, `+
 		`{Name: "missing", Partitions: [{PartitionIndex: 1, ErrorCode: UNKNOWN_TOPIC_OR_PARTITION}]}, `+
 		`{Name: "b", Partitions: [{PartitionIndex: 9, ErrorCode: UNKNOWN_TOPIC_OR_PARTITION}, `+
 		`{PartitionIndex: 1, ErrorMessage: "from 1"}]}]}`)
@@ -65,7 +66,8 @@ func TestFailedLookupFailsOnlyItsItem(t *testing.T) {
 
 	configs, err := kapi.Ask(t.Context(), c, changeConfigs("7", "1"))
 	wantErrorText(t, err, "no broker with node ID 7")
-	if r := configs.Responses; len(r) != 2 || r[0].ErrorCode != kerror.BrokerNotAvailable || r[1].ErrorCode != kerror.None {
+	r := configs.Responses
+	if len(r) != 2 || r[0].ErrorCode != kerror.BrokerNotAvailable || r[1].ErrorCode != kerror.None {
 		t.Errorf("got %+v, want only broker 7 to fail", r)
 	}
 }

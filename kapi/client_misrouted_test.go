@@ -32,8 +32,9 @@ func (m *move) start(t *testing.T) *kapi.Cluster {
 	})
 
 	// Brokers since Kafka 4.4 answer like this if they are not the wanted one.
-	kapi.Handle(&m.old, func(_ *kafka.RequestHeader, req *kafka.ApiVersionsRequest, _ *kafka.ApiVersionsResponse) error {
-		if m.connections.Add(1); req.ClusterId.Value != "cluster" || req.NodeId != 2 {
+	kapi.Handle(&m.old, func(_ *header, req *kafka.ApiVersionsRequest, _ *kafka.ApiVersionsResponse) error {
+		m.connections.Add(1)
+		if req.ClusterId.Value != "cluster" || req.NodeId != 2 {
 			t.Errorf("the client wants broker %d of cluster %v, want broker 2", req.NodeId, req.ClusterId)
 		}
 		return kerror.RebootstrapRequired.Err()
@@ -41,7 +42,7 @@ func (m *move) start(t *testing.T) *kapi.Cluster {
 
 	for _, s := range []*kapi.Server{&m.first, &m.second} {
 		kapi.Handle(s,
-			func(*kafka.RequestHeader, *kafka.IncrementalAlterConfigsRequest, *kafka.IncrementalAlterConfigsResponse) error {
+			func(*header, *kafka.IncrementalAlterConfigsRequest, *kafka.IncrementalAlterConfigsResponse) error {
 				m.changes.Add(1)
 				return nil
 			})

@@ -28,7 +28,8 @@ func TestPartition(t *testing.T) {
 	}
 
 	got := ""
-	for rec, err := range records.Scan(0, func(offset int64) ([]byte, error) { return c.Fetch(t.Context(), "t", 0, offset) }) {
+	fetch := func(offset int64) ([]byte, error) { return c.Fetch(t.Context(), "t", 0, offset) }
+	for rec, err := range records.Scan(0, fetch) {
 		if err != nil {
 			t.Fatal(err)
 		}

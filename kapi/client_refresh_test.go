@@ -154,7 +154,8 @@ func TestRefreshAppliesToAllItems(t *testing.T) {
 		time.Sleep(routeAge)
 		must(kapi.Ask(t.Context(), c, req))
 
-		if old, current := sim.count(kafka.KeyCreateTopics, 0), sim.count(kafka.KeyCreateTopics, 1); old != 1 || current != 1 {
+		old, current := sim.count(kafka.KeyCreateTopics, 0), sim.count(kafka.KeyCreateTopics, 1)
+		if old != 1 || current != 1 {
 			t.Errorf("the old controller got %d requests and the new one %d, want one each", old, current)
 		}
 	})
@@ -297,7 +298,8 @@ func TestOldRouteEndsWithNewBootstrap(t *testing.T) {
 func TestNewBootstrapOutlastsRefresh(t *testing.T) {
 	for _, call := range []clusterCall{callProduce, callDeleteTopic} {
 		simulate(t, 2, func(t *testing.T, sim *simulation) {
-			sim.handshake, sim.delays = 450*time.Millisecond, map[kafka.Key]time.Duration{kafka.KeyMetadata: 200 * time.Millisecond}
+			sim.handshake = 450 * time.Millisecond
+			sim.delays = map[kafka.Key]time.Duration{kafka.KeyMetadata: 200 * time.Millisecond}
 			c := sim.connect("memory:0")
 			mustCall(t, c, call)
 
@@ -327,7 +329,8 @@ func TestNewClusterLeavesIsolatedCoordinator(t *testing.T) {
 		sim.elect(2)
 		time.Sleep(2 * routeAge)
 
-		if c.Close(); !sim.hasStaleOffset(c) {
+		c.Close()
+		if !sim.hasStaleOffset(c) {
 			t.Error("the client left the isolated coordinator by itself; update the comment of Cluster")
 		}
 		if !sim.hasStaleOffset(sim.connect("memory:0", "memory:1", "memory:2")) {

@@ -25,11 +25,11 @@ func TestMissingControllerOrCoordinator(t *testing.T) {
 		resp.Brokers = []kafka.MetadataResponseBroker{{NodeId: 0, Host: "127.0.0.1", Port: int32(s.Addr().Port)}}
 		return nil
 	})
-	kapi.Handle(&s, func(_ *kafka.RequestHeader, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
+	kapi.Handle(&s, func(_ *header, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
 		resp.Coordinators = coordinators
 		return refused
 	})
-	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.CreateTopicsRequest, *kafka.CreateTopicsResponse) error { return nil })
+	kapi.Handle(&s, func(*header, *kafka.CreateTopicsRequest, *kafka.CreateTopicsResponse) error { return nil })
 	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error { return nil })
 	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.EndTxnRequest, *kafka.EndTxnResponse) error { return nil })
 
@@ -77,8 +77,9 @@ func TestPartsKeepFields(t *testing.T) {
 	var s kapi.Server
 	describeSelf(&s)
 	requests := 0
-	kapi.Handle(&s, func(_ *kafka.RequestHeader, req *kafka.CreateTopicsRequest, resp *kafka.CreateTopicsResponse) error {
-		if requests++; !req.ValidateOnly || req.TimeoutMs != 1234 {
+	kapi.Handle(&s, func(_ *header, req *kafka.CreateTopicsRequest, resp *kafka.CreateTopicsResponse) error {
+		requests++
+		if !req.ValidateOnly || req.TimeoutMs != 1234 {
 			t.Errorf("request %d: got %+v, want ValidateOnly and TimeoutMs 1234", requests, req)
 		}
 		if requests == 1 {
@@ -102,7 +103,7 @@ func TestCoordinatorIsKnown(t *testing.T) {
 	var s kapi.Server
 	describeSelf(&s)
 	lookUps := 0
-	kapi.Handle(&s, func(_ *kafka.RequestHeader, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
+	kapi.Handle(&s, func(_ *header, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
 		lookUps++
 		for i := range resp.Coordinators {
 			resp.Coordinators[i].Host, resp.Coordinators[i].Port = "127.0.0.1", int32(s.Addr().Port)
@@ -119,14 +120,16 @@ func TestCoordinatorIsKnown(t *testing.T) {
 		group string
 		want  int
 	}{{"g", 1}, {"g", 1}, {"h", 2}, {"g", 2}} {
-		if _, err := kapi.Ask(t.Context(), c, &kafka.HeartbeatRequest{GroupId: test.group}); err != nil || lookUps != test.want {
+		_, err := kapi.Ask(t.Context(), c, &kafka.HeartbeatRequest{GroupId: test.group})
+		if err != nil || lookUps != test.want {
 			t.Errorf("group %q: error %v after %d lookups, want %d", test.group, err, lookUps, test.want)
 		}
 	}
 
 	// The lists also use the same connection.
 	for range 3 {
-		if _, err := kapi.Ask(t.Context(), c, &kafka.DescribeGroupsRequest{Groups: []string{"g", "h"}}); err != nil || lookUps != 2 || s.OpenConnections() > 2 {
+		_, err := kapi.Ask(t.Context(), c, &kafka.DescribeGroupsRequest{Groups: []string{"g", "h"}})
+		if err != nil || lookUps != 2 || s.OpenConnections() > 2 {
 			t.Errorf("two groups: error %v after %d lookups, on %d connections", err, lookUps, s.OpenConnections())
 		}
 	}
@@ -157,7 +160,7 @@ func TestConfigsOfBroker(t *testing.T) {
 			return answer()
 		})
 		kapi.Handle(s,
-			func(*kafka.RequestHeader, *kafka.IncrementalAlterConfigsRequest, *kafka.IncrementalAlterConfigsResponse) error {
+			func(*header, *kafka.IncrementalAlterConfigsRequest, *kafka.IncrementalAlterConfigsResponse) error {
 				return answer()
 			})
 	}
@@ -202,14 +205,15 @@ func TestConfigsOfBroker(t *testing.T) {
 // Ask must return the error if the controller or the coordinator cannot be looked up.
 func TestFailedLookUp(t *testing.T) {
 	var s kapi.Server
-	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.CreateTopicsRequest, *kafka.CreateTopicsResponse) error { return nil })
+	kapi.Handle(&s, func(*header, *kafka.CreateTopicsRequest, *kafka.CreateTopicsResponse) error { return nil })
 	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error { return nil })
 	c := start(t, &s)
 
 	if _, err := kapi.Ask(t.Context(), c, create); !errors.Is(err, kwire.ErrUnsupportedVersion) {
 		t.Errorf("without Metadata: got error %v, want ErrUnsupportedVersion", err)
 	}
-	if _, err := kapi.Ask(t.Context(), c, &kafka.HeartbeatRequest{GroupId: "g"}); !errors.Is(err, kwire.ErrUnsupportedVersion) {
+	_, err := kapi.Ask(t.Context(), c, &kafka.HeartbeatRequest{GroupId: "g"})
+	if !errors.Is(err, kwire.ErrUnsupportedVersion) {
 		t.Errorf("without FindCoordinator: got error %v, want ErrUnsupportedVersion", err)
 	}
 }
@@ -298,6 +302,7 @@ func TestRenamedItemFieldsAreAnError(t *testing.T) {
 	}
 	c := newNetwork().connect(t, 0)
 	for range 2 {
-		wantErrorText(t, errOf(c.AskAny(t.Context(), req, kafka.NewOffsetForLeaderEpochResponse())), "renamedTopic has no field Topic")
+		_, err := c.AskAny(t.Context(), req, kafka.NewOffsetForLeaderEpochResponse())
+		wantErrorText(t, err, "renamedTopic has no field Topic")
 	}
 }

@@ -32,22 +32,25 @@ type loginServer struct {
 
 func newLoginServer(mechanism string) *loginServer {
 	s := &loginServer{}
-	kapi.Handle(&s.Server, func(_ *kafka.RequestHeader, req *kafka.SaslHandshakeRequest, resp *kafka.SaslHandshakeResponse) error {
-		if resp.Mechanisms = []string{mechanism}; req.Mechanism != mechanism {
+	kapi.Handle(&s.Server, func(_ *header, req *kafka.SaslHandshakeRequest, resp *kafka.SaslHandshakeResponse) error {
+		resp.Mechanisms = []string{mechanism}
+		if req.Mechanism != mechanism {
 			resp.ErrorCode = kerror.UnsupportedSaslMechanism
 		}
 		return nil
 	})
 	kapi.Handle(&s.Server,
-		func(_ *kafka.RequestHeader, req *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
-			if resp.SessionLifetimeMs = s.lifetime.Milliseconds(); string(req.AuthBytes) != "\x00u\x00p" {
-				resp.ErrorCode, resp.ErrorMessage = kerror.SaslAuthenticationFailed, kwire.StringOf("invalid credentials")
+		func(_ *header, req *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
+			resp.SessionLifetimeMs = s.lifetime.Milliseconds()
+			if string(req.AuthBytes) != "\x00u\x00p" {
+				resp.ErrorCode = kerror.SaslAuthenticationFailed
+				resp.ErrorMessage = kwire.StringOf("invalid credentials")
 				return nil
 			}
 			s.logins.Add(1)
 			return nil
 		})
-	kapi.Handle(&s.Server, func(*kafka.RequestHeader, *kafka.MetadataRequest, *kafka.MetadataResponse) error { return nil })
+	kapi.Handle(&s.Server, func(*header, *kafka.MetadataRequest, *kafka.MetadataResponse) error { return nil })
 	return s
 }
 
@@ -71,7 +74,8 @@ func TestPlain(t *testing.T) {
 	}
 	config.SASL.Password = "secret"
 	for _, printed := range []any{config, &config, config.SASL, c, conn} {
-		if text := fmt.Sprintf("%v %+v", printed, printed); strings.Contains(text, "secret") || strings.Contains(text, "Password:") {
+		text := fmt.Sprintf("%v %+v", printed, printed)
+		if strings.Contains(text, "secret") || strings.Contains(text, "Password:") {
 			t.Errorf("%T shows the password: %s", printed, text)
 		}
 	}
@@ -84,7 +88,8 @@ func TestPlain(t *testing.T) {
 	}
 
 	config.SASL.Mechanism = "SCRAM-SHA-256"
-	if _, err = config.Connect(t.Context()); !errors.Is(err, kerror.UnsupportedSaslMechanism.Err()) || !strings.Contains(err.Error(), "only supports PLAIN") {
+	_, err = config.Connect(t.Context())
+	if !errors.Is(err, kerror.UnsupportedSaslMechanism.Err()) || !strings.Contains(err.Error(), "only supports PLAIN") {
 		t.Errorf("unsupported mechanism: got error %v, want one that names PLAIN", err)
 	}
 }
@@ -93,7 +98,7 @@ func TestPlain(t *testing.T) {
 func TestSessionIsRenewed(t *testing.T) {
 	s := newLoginServer("PLAIN")
 	s.lifetime = time.Hour
-	conn, err := kapi.Config{SASL: kapi.SASL{Mechanism: "PLAIN", User: "u", Password: "p"}}.Open(t.Context(), listen(t, &s.Server, nil))
+	conn, err := kapi.Config{SASL: plainSASL}.Open(t.Context(), listen(t, &s.Server, nil))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -176,8 +181,9 @@ func TestBearer(t *testing.T) {
 	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.SaslHandshakeRequest, *kafka.SaslHandshakeResponse) error {
 		return nil
 	})
-	kapi.Handle(&s, func(_ *kafka.RequestHeader, req *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
-		switch got = append(got, string(req.AuthBytes)); string(req.AuthBytes) {
+	kapi.Handle(&s, func(_ *header, req *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
+		got = append(got, string(req.AuthBytes))
+		switch string(req.AuthBytes) {
 		case "n,,\x01auth=Bearer good\x01\x01":
 		case "\x01":
 			resp.ErrorCode = kerror.SaslAuthenticationFailed
@@ -201,7 +207,8 @@ func TestBearer(t *testing.T) {
 	}
 
 	token = "bad"
-	if _, err := config.Open(t.Context(), addr); !errors.Is(err, kerror.SaslAuthenticationFailed.Err()) || !strings.Contains(err.Error(), "invalid_token") {
+	_, err := config.Open(t.Context(), addr)
+	if !errors.Is(err, kerror.SaslAuthenticationFailed.Err()) || !strings.Contains(err.Error(), "invalid_token") {
 		t.Errorf("got error %v, want the broker's reason", err)
 	}
 
@@ -281,7 +288,8 @@ func TestScramErrors(t *testing.T) {
 	} {
 		sent := 0
 		err := kapi.ScramSHA256("u", "p", "nonce", func([]byte) ([]byte, error) {
-			if sent++; sent == test.failAt {
+			sent++
+			if sent == test.failAt {
 				return nil, failed
 			}
 			return []byte("r=nonce1,s=W22ZaJ0SNY7soEsUEjb6gQ==,i=" + test.iterations), nil
@@ -297,11 +305,11 @@ func TestScramErrors(t *testing.T) {
 func TestLoginErrors(t *testing.T) {
 	var s kapi.Server
 	code, answer := kerror.None, []byte(nil)
-	kapi.Handle(&s, func(_ *kafka.RequestHeader, _ *kafka.SaslHandshakeRequest, resp *kafka.SaslHandshakeResponse) error {
+	kapi.Handle(&s, func(_ *header, _ *kafka.SaslHandshakeRequest, resp *kafka.SaslHandshakeResponse) error {
 		resp.ErrorCode = code
 		return nil
 	})
-	kapi.Handle(&s, func(_ *kafka.RequestHeader, _ *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
+	kapi.Handle(&s, func(_ *header, _ *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
 		resp.AuthBytes = answer
 		return nil
 	})
@@ -335,7 +343,7 @@ func TestLoginErrors(t *testing.T) {
 // A session without an end must not be renewed.
 func TestSessionWithoutEnd(t *testing.T) {
 	s := newLoginServer("PLAIN")
-	conn, err := kapi.Config{SASL: kapi.SASL{Mechanism: "PLAIN", User: "u", Password: "p"}}.Open(t.Context(), listen(t, &s.Server, nil))
+	conn, err := kapi.Config{SASL: plainSASL}.Open(t.Context(), listen(t, &s.Server, nil))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -530,7 +538,8 @@ func TestConnectionsHoldNoPrintablePassword(t *testing.T) {
 	asBytes := strings.Trim(fmt.Sprint([]byte(password)), "[]")
 	for _, value := range []any{c, conn, service{c, conn}} {
 		for _, verb := range strings.Fields("%v %+v %s %d %p %w") {
-			if text := fmt.Sprintf(verb, value); strings.Contains(text, password) || strings.Contains(text, asBytes) {
+			text := fmt.Sprintf(verb, value)
+			if strings.Contains(text, password) || strings.Contains(text, asBytes) {
 				t.Errorf("%s of %T reveals the password", verb, value)
 			}
 		}

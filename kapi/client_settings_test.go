@@ -46,15 +46,18 @@ func TestSettingsOfOpenConnections(t *testing.T) {
 func TestAskRefuses(t *testing.T) {
 	c := start(t, new(kapi.Server))
 
-	if _, err := kapi.Ask(t.Context(), c, kafka.NewFetchRequest()); err == nil || !strings.Contains(err.Error(), "use Cluster.Fetch") {
+	_, err := kapi.Ask(t.Context(), c, kafka.NewFetchRequest())
+	if err == nil || !strings.Contains(err.Error(), "use Cluster.Fetch") {
 		t.Errorf("Fetch: got error %v", err)
 	}
 
-	if _, err := kapi.Ask(t.Context(), c, kafka.NewProduceRequest()); err == nil || !strings.Contains(err.Error(), "use Cluster.Produce") {
+	_, err = kapi.Ask(t.Context(), c, kafka.NewProduceRequest())
+	if err == nil || !strings.Contains(err.Error(), "use Cluster.Produce") {
 		t.Errorf("Produce: got error %v", err)
 	}
 
-	if _, err := kapi.Ask(t.Context(), c, kafka.NewReadShareGroupStateRequest()); err == nil || !strings.Contains(err.Error(), "must be sent to the") {
+	_, err = kapi.Ask(t.Context(), c, kafka.NewReadShareGroupStateRequest())
+	if err == nil || !strings.Contains(err.Error(), "must be sent to the") {
 		t.Errorf("ReadShareGroupState: got error %v", err)
 	}
 }

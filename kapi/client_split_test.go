@@ -40,7 +40,7 @@ func startTrio(t *testing.T, prepare func(node int32, s *kapi.Server)) *trio {
 			}
 			return nil
 		})
-		handle(s, func(_ *kafka.RequestHeader, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
+		handle(s, func(_ *header, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
 			for i := range resp.Coordinators {
 				found := &resp.Coordinators[i]
 				found.NodeId = int32(found.Key[1] - '0')
@@ -65,7 +65,7 @@ func startTrio(t *testing.T, prepare func(node int32, s *kapi.Server)) *trio {
 // of the request.
 func TestSplitByCoordinator(t *testing.T) {
 	c := startTrio(t, func(node int32, s *kapi.Server) {
-		handle(s, func(_ *kafka.RequestHeader, _ *kafka.DescribeGroupsRequest, resp *kafka.DescribeGroupsResponse) error {
+		handle(s, func(_ *header, _ *kafka.DescribeGroupsRequest, resp *kafka.DescribeGroupsResponse) error {
 			for i := range resp.Groups {
 				if g := &resp.Groups[i]; g.GroupId[1] != byte('0'+node) {
 					g.ErrorCode = kerror.NotCoordinator
@@ -161,14 +161,16 @@ func TestRepeatRefusedTopics(t *testing.T) {
 
 	// One topic of two exists, which is not temporary.
 	req.Topics = []kafka.CreateTopicsRequestCreatableTopic{{Name: "d"}, {Name: "a"}}
-	if resp, err = ask(t.Context(), c.Cluster, req); !errors.Is(err, kerror.TopicAlreadyExists.Err()) || len(resp.Topics) != 2 {
+	resp, err = ask(t.Context(), c.Cluster, req)
+	if !errors.Is(err, kerror.TopicAlreadyExists.Err()) || len(resp.Topics) != 2 {
 		t.Errorf("got %+v, %v, want TOPIC_ALREADY_EXISTS and both results", resp, err)
 	}
 
 	// If patience ends, the error must be that of a refused topic.
 	c.Patience = -1
 	req.Topics = []kafka.CreateTopicsRequestCreatableTopic{{Name: "e"}, {Name: "f"}}
-	if resp, err = ask(t.Context(), c.Cluster, req); !errors.Is(err, kerror.ThrottlingQuotaExceeded.Err()) || len(resp.Topics) != 2 {
+	resp, err = ask(t.Context(), c.Cluster, req)
+	if !errors.Is(err, kerror.ThrottlingQuotaExceeded.Err()) || len(resp.Topics) != 2 {
 		t.Errorf("got %+v, %v, want THROTTLING_QUOTA_EXCEEDED and both results", resp, err)
 	}
 }
@@ -204,7 +206,7 @@ func TestRepeatTopicIDs(t *testing.T) {
 // A request for the configuration of a broker must go to this broker.
 func TestBrokerConfigs(t *testing.T) {
 	c := startTrio(t, func(node int32, s *kapi.Server) {
-		handle(s, func(_ *kafka.RequestHeader, _ *kafka.DescribeConfigsRequest, resp *kafka.DescribeConfigsResponse) error {
+		handle(s, func(_ *header, _ *kafka.DescribeConfigsRequest, resp *kafka.DescribeConfigsResponse) error {
 			for i := range resp.Results {
 				r := &resp.Results[i]
 				if r.ResourceType == int8(kenum.ConfigResourceTypeBroker) && r.ResourceName != fmt.Sprint(node) {
@@ -235,9 +237,10 @@ func TestBrokerConfigs(t *testing.T) {
 		}
 	}
 
-	if _, err := ask(t.Context(), c.Cluster, &kafka.DescribeConfigsRequest{
+	_, err := ask(t.Context(), c.Cluster, &kafka.DescribeConfigsRequest{
 		Resources: []kafka.DescribeConfigsRequestResource{broker("x")},
-	}); err == nil || !strings.Contains(err.Error(), "node ID") {
+	})
+	if err == nil || !strings.Contains(err.Error(), "node ID") {
 		t.Errorf("broker x: got error %v", err)
 	}
 }
@@ -249,7 +252,7 @@ func TestAskAll(t *testing.T) {
 			resp.Groups = []kafka.ListGroupsResponseListedGroup{{GroupId: fmt.Sprint("g", node)}}
 			return nil
 		})
-		handle(s, func(_ *kafka.RequestHeader, _ *kafka.ListTransactionsRequest, resp *kafka.ListTransactionsResponse) error {
+		handle(s, func(_ *header, _ *kafka.ListTransactionsRequest, resp *kafka.ListTransactionsResponse) error {
 			if node == 2 {
 				resp.ErrorCode = kerror.ClusterAuthorizationFailed
 			}
@@ -267,7 +270,8 @@ func TestAskAll(t *testing.T) {
 		t.Errorf("got the groups %v, %v, want one of each broker", ids, err)
 	}
 
-	if _, err := ask(t.Context(), c.Cluster, kafka.NewListTransactionsRequest()); !errors.Is(err, kerror.ClusterAuthorizationFailed.Err()) {
+	_, err = ask(t.Context(), c.Cluster, kafka.NewListTransactionsRequest())
+	if !errors.Is(err, kerror.ClusterAuthorizationFailed.Err()) {
 		t.Errorf("got error %v, want that of the second broker", err)
 	}
 
@@ -283,7 +287,7 @@ func TestConcurrentUse(t *testing.T) {
 	var slow sync.WaitGroup
 	slow.Add(1)
 	c := startTrio(t, func(node int32, s *kapi.Server) {
-		kapi.Handle(s, func(*kafka.RequestHeader, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error { return nil })
+		kapi.Handle(s, func(*header, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error { return nil })
 		kapi.Handle(s, func(*kafka.RequestHeader, *kafka.JoinGroupRequest, *kafka.JoinGroupResponse) error {
 			slow.Wait()
 			return nil
@@ -329,7 +333,7 @@ func TestConcurrentUse(t *testing.T) {
 func TestErrorOfRepeatedTopic(t *testing.T) {
 	var s kapi.Server
 	describeSelf(&s)
-	kapi.Handle(&s, func(_ *kafka.RequestHeader, req *kafka.CreateTopicsRequest, resp *kafka.CreateTopicsResponse) error {
+	kapi.Handle(&s, func(_ *header, req *kafka.CreateTopicsRequest, resp *kafka.CreateTopicsResponse) error {
 		for i, topic := range req.Topics {
 			if topic.Name == "refused" {
 				resp.Topics[i].ErrorCode = kerror.ThrottlingQuotaExceeded

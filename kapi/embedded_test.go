@@ -25,7 +25,8 @@ import (
 func TestEmbeddedMatchesTable(t *testing.T) {
 	var want, got []string
 	for _, f := range payloads.Fields {
-		if strings.HasPrefix(f.Holds, "ConsumerProtocol") && !strings.HasSuffix(f.Message, "Value") { // not stored records
+		isStoredRecord := strings.HasSuffix(f.Message, "Value")
+		if strings.HasPrefix(f.Holds, "ConsumerProtocol") && !isStoredRecord {
 			want = append(want, f.Message+"."+f.Name+" "+f.Holds)
 		}
 	}
@@ -152,7 +153,8 @@ func TestLogShowsEmbedded(t *testing.T) {
 		{ProtocolType: "connect", Protocols: m.Protocols},
 		{ProtocolType: "consumer", Protocols: []kafka.JoinGroupRequestProtocol{{Metadata: data[:len(data)-5]}}},
 	} {
-		if got := kapi.Log(sent(other)).String(); strings.Contains(got, "Subscription") || !strings.Contains(got, "bytes)") {
+		got := kapi.Log(sent(other)).String()
+		if strings.Contains(got, "Subscription") || !strings.Contains(got, "bytes)") {
 			t.Errorf("got %s, want only the size of Metadata", got)
 		}
 	}
@@ -214,7 +216,8 @@ func TestEmbedded(t *testing.T) {
 	if n := count(join); n != 2 {
 		t.Errorf("found %d subscriptions, want 2", n)
 	}
-	if want := hextest.Bytes(t, "0000", "00000001", "0002 6263", "ffffffff"); !bytes.Equal(join.Protocols[1].Metadata, want) {
+	want := hextest.Bytes(t, "0000", "00000001", "0002 6263", "ffffffff")
+	if !bytes.Equal(join.Protocols[1].Metadata, want) {
 		t.Errorf("got %x, want %x", join.Protocols[1].Metadata, want)
 	}
 

@@ -34,7 +34,8 @@ func TestFailedResults(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if p := produced.Responses[0].PartitionResponses[1]; p.BaseOffset != want || (p.ErrorCode == kerror.TopicAuthorizationFailed) != (want < 0) {
+		p := produced.Responses[0].PartitionResponses[1]
+		if p.BaseOffset != want || (p.ErrorCode == kerror.TopicAuthorizationFailed) != (want < 0) {
 			t.Errorf("Produce: got %+v, want the base offset %d", p, want)
 		}
 		refused = nil

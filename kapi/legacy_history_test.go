@@ -129,14 +129,16 @@ func TestOmitAbsentKeepsMeaning(t *testing.T) {
 	on(n, func(int32, *history.CreateTopicsRequest, *history.CreateTopicsResponse) error { return nil })
 	c := n.connect(t, 0)
 
-	if got := must(kapi.Ask(t.Context(), c, &history.FindCoordinatorRequest{Key: "g2"})); got.Coordinators[0].Port != 2 {
-		t.Errorf("legacy field: got %+v, want broker 2", got)
+	legacy := must(kapi.Ask(t.Context(), c, &history.FindCoordinatorRequest{Key: "g2"}))
+	if legacy.Coordinators[0].Port != 2 {
+		t.Errorf("legacy field: got %+v, want broker 2", legacy)
 	}
 
 	c.Limits = kapi.Versions{kafka.KeyFindCoordinator: {Highest: 3}, kafka.KeyCreateTopics: {}}
 	two := &history.FindCoordinatorRequest{CoordinatorKeys: []string{"g1", "g2"}}
 	wantError(t, errOf(kapi.Do(must(c.Any(t.Context())), two)), kwire.ErrFieldNotInVersion)
-	if got := must(kapi.Ask(t.Context(), c, two)).Coordinators; len(got) != 2 || got[1].Key != "g2" || got[1].Port != 2 {
+	got := must(kapi.Ask(t.Context(), c, two)).Coordinators
+	if len(got) != 2 || got[1].Key != "g2" || got[1].Port != 2 {
 		t.Errorf("two keys: got %+v", got)
 	}
 

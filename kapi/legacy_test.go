@@ -132,7 +132,8 @@ func TestOldFormCopies(t *testing.T) {
 		TopicNames: names[:1],
 		Topics:     []kafka.DeleteTopicsRequestDeleteTopicState{{Name: kwire.StringOf("a")}},
 	}
-	if kapi.OldForm(m, 1); names[1] != "mine" {
+	kapi.OldForm(m, 1)
+	if names[1] != "mine" {
 		t.Errorf("OldForm has written %q into the memory behind TopicNames", names[1])
 	}
 }

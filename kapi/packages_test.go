@@ -122,7 +122,9 @@ func handle[Req kapi.Request[Resp], Resp kwire.Message](
 ) {
 	var req Req
 	var resp Resp
-	kapi.HandleAny(s, received(kafka.NewMessage(req.Info().Name)), sent(kafka.NewMessage(resp.Info().Name)), func(h *kafka.RequestHeader, in, out kwire.Message) error {
+	reqType := received(kafka.NewMessage(req.Info().Name))
+	respType := sent(kafka.NewMessage(resp.Info().Name))
+	kapi.HandleAny(s, reqType, respType, func(h *kafka.RequestHeader, in, out kwire.Message) error {
 		req, resp := kafka.NewMessage(in.Info().Name), kafka.NewMessage(out.Info().Name)
 		convert(req, in)
 		convert(resp, out)
@@ -168,8 +170,9 @@ func ask[R kwire.Message](ctx context.Context, c *kapi.Cluster, req kapi.Request
 // ones.
 func TestChangedAPIs(t *testing.T) {
 	var s kapi.Server
-	handle(&s, func(_ *kafka.RequestHeader, req *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
-		resp.Coordinators[0].NodeId, resp.Coordinators[0].Host, resp.Coordinators[0].Port = 7, req.CoordinatorKeys[0], 9092
+	handle(&s, func(_ *header, req *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
+		c := &resp.Coordinators[0]
+		c.NodeId, c.Host, c.Port = 7, req.CoordinatorKeys[0], 9092
 		return nil
 	})
 	handle(&s, func(_ *kafka.RequestHeader, req *kafka.OffsetFetchRequest, resp *kafka.OffsetFetchResponse) error {
@@ -232,7 +235,7 @@ func TestChangedAPIs(t *testing.T) {
 func TestPackageWithSomeVersions(t *testing.T) {
 	var s kapi.Server
 	kapi.Handle(&s,
-		func(_ *kafka.RequestHeader, req *someversions.OffsetFetchRequest, resp *someversions.OffsetFetchResponse) error {
+		func(_ *header, req *someversions.OffsetFetchRequest, resp *someversions.OffsetFetchResponse) error {
 			resp.Topics[0].Partitions[0].CommittedOffset = 42
 			return nil
 		})
@@ -270,7 +273,7 @@ func TestWrongSide(t *testing.T) {
 			t.Errorf("server with a package for clients: Handle panicked with %q, want it to name -side client", r)
 		}
 	}()
-	kapi.Handle(&s, func(*kafka.RequestHeader, *clientside.FindCoordinatorRequest, *clientside.FindCoordinatorResponse) error {
+	kapi.Handle(&s, func(*header, *clientside.FindCoordinatorRequest, *clientside.FindCoordinatorResponse) error {
 		return nil
 	})
 }

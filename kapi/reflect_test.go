@@ -32,7 +32,8 @@ func TestStructsThatEmbedMessages(t *testing.T) {
 	for _, wrapped := range []kapi.Request[*kafka.DeleteGroupsResponse]{&byValue{"x", *req}, &byPointer{"x", req}} {
 		resp, _ := kapi.Ask(t.Context(), c, wrapped)
 		wantLog(t, resp,
-			`{Results: [{GroupId: "g0"}, {GroupId: "g1"}, {GroupId: "forbidden", ErrorCode: GROUP_AUTHORIZATION_FAILED}]}`)
+			`{Results: [{GroupId: "g0"}, {GroupId: "g1"}, `+
+				`{GroupId: "forbidden", ErrorCode: GROUP_AUTHORIZATION_FAILED}]}`)
 		wantLog(t, wrapped, `{GroupsNames: ["g0", "g1", "forbidden"]}`)
 		wantError(t, kapi.Err(&response{"x", resp}), kerror.GroupAuthorizationFailed.Err())
 	}

@@ -31,8 +31,9 @@ func (c *lostCodeCheck) warnIfLost(resp, req kwire.Message, version int16, code 
 	}
 
 	if !canCarryCode(resp, req, version) && !c.warned.Swap(true) {
-		log.Printf("kapi: a handler returned %v, but %s v%d has no ErrorCode for it, so the client gets only defaults: "+
-			"set your own status field and return nil, or return a non-Kafka error to close the connection",
+		log.Printf("kapi: a handler returned %v, but %s v%d has no ErrorCode for it, so the client gets "+
+			"only defaults: set your own status field and return nil, "+
+			"or return a non-Kafka error to close the connection",
 			code, resp.Info().Name, version)
 	}
 }

@@ -132,7 +132,8 @@ func TestAnswer(t *testing.T) {
 		t.Errorf("Produce with Acks 0: got %x, want no response", got)
 	}
 
-	if got, want := ask(kafka.NewHeartbeatRequest(), 0), hextest.Bytes(t, "00000006", "00000007", "0023"); !bytes.Equal(got, want) {
+	got, want = ask(kafka.NewHeartbeatRequest(), 0), hextest.Bytes(t, "00000006", "00000007", "0023")
+	if !bytes.Equal(got, want) {
 		t.Errorf("request without a handler: got %x, want %x", got, want)
 	}
 
@@ -287,7 +288,8 @@ func TestHandleApiVersions(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if resp, used, err := kapi.DecodeApiVersions(got[4:], 3); err != nil || used != 0 || resp.ErrorCode != kerror.UnsupportedVersion {
+		resp, used, err := kapi.DecodeApiVersions(got[4:], 3)
+		if err != nil || used != 0 || resp.ErrorCode != kerror.UnsupportedVersion {
 			t.Errorf("version %s: decoded %x as %+v in version %d, %v, want UNSUPPORTED_VERSION in version 0",
 				version, got, resp, used, err)
 		}
@@ -438,7 +440,8 @@ func TestServerLock(t *testing.T) {
 	s := kapi.Server{Lock: new(sync.Mutex)}
 	running := 0
 	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.ListGroupsRequest, *kafka.ListGroupsResponse) error {
-		if running++; running > 1 {
+		running++
+		if running > 1 {
 			t.Error("two handlers run at the same time")
 		}
 		time.Sleep(time.Millisecond)

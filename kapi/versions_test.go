@@ -27,13 +27,15 @@ func TestPick(t *testing.T) {
 			kapi.Versions{kafka.KeyFetch: {4, 11}},
 			kapi.Versions{kafka.KeyFetch: {12, 13}},
 			0,
-			"FetchRequest: the broker supports versions 4-11, but none of them can be used: the limits are 12-13: unsupported version",
+			"FetchRequest: the broker supports versions 4-11, but none of them can be used: " +
+				"the limits are 12-13: unsupported version",
 		},
 		{
 			kapi.Versions{kafka.KeyFetch: {0, 2}},
 			nil,
 			0,
-			"FetchRequest: the broker supports versions 0-2, but none of them can be used: the request has versions 4-18: unsupported version",
+			"FetchRequest: the broker supports versions 0-2, but none of them can be used: " +
+				"the request has versions 4-18: unsupported version",
 		},
 		{nil, nil, 0, "FetchRequest: the broker does not support this API: unsupported version"},
 	} {

@@ -46,12 +46,12 @@ func TestFieldsAreInTheSchemas(t *testing.T) {
 	for _, e := range list {
 		for _, path := range e.Fields {
 			message, rest, _ := strings.Cut(path, ".")
-			facts, err := kreflect.Of(kafka.NewMessage(message))
+			schema, err := kreflect.Of(kafka.NewMessage(message))
 			if err != nil {
 				t.Fatalf("%s: %v", path, err)
 			}
 
-			s := facts.Body
+			s := schema.Body
 			var f *kreflect.Field
 			for step := range strings.SplitSeq(rest, ".") {
 				if s == nil {
