@@ -1,6 +1,7 @@
 package kapi_test
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -106,4 +107,24 @@ func TestAskFillsResponseThatEmbedsMessage(t *testing.T) {
 				groups, resp.trace, got, req.GroupsNames)
 		}
 	}
+}
+
+type tracedListRequest struct{ *kafka.ListGroupsRequest }
+
+type tracedListResponse struct{ *kafka.ListGroupsResponse }
+
+func (*tracedListRequest) NewResponse() *tracedListResponse {
+	return &tracedListResponse{kafka.NewListGroupsResponse()}
+}
+
+func TestBroadcastMergesResponsesThatEmbedMessage(t *testing.T) {
+	n := newNetwork()
+	on(n, func(node int32, _ *kafka.ListGroupsRequest, resp *kafka.ListGroupsResponse) error {
+		kwire.Add(&resp.Groups).GroupId = fmt.Sprint("g", node)
+		return nil
+	})
+
+	resp := must(kapi.Ask(t.Context(), n.connect(t, 0), &tracedListRequest{kafka.NewListGroupsRequest()}))
+
+	wantLog(t, resp, `{Groups: [{GroupId: "g0"}, {GroupId: "g1"}, {GroupId: "g2"}]}`)
 }
