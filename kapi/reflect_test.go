@@ -6,8 +6,10 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
 )
 
 func TestStructsThatEmbedMessages(t *testing.T) {
@@ -127,4 +129,31 @@ func TestBroadcastMergesResponsesThatEmbedMessage(t *testing.T) {
 	resp := must(kapi.Ask(t.Context(), n.connect(t, 0), &tracedListRequest{kafka.NewListGroupsRequest()}))
 
 	wantLog(t, resp, `{Groups: [{GroupId: "g0"}, {GroupId: "g1"}, {GroupId: "g2"}]}`)
+}
+
+func TestOldFormOfStructThatEmbedsMessage(t *testing.T) {
+	fetch := &kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{{GroupId: "g"}}}
+	leave := kafka.LeaveGroupRequest{GroupId: "g", Members: []kafka.LeaveGroupRequestMemberIdentity{{MemberId: "m"}}}
+	found := &kafka.FindCoordinatorResponse{
+		Coordinators: []kafka.FindCoordinatorResponseCoordinator{{NodeId: 2, Host: "h", Port: 9}},
+	}
+
+	tests := []struct {
+		m       kwire.Message
+		version int16
+		want    string
+	}{
+		{&struct{ *kafka.OffsetFetchRequest }{fetch}, 2, "0001 67 ffffffff"}, // "g", all topics
+		{&struct{ kafka.LeaveGroupRequest }{leave}, 0, "0001 67 0001 6d"},    // "g", "m"
+		{&struct{ *kafka.FindCoordinatorResponse }{found}, 0, "0000 00000002 0001 68 00000009"},
+	}
+	for _, test := range tests {
+		t.Run(test.m.Info().Name, func(t *testing.T) {
+			got, err := kapi.OldForm(test.m, test.version).Encode(nil, test.version)
+
+			if err != nil || !slices.Equal(got, hextest.Bytes(t, test.want)) {
+				t.Errorf("got %x, %v, want %s", got, err, test.want)
+			}
+		})
+	}
 }
