@@ -18,7 +18,7 @@ var releaseVersions = sync.OnceValue(func() []Versions {
 	}
 
 	for _, api := range releases.APIs() {
-		for i, r := range api.Ranges {
+		for i, r := range releases.Lookup(api.Name, api.Key) {
 			if !r.Empty() {
 				all[i][kafka.Key(api.Key)] = Range(r)
 			}
