@@ -37,7 +37,8 @@ func (c *Client) CreateTopic(name string) error {
 	return resp.Topics[0].ErrorCode.Err()
 }
 
-// Metadata returns the partitions of a topic, and the brokers.
+// Metadata returns the partitions of a topic, and the brokers. If the topic does not exist,
+// the broker may create it, because AllowAutoTopicCreation defaults to true.
 func (c *Client) Metadata(topic string) (*kafka.MetadataResponse, error) {
 	req := kafka.NewMetadataRequest()
 	kwire.Add(&req.Topics).Name = kwire.StringOf(topic)
@@ -73,7 +74,7 @@ func (c *Client) DescribeTopic(name string) (map[string]string, error) {
 }
 
 // DeleteRecords deletes the records of partition 0 before an offset, and returns the
-// lowest offset that remains.
+// lowest offset that remains. The offset -1 deletes all records.
 func (c *Client) DeleteRecords(topic string, offset int64) (lowWatermark int64, err error) {
 	req := kafka.NewDeleteRecordsRequest()
 	req.TimeoutMs = timeoutMs

@@ -15,6 +15,7 @@ import (
 	"github.com/kgen-go/kgen/gen/groupcoordinator"
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kenum"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/records"
 )
@@ -63,7 +64,17 @@ func run(ctx context.Context, out io.Writer, addr string) error {
 }
 
 func printCommits(ctx context.Context, out io.Writer, cluster *kapi.Cluster, partition int32) error {
-	fetch := func(offset int64) ([]byte, error) { return cluster.Fetch(ctx, offsetsTopic, partition, offset) }
+	end, err := endOffset(ctx, cluster, partition)
+	if err != nil {
+		return err
+	}
+	fetch := func(offset int64) ([]byte, error) {
+		if offset >= end {
+			return nil, nil // or Scan would follow a busy partition forever
+		}
+		return cluster.Fetch(ctx, offsetsTopic, partition, offset)
+	}
+
 	for record, err := range records.Scan(0, fetch) {
 		if err != nil {
 			return err
@@ -83,4 +94,20 @@ func printCommits(ctx context.Context, out io.Writer, cluster *kapi.Cluster, par
 		}
 	}
 	return nil
+}
+
+// endOffset returns the offset at which a partition of __consumer_offsets ends.
+func endOffset(ctx context.Context, cluster *kapi.Cluster, partition int32) (int64, error) {
+	req := kafka.NewListOffsetsRequest()
+	req.ReplicaId = -1 // a client; the default, 0, would be a broker
+	t := kwire.Add(&req.Topics)
+	t.Name = offsetsTopic
+	p := kwire.Add(&t.Partitions)
+	p.PartitionIndex, p.Timestamp = partition, int64(kenum.OffsetSpecLatest)
+
+	resp, err := kapi.Ask(ctx, cluster, req)
+	if err != nil {
+		return 0, err
+	}
+	return resp.Topics[0].Partitions[0].Offset, nil
 }

@@ -1,0 +1,96 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/kgen-go/kgen/gen/groupcoordinator"
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kenum"
+	"github.com/kgen-go/kgen/kwire"
+	"github.com/kgen-go/kgen/kwire/records"
+)
+
+const offsetsTopic = "__consumer_offsets"
+
+// offsets prints all records in __consumer_offsets. They include the commits of aborted and
+// open transactions, because Fetch reads uncommitted records.
+func offsets(ctx context.Context, w io.Writer, c *kapi.Cluster) error {
+	all, err := c.Metadata(ctx)
+	if err != nil {
+		return err
+	}
+	topic := all.FindTopic(offsetsTopic)
+	if topic == nil {
+		return errors.New("there are no committed offsets yet")
+	}
+	for _, p := range topic.Partitions {
+		if err := printRecords(ctx, w, c, p.PartitionIndex); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func printRecords(ctx context.Context, w io.Writer, c *kapi.Cluster, partition int32) error {
+	end, err := endOffset(ctx, c, partition)
+	if err != nil {
+		return err
+	}
+	fetch := func(offset int64) ([]byte, error) {
+		if offset >= end {
+			return nil, nil // or Scan would follow a busy partition forever
+		}
+		return c.Fetch(ctx, offsetsTopic, partition, offset)
+	}
+
+	for rec, err := range records.Scan(0, fetch) {
+		if err != nil {
+			return err
+		}
+		fmt.Fprintf(w, "%d\t%s\n", rec.Offset, describe(rec))
+	}
+	return nil
+}
+
+// endOffset returns the offset at which a partition of __consumer_offsets ends.
+func endOffset(ctx context.Context, c *kapi.Cluster, partition int32) (int64, error) {
+	req := kafka.NewListOffsetsRequest()
+	req.ReplicaId = -1 // a client; the default, 0, would be a broker
+	t := kwire.Add(&req.Topics)
+	t.Name = offsetsTopic
+	p := kwire.Add(&t.Partitions)
+	p.PartitionIndex, p.Timestamp = partition, int64(kenum.OffsetSpecLatest)
+
+	resp, err := kapi.Ask(ctx, c, req)
+	if err != nil {
+		return 0, err
+	}
+	return resp.Topics[0].Partitions[0].Offset, nil
+}
+
+// describe returns the content of a record as JSON, or an error message if it
+// cannot be decoded.
+func describe(rec records.Record) string {
+	key, err := groupcoordinator.DecodeKey(rec.Key)
+	if err != nil {
+		return err.Error()
+	}
+	value, version, err := groupcoordinator.DecodeValue(key, rec.Value)
+	if err != nil {
+		return err.Error()
+	}
+	name := key.Info().Name + " = tombstone"
+	if value != nil {
+		name = fmt.Sprintf("%s v%d", value.Info().Name, version)
+	}
+	text, err := json.Marshal(map[string]any{"key": key, "value": value})
+	if err != nil {
+		return err.Error()
+	}
+	return fmt.Sprintf("%s %s", name, text)
+}
