@@ -1,5 +1,5 @@
-// Package guideserver_test follows docs/porting-server.md in an empty module, and sends
-// requests to the resulting server with franz-go.
+// Package guideserver_test builds the servers in docs/porting-server.md and docs/server.md,
+// and sends them requests with franz-go and librdkafka.
 package guideserver_test
 
 import (
@@ -19,10 +19,13 @@ import (
 	"github.com/kgen-go/kgen/conformance/cluster"
 )
 
-const topic = "orders"
+const (
+	root  = "../.."
+	topic = "orders"
+)
 
 func TestGuideServer(t *testing.T) {
-	addr := startBroker(t, buildBroker(t))
+	addr := startBroker(t, buildBroker(t), "127.0.0.1:0", topic)
 	t.Run("Metadata", func(t *testing.T) { checkMetadata(t, addr) })
 	for version := range int16(5) {
 		t.Run(fmt.Sprintf("FindCoordinator v%d", version), func(t *testing.T) { checkCoordinator(t, addr, version) })
@@ -82,11 +85,7 @@ var initCommand = regexp.MustCompile(`(?s)\nkgen (init .*?[^\\])\n`)
 
 // buildBroker follows the guide in a new module, and returns the path of the program.
 func buildBroker(t *testing.T) string {
-	const root = "../.."
-	text, err := os.ReadFile(root + "/docs/porting-server.md")
-	check(t, err)
-	page := strings.ReplaceAll(string(text), "\r\n", "\n")
-	setup := initCommand.FindStringSubmatch(page)
+	setup := initCommand.FindStringSubmatch(readPage(t, "porting-server.md"))
 	if setup == nil {
 		t.Fatal("the guide does not run kgen init")
 	}
@@ -102,9 +101,15 @@ func buildBroker(t *testing.T) string {
 	return filepath.Join(module, "broker.exe")
 }
 
-func startBroker(t *testing.T, program string) (addr string) {
+func readPage(t *testing.T, name string) string {
+	text, err := os.ReadFile(filepath.Join(root, "docs", name))
+	check(t, err)
+	return strings.ReplaceAll(string(text), "\r\n", "\n")
+}
+
+func startBroker(t *testing.T, program string, args ...string) (addr string) {
 	var log strings.Builder
-	cmd := exec.CommandContext(t.Context(), program, "127.0.0.1:0", topic)
+	cmd := exec.CommandContext(t.Context(), program, args...)
 	cmd.Stderr = &log
 	out, err := cmd.StdoutPipe()
 	check(t, err)
