@@ -10,7 +10,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/kgen-go/kgen/conformance/cluster"
+	"github.com/kgen-go/kgen/conformance/internal/cluster"
 	"github.com/kgen-go/kgen/examples/client"
 )
 

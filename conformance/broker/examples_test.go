@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kgen-go/kgen/conformance/cluster"
+	"github.com/kgen-go/kgen/conformance/internal/cluster"
 	"github.com/kgen-go/kgen/examples/fakebroker"
 	"github.com/kgen-go/kgen/examples/server"
 	"github.com/kgen-go/kgen/gen/kafka"

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/kgen-go/kgen/conformance/cluster"
+	"github.com/kgen-go/kgen/conformance/internal/cluster"
 	"github.com/kgen-go/kgen/examples/proxy"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kreflect"

@@ -14,7 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kgen-go/kgen/conformance/jars"
+	"github.com/kgen-go/kgen/conformance/internal/jars"
 	"github.com/kgen-go/kgen/schemas"
 )
 
@@ -85,8 +85,8 @@ func run(t *testing.T) (out, list string) {
 const tables = `
 ## Tables and lists in the code
 
-- [ ] ` + "`kafka.version` in `conformance/java/pom.xml` and `conformance/java/generator.xml`: set it to 9.9.9" + `
-- [ ] ` + "`conformance/jars/releases.go`: add 9.9.9, then run `make releases`" + `
+- [ ] ` + "`kafka.version` in `conformance/internal/java/pom.xml` and `conformance/internal/java/generator.xml`: set it to 9.9.9" + `
+- [ ] ` + "`conformance/internal/jars/releases.go`: add 9.9.9, then run `make releases`" + `
 - [ ] a list without the new entries of 9.9.9
 `
 

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kgen-go/kgen/conformance/jars"
+	"github.com/kgen-go/kgen/conformance/internal/jars"
 )
 
 // tableTasks returns the tasks for the tables and lists in the code, which describe the
@@ -29,8 +29,8 @@ func tableTasks(version string, lists func(version string) ([]string, error)) ([
 		return outdated, nil // the release table has one column for each line
 	}
 	return append([]string{
-		"`kafka.version` in `conformance/java/pom.xml` and `conformance/java/generator.xml`: set it to " + version,
-		"`conformance/jars/releases.go`: add " + version + ", then run `make releases`",
+		"`kafka.version` in `conformance/internal/java/pom.xml` and `conformance/internal/java/generator.xml`: set it to " + version,
+		"`conformance/internal/jars/releases.go`: add " + version + ", then run `make releases`",
 	}, outdated...), nil
 }
 

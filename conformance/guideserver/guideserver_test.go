@@ -16,7 +16,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 	"github.com/twmb/franz-go/pkg/kversion"
 
-	"github.com/kgen-go/kgen/conformance/cluster"
+	"github.com/kgen-go/kgen/conformance/internal/cluster"
 )
 
 const (

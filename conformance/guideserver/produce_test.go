@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kgen-go/kgen/conformance/python"
+	"github.com/kgen-go/kgen/conformance/internal/python"
 )
 
 // librdkafka chooses its record format by the APIs that a server advertises.

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kgen-go/kgen/conformance/python"
+	"github.com/kgen-go/kgen/conformance/internal/python"
 	"github.com/kgen-go/kgen/examples/fakebroker"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kwire/records"

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kgen-go/kgen/conformance/java"
+	"github.com/kgen-go/kgen/conformance/internal/java"
 	"github.com/kgen-go/kgen/kerror"
 )
 

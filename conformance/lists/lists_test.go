@@ -19,8 +19,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kgen-go/kgen/conformance/jars"
-	"github.com/kgen-go/kgen/conformance/java"
+	"github.com/kgen-go/kgen/conformance/internal/jars"
+	"github.com/kgen-go/kgen/conformance/internal/java"
 	"github.com/kgen-go/kgen/gen/metadata"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/kafkadata/releases"
@@ -312,7 +312,7 @@ func TestSets(t *testing.T) {
 		inJars[set.Name] = true
 	}
 	if d := cmp.Diff(slices.Sorted(maps.Keys(dirs)), slices.Sorted(maps.Keys(inJars))); d != "" {
-		t.Errorf("the directories in schemas are not the sets in conformance/jars/jars.go: add a new directory there, with its jar (-dirs +jars):\n%s",
+		t.Errorf("the directories in schemas are not the sets in conformance/internal/jars/jars.go: add a new directory there, with its jar (-dirs +jars):\n%s",
 			d)
 	}
 }
@@ -340,7 +340,7 @@ func TestNoOtherJars(t *testing.T) {
 		}
 		found++
 		if !slices.ContainsFunc(jars.Sets(), func(s jars.Set) bool { return jars.FileName(s.Artifact, version) == filepath.Base(path) }) {
-			t.Errorf("%s has %d schemas: create a directory in schemas and a package in gen for them, and add the set to conformance/jars/jars.go",
+			t.Errorf("%s has %d schemas: create a directory in schemas and a package in gen for them, and add the set to conformance/internal/jars/jars.go",
 				filepath.Base(path), len(files))
 		}
 	}

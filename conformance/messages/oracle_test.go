@@ -13,8 +13,8 @@ import (
 	"io"
 	"testing"
 
-	"github.com/kgen-go/kgen/conformance/java"
-	"github.com/kgen-go/kgen/conformance/readings"
+	"github.com/kgen-go/kgen/conformance/internal/java"
+	"github.com/kgen-go/kgen/conformance/internal/readings"
 )
 
 // A question is the body of a message for Kafka to read.

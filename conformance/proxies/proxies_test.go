@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kgen-go/kgen/conformance/cluster"
-	"github.com/kgen-go/kgen/conformance/java"
-	"github.com/kgen-go/kgen/conformance/python"
+	"github.com/kgen-go/kgen/conformance/internal/cluster"
+	"github.com/kgen-go/kgen/conformance/internal/java"
+	"github.com/kgen-go/kgen/conformance/internal/python"
 	"github.com/kgen-go/kgen/examples/proxy"
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"

@@ -3,7 +3,7 @@ package records_test
 import (
 	"testing"
 
-	"github.com/kgen-go/kgen/conformance/java"
+	"github.com/kgen-go/kgen/conformance/internal/java"
 )
 
 func parse(t *testing.T, lines []byte) []java.Partition {

@@ -16,8 +16,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kgen-go/kgen/conformance/java"
-	"github.com/kgen-go/kgen/conformance/packed"
+	"github.com/kgen-go/kgen/conformance/internal/java"
+	"github.com/kgen-go/kgen/conformance/internal/packed"
 	"github.com/kgen-go/kgen/internal/testing/recordtool"
 	"github.com/kgen-go/kgen/kwire/records"
 )

@@ -6,8 +6,8 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/kgen-go/kgen/conformance/jars"
-	"github.com/kgen-go/kgen/conformance/java"
+	"github.com/kgen-go/kgen/conformance/internal/jars"
+	"github.com/kgen-go/kgen/conformance/internal/java"
 	"github.com/kgen-go/kgen/internal/compare"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/schema"

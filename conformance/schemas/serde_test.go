@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
-	"github.com/kgen-go/kgen/conformance/java"
+	"github.com/kgen-go/kgen/conformance/internal/java"
 	"github.com/kgen-go/kgen/gen/groupcoordinator"
 	"github.com/kgen-go/kgen/gen/metadata"
 	"github.com/kgen-go/kgen/gen/sharecoordinator"

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kgen-go/kgen/conformance/cluster"
+	"github.com/kgen-go/kgen/conformance/internal/cluster"
 )
 
 // A recorder stores the data that is sent through connections.

@@ -16,7 +16,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/kgen-go/kgen/conformance/cluster"
+	"github.com/kgen-go/kgen/conformance/internal/cluster"
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/inspect/capture"
 	"github.com/kgen-go/kgen/internal/inspect/layout"

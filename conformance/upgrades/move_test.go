@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kgen-go/kgen/conformance/jars"
+	"github.com/kgen-go/kgen/conformance/internal/jars"
 )
 
 // TestMoveToNewRelease follows docs/release.md from Kafka 3.9.1 to 4.4.0, for the whole

@@ -14,7 +14,7 @@ import (
 	"fmt"
 	"os"
 
-	"github.com/kgen-go/kgen/conformance/jars"
+	"github.com/kgen-go/kgen/conformance/internal/jars"
 )
 
 func main() {

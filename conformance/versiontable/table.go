@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kgen-go/kgen/conformance/jars"
+	"github.com/kgen-go/kgen/conformance/internal/jars"
 	"github.com/kgen-go/kgen/internal/model"
 )
 

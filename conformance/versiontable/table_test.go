@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	"github.com/kgen-go/kgen/conformance/jars"
-	"github.com/kgen-go/kgen/conformance/java"
+	"github.com/kgen-go/kgen/conformance/internal/jars"
+	"github.com/kgen-go/kgen/conformance/internal/java"
 	"github.com/kgen-go/kgen/internal/model"
 )
 
@@ -20,7 +20,7 @@ func TestCommittedTable(t *testing.T) {
 	}
 	releases := jars.Releases()
 	if newest := releases[len(releases)-1]; jars.Line(newest) != jars.Line(version) {
-		t.Fatalf("the newest release in conformance/jars/releases.go is %s, but the tests use %s: add it there",
+		t.Fatalf("the newest release in conformance/internal/jars/releases.go is %s, but the tests use %s: add it there",
 			newest, version)
 	}
 	want, err := readReleases("../work")

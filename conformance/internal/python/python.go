@@ -12,7 +12,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/lockedfile"
 
-	"github.com/kgen-go/kgen/conformance/cluster"
+	"github.com/kgen-go/kgen/conformance/internal/cluster"
 )
 
 // Packages is a directory with installed packages.

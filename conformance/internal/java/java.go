@@ -18,20 +18,20 @@ import (
 
 	"github.com/rogpeppe/go-internal/lockedfile"
 
-	"github.com/kgen-go/kgen/conformance/jars"
+	"github.com/kgen-go/kgen/conformance/internal/jars"
 )
 
-// programs has the files of this directory, for tests outside this module.
+// programs has the files of this directory, for programs that run in another one.
 //
 //go:embed *.java *.xml
 var programs embed.FS
 
 var sourceDir = sync.OnceValue(findSourceDir)
 
-// findSourceDir returns the path of this directory. Outside this module, it returns a
-// copy in the user's cache.
+// findSourceDir returns the path of this directory. Unless the working directory is that
+// of a test suite, it returns a copy in the user's cache.
 func findSourceDir() string {
-	const here = "../java" // from the directories of the tests
+	const here = "../internal/java" // from the directories of the tests
 	if exists(filepath.Join(here, "java.go")) {
 		return here
 	}

@@ -14,7 +14,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/kgen-go/kgen/conformance/java"
+	"github.com/kgen-go/kgen/conformance/internal/java"
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/ports"
 	"github.com/kgen-go/kgen/kapi"

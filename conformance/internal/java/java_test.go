@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// Tools in other modules can start brokers, too.
+// A program can start brokers from any working directory.
 func TestOutsideModule(t *testing.T) {
 	want, err := filepath.Glob("*.java")
 	if err != nil || len(want) == 0 {
