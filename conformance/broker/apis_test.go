@@ -34,6 +34,7 @@ func TestEveryVersion(t *testing.T) {
 	b := theBroker(t)
 	sent := make(map[client.Request]int)
 	offered := b.dial(t)
+
 	for round, more := 0, true; more; round++ {
 		ok := t.Run(fmt.Sprintf("round %d", round), func(t *testing.T) {
 			s := scenario{t, b.dial(t), b.dial(t), fmt.Sprintf("topic-%d", round), fmt.Sprintf("group-%d", round)}
@@ -47,6 +48,7 @@ func TestEveryVersion(t *testing.T) {
 			return // the next rounds would probably wait for the same timeout
 		}
 	}
+
 	for _, key := range apis {
 		versions, _ := offered.Versions(key)
 		for v := versions.Lowest; v <= versions.Highest; v++ {
@@ -77,7 +79,9 @@ func report(t *testing.T, sent map[client.Request]int) {
 	total := 0
 	for _, key := range apis {
 		line := ""
-		for _, r := range slices.SortedFunc(maps.Keys(sent), func(a, b client.Request) int { return cmp.Compare(a.Version, b.Version) }) {
+		for _, r := range slices.SortedFunc(maps.Keys(sent), func(a, b client.Request) int {
+			return cmp.Compare(a.Version, b.Version)
+		}) {
 			if r.Key == key {
 				line += fmt.Sprintf(" v%d:%d", r.Version, sent[r])
 				total += sent[r]
@@ -111,6 +115,7 @@ func (s scenario) topic() {
 	if len(versions.ApiKeys) < len(apis) {
 		s.t.Errorf("ApiVersions lists %d APIs, want at least %d", len(versions.ApiKeys), len(apis))
 	}
+
 	s.ok(s.CreateTopic(s.name))
 	topic := s.find()
 	s.produceAndFetch(topic)
@@ -120,6 +125,7 @@ func (s scenario) topic() {
 	if configs["cleanup.policy"] != "delete" {
 		s.t.Errorf("cleanup.policy is %q, want \"delete\"; all configs: %v", configs["cleanup.policy"], configs)
 	}
+
 	s.classicGroup(topic)
 	s.consumerGroup()
 	s.producerID()
@@ -147,6 +153,7 @@ func (s scenario) find() client.Topic {
 			return err
 		}
 		topic.ID = m.Topics[0].TopicId
+
 		m, err = s.Metadata(s.name)
 		if err == nil && (len(m.Brokers) != 1 || m.Topics[0].Partitions[0].LeaderId != m.Brokers[0].NodeId) {
 			err = fmt.Errorf("the partition has no leader: %+v", m)
@@ -154,6 +161,7 @@ func (s scenario) find() client.Topic {
 		if err != nil {
 			return err
 		}
+
 		_, err = s.newest.ListOffset(s.name, client.Earliest)
 		return err
 	}))
@@ -181,6 +189,7 @@ func (s scenario) produceAndFetch(topic client.Topic) {
 			want = append(want, rec)
 		}
 	}
+
 	var got []records.Record
 	for len(got) < len(want) {
 		some, err := s.Fetch(topic, int64(len(got)))
@@ -193,6 +202,7 @@ func (s scenario) produceAndFetch(topic client.Topic) {
 	if diff := gocmp.Diff(want, got); diff != "" {
 		s.t.Errorf("-produced +fetched:\n%s", diff)
 	}
+
 	latest, err := s.ListOffset(s.name, client.Latest)
 	s.ok(err)
 	if latest != int64(len(want)) {
@@ -226,12 +236,14 @@ func (s scenario) classicGroup(topic client.Topic) {
 	if joined.Leader != joined.MemberId || len(joined.Members) != 1 {
 		s.t.Fatalf("the only member is not the leader: %+v", joined)
 	}
+
 	assignment, err := s.SyncGroup(s.group, joined, s.name)
 	s.ok(err)
 	if len(assignment.AssignedPartitions) != 1 || assignment.AssignedPartitions[0].Topic != s.name {
 		s.t.Errorf("the member is assigned %+v, want one topic, %s", assignment, s.name)
 	}
 	s.ok(s.Heartbeat(s.group, joined))
+
 	s.ok(s.CommitOffset(s.group, joined, topic, 5, "a note"))
 	if offset, note, err := s.CommittedOffset(s.group, topic); offset != 5 || note != "a note" || err != nil {
 		s.t.Errorf("committed offset %d, metadata %q, error %v; want 5, \"a note\", nil", offset, note, err)
@@ -240,6 +252,7 @@ func (s scenario) classicGroup(topic client.Topic) {
 		s.t.Errorf("deleting an offset while the group subscribes to the topic: got error %v, want %v",
 			err, kerror.GroupSubscribedToTopic)
 	}
+
 	s.ok(s.LeaveGroup(s.group, joined.MemberId))
 	s.ok(s.DeleteOffset(s.group, s.name))
 	if offset, _, err := s.CommittedOffset(s.group, topic); offset != -1 || err != nil {
@@ -258,6 +271,7 @@ func (s scenario) producerID() {
 		}
 		return err
 	}))
+
 	second, err := s.InitProducerID(s.name)
 	s.ok(err)
 	if second.ProducerId != first.ProducerId || second.ProducerEpoch != first.ProducerEpoch+1 {
@@ -275,6 +289,7 @@ func (s scenario) consumerGroup() {
 	if resp.MemberEpoch < 1 || resp.MemberId.Value == "" {
 		s.t.Errorf("response to joining: %+v, want a member id and an epoch of 1 or more", resp)
 	}
+
 	resp, err = s.ConsumerHeartbeat(group, resp.MemberId.Value, -1)
 	s.ok(err)
 	if resp.MemberEpoch != -1 {

@@ -28,6 +28,7 @@ func TestConsoleConsumer(t *testing.T) {
 	b := theBroker(t)
 	c := b.dial(t)
 	topic := b.topic(t, c, "for-kafkas-consumer")
+
 	var want strings.Builder
 	for i, codec := range allCodecs {
 		_, err := c.Produce(topic, codec,
@@ -40,6 +41,7 @@ func TestConsoleConsumer(t *testing.T) {
 		fmt.Fprintf(&want, "CreateTime:1700000000000|Offset:%d|h:1,h:2|größe|%s\n", 2*i, codec)
 		fmt.Fprintf(&want, "CreateTime:1700000000001|Offset:%d|NO_HEADERS|null|\n", 2*i+1)
 	}
+
 	got := kafkaTool(t, nil, "org.apache.kafka.tools.consumer.ConsoleConsumer",
 		"--bootstrap-server", b.Addr, "--topic", topic.Name, "--from-beginning",
 		"--max-messages", fmt.Sprint(2*len(allCodecs)), "--timeout-ms", fmt.Sprint(cluster.Patience.Milliseconds()),
@@ -61,14 +63,21 @@ func TestConsoleProducer(t *testing.T) {
 			"--bootstrap-server", b.Addr, "--topic", topic.Name, "--compression-codec", codec.String(),
 			"--reader-property", "parse.headers=true", "--reader-property", "headers.delimiter=|",
 			"--reader-property", "parse.key=true", "--reader-property", "key.separator=|")
+
 		got, err := c.Fetch(topic, 0)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		want := []records.Record{
 			{Offset: 0, Key: []byte("größe"), Value: []byte("first"),
 				Headers: []records.Header{{Key: "a", Value: []byte("1")}, {Key: "b", Value: []byte("2")}}},
-			{Offset: 1, Key: []byte("k"), Value: []byte("second"), Headers: []records.Header{{Key: "c", Value: []byte{}}}},
+			{
+				Offset:  1,
+				Key:     []byte("k"),
+				Value:   []byte("second"),
+				Headers: []records.Header{{Key: "c", Value: []byte{}}},
+			},
 		}
 		for i := range got {
 			if got[i].Timestamp <= 1_700_000_000_000 {

@@ -50,6 +50,7 @@ func clusterRecord(t *testing.T, rec *records.Record, text string) {
 	t.Helper()
 	start := max(0, strings.IndexByte(text, '{'))
 	name, value := strings.Trim(text[:start], ": "), text[start:]
+
 	if rec.Attributes.IsControl() {
 		newMessage := controlMessages[name]
 		if newMessage == nil {
@@ -62,11 +63,13 @@ func clusterRecord(t *testing.T, rec *records.Record, text string) {
 		same(t, rec, m, []byte(value))
 		return
 	}
+
 	m, version, err := metadata.DecodeRecord(rec.Value)
 	if err != nil {
 		t.Errorf("offset %d: %v", rec.Offset, err)
 		return
 	}
+
 	var dump struct {
 		Type    string
 		Version int16
@@ -114,11 +117,13 @@ func coordinatorRecord(t *testing.T, rec *records.Record, text string, decode de
 	if !found {
 		t.Fatalf("offset %d: missing key or payload in the dump: %s", rec.Offset, text)
 	}
+
 	key, err := decode.key(rec.Key)
 	if err != nil {
 		t.Errorf("offset %d: %v", rec.Offset, err)
 		return
 	}
+
 	var dump struct {
 		Type, Version string
 		Data          json.RawMessage
@@ -142,12 +147,14 @@ func coordinatorRecord(t *testing.T, rec *records.Record, text string, decode de
 		}
 		return
 	}
+
 	if err := json.Unmarshal([]byte(valueText), &dump); err != nil {
 		t.Fatalf("offset %d: %v in %s", rec.Offset, err, text)
 	}
 	if dump.Version != fmt.Sprint(version) {
 		t.Errorf("offset %d: the dump tool reads a value of v%s, kgen v%d", rec.Offset, dump.Version, version)
 	}
+
 	switch value := value.(type) {
 	case *groupcoordinator.GroupMetadataValue:
 		dump.Data = members(t, value, dump.Data)
@@ -170,6 +177,7 @@ func members(t *testing.T, group *groupcoordinator.GroupMetadataValue, dump json
 	if err := d.Decode(&object); err != nil {
 		t.Fatal(err)
 	}
+
 	list, _ := object["members"].([]any)
 	if len(list) != len(group.Members) {
 		t.Fatalf("kgen reads %d members, the dump tool %d", len(group.Members), len(list))
@@ -179,6 +187,7 @@ func members(t *testing.T, group *groupcoordinator.GroupMetadataValue, dump json
 		consumerData(t, member, "subscription", m.Subscription, kafka.NewConsumerProtocolSubscription())
 		consumerData(t, member, "assignment", m.Assignment, kafka.NewConsumerProtocolAssignment())
 	}
+
 	text, err := json.Marshal(object)
 	if err != nil {
 		t.Fatal(err)
@@ -194,6 +203,7 @@ func consumerData(t *testing.T, member map[string]any, field string, data []byte
 	if err := m.Decode(data[2:], int16(binary.BigEndian.Uint16(data))); err != nil {
 		t.Error(err)
 	}
+
 	text, err := json.Marshal(member[field])
 	if err != nil {
 		t.Fatal(err)

@@ -86,6 +86,7 @@ func differences(want, got kwire.Message, version int16) []string {
 	if want == nil {
 		return nil
 	}
+
 	var codes, values []string
 	for _, d := range kreflect.Diff(want, got, version) {
 		field := d.Path[strings.LastIndex(d.Path, ".")+1:]
@@ -99,6 +100,7 @@ func differences(want, got kwire.Message, version int16) []string {
 			values = append(values, line)
 		}
 	}
+
 	if codes != nil {
 		return codes
 	}
@@ -127,6 +129,7 @@ func (d *deviation) check(t *testing.T, broker string, got []string) {
 	if d == nil {
 		d = &deviation{}
 	}
+
 	for _, line := range got {
 		if !slices.Contains(d.lines, line) {
 			t.Errorf("unlisted difference between Kafka and %s: %q", broker, line)

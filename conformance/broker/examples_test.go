@@ -25,13 +25,18 @@ func TestExampleBrokers(t *testing.T) {
 	for _, c := range requestTable(t) {
 		t.Run(c.name, func(t *testing.T) {
 			if c.awaitsTopic {
-				must(t, "waiting for Kafka", cluster.Within(func() error { return kapi.Err(reference.exchange(t, c.request, c.version)) }))
+				must(t, "waiting for Kafka", cluster.Within(func() error {
+					return kapi.Err(reference.exchange(t, c.request, c.version))
+				}))
 			}
+
 			want := reference.exchange(t, c.request, c.version)
 			dropExtras(want)
-			cmp.Or(c.fake, c.both).check(t, "the fake broker", differences(want, fake.exchange(t, c.request, c.version), c.version))
+			cmp.Or(c.fake, c.both).check(t, "the fake broker",
+				differences(want, fake.exchange(t, c.request, c.version), c.version))
 			if !slices.Contains(serverLacks, kafka.Key(c.request.Info().APIKey)) {
-				cmp.Or(c.server, c.both).check(t, "examples/server", differences(want, example.exchange(t, c.request, c.version), c.version))
+				cmp.Or(c.server, c.both).check(t, "examples/server",
+					differences(want, example.exchange(t, c.request, c.version), c.version))
 			}
 		})
 	}
@@ -57,17 +62,20 @@ func (c peer) exchange(t *testing.T, req kwire.Message, version int16) kwire.Mes
 	t.Helper()
 	request, err := kafka.AppendRequest(nil, 1, "kgen", req, version)
 	must(t, "encoding the request", err)
+
 	conn, err := net.Dial("tcp", c.addr)
 	must(t, "connecting", err)
 	defer conn.Close()
 	conn.SetDeadline(time.Now().Add(cluster.Patience))
 	_, err = conn.Write(bytes.ReplaceAll(request, filledID[:], c.filledID[:]))
 	must(t, "sending the request", err)
+
 	frame, err := kwire.ReadFrame(conn, nil, 128<<20)
 	if errors.Is(err, io.EOF) {
 		return nil
 	}
 	must(t, "receiving the response", err)
+
 	resp, err := kafka.NewResponse(kafka.Key(req.Info().APIKey))
 	must(t, "NewResponse", err)
 	_, err = kafka.DecodeResponse(frame, resp, version)
@@ -85,6 +93,7 @@ func prepareKafka(t *testing.T) peer {
 	for _, topic := range tableTopics {
 		b.topic(t, c, topic)
 	}
+
 	must(t, "waiting for the coordinators", cluster.Within(func() error {
 		if _, err := kapi.Call(conn, &kafka.FindCoordinatorRequest{CoordinatorKeys: []string{tableGroup}}); err != nil {
 			return err

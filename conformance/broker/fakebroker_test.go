@@ -24,14 +24,17 @@ func dialBoth(t *testing.T, topic string) (conns [2]*kapi.Conn) {
 	}
 	t.Cleanup(func() { fake.Close() })
 	fake.AddTopic(topic, 1)
+
 	b := theBroker(t)
 	b.topic(t, b.dial(t), topic)
+
 	for i, addr := range []string{b.Addr, fake.Addr().String()} {
 		if conns[i], err = kapi.Dial(t.Context(), addr, "kgen"); err != nil {
 			t.Fatal(err)
 		}
 		t.Cleanup(func() { conns[i].Close() })
 	}
+
 	if err := cluster.Within(func() error {
 		_, err := kapi.Call(conns[0], listOffsetsRequest(topic, 0, -1))
 		return err
@@ -50,10 +53,14 @@ func TestFakeBroker(t *testing.T) {
 		for partition := range int32(2) { // the second one does not exist
 			req := kafka.NewProduceRequest()
 			req.Acks, req.TimeoutMs = 1, 10_000
-			req.TopicData = []kafka.ProduceRequestTopicProduceData{{Name: topic, PartitionData: []kafka.ProduceRequestPartitionProduceData{
-				{Index: partition, Records: withoutMaxTimestamp(t, timestamps)},
-			}}}
+			req.TopicData = []kafka.ProduceRequestTopicProduceData{{
+				Name: topic,
+				PartitionData: []kafka.ProduceRequestPartitionProduceData{
+					{Index: partition, Records: withoutMaxTimestamp(t, timestamps)},
+				},
+			}}
 			compareResponses(t, conns, 7, req) // later versions have error messages
+
 			for offset := int64(-1); offset <= 8; offset++ {
 				compareResponses(t, conns, 12, fetchRequest(topic, partition, offset))
 			}
@@ -79,36 +86,50 @@ func TestFakeBrokerErrors(t *testing.T) {
 	}); err != nil {
 		t.Fatal(err)
 	}
+
 	unknownID := kwire.UUID{1}
 	for _, topic := range []kafka.MetadataRequestTopic{
-		{TopicId: unknownID}, {TopicId: unknownID, Name: kwire.StringOf("")}, {Name: kwire.StringOf("")}, {Name: kwire.StringOf("missing")},
+		{TopicId: unknownID},
+		{TopicId: unknownID, Name: kwire.StringOf("")},
+		{Name: kwire.StringOf("")},
+		{Name: kwire.StringOf("missing")},
 	} {
 		req := &kafka.MetadataRequest{Topics: []kafka.MetadataRequestTopic{topic}}
-		compareResponses(t, conns, 12, req, cmpopts.IgnoreFields(kafka.MetadataResponse{}, "Brokers", "ClusterId", "ControllerId"))
+		compareResponses(t, conns, 12, req,
+			cmpopts.IgnoreFields(kafka.MetadataResponse{}, "Brokers", "ClusterId", "ControllerId"))
 	}
+
 	compareResponses(t, conns, 9, offsetFetchRequest(group, "missing", kwire.UUID{}))
 	compareResponses(t, conns, 10, offsetFetchRequest(group, "", unknownID))
 	compareResponses(t, conns, 4, &kafka.HeartbeatRequest{GroupId: group, MemberId: member})
 	compareResponses(t, conns, 4, &kafka.SyncGroupRequest{GroupId: group, MemberId: member})
 	compareResponses(t, conns, 2, &kafka.LeaveGroupRequest{GroupId: group, MemberId: member})
-	compareResponses(t, conns, 5, &kafka.LeaveGroupRequest{GroupId: group, Members: []kafka.LeaveGroupRequestMemberIdentity{{MemberId: member}}})
+	compareResponses(t, conns, 5, &kafka.LeaveGroupRequest{
+		GroupId: group,
+		Members: []kafka.LeaveGroupRequestMemberIdentity{{MemberId: member}},
+	})
 }
 
 func offsetFetchRequest(group, topic string, id kwire.UUID) *kafka.OffsetFetchRequest {
 	req := kafka.NewOffsetFetchRequest()
 	g := kwire.Add(&req.Groups)
-	g.GroupId, g.Topics = group, []kafka.OffsetFetchRequestTopics{{Name: topic, TopicId: id, PartitionIndexes: []int32{0}}}
+	g.GroupId, g.Topics = group, []kafka.OffsetFetchRequestTopics{
+		{Name: topic, TopicId: id, PartitionIndexes: []int32{0}},
+	}
 	return req
 }
 
 // compareResponses sends req in the given version to the real and the fake broker. It
 // writes the frame itself, because kapi refuses versions that lack a special timestamp.
-func compareResponses[Resp kwire.Message](t *testing.T, conns [2]*kapi.Conn, version int16, req kapi.Request[Resp], opts ...cmp.Option) {
+func compareResponses[Resp kwire.Message](
+	t *testing.T, conns [2]*kapi.Conn, version int16, req kapi.Request[Resp], opts ...cmp.Option,
+) {
 	t.Helper()
 	request, err := kafka.AppendRequest(nil, 1, "kgen", req, version)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var responses [2]Resp
 	for i, c := range conns {
 		c.SetDeadline(time.Now().Add(cluster.Patience))
@@ -124,6 +145,7 @@ func compareResponses[Resp kwire.Message](t *testing.T, conns [2]*kapi.Conn, ver
 			t.Fatal(err)
 		}
 	}
+
 	nullIsEmpty := cmp.Transformer("count", func(list []kafka.FetchResponseAbortedTransaction) int { return len(list) })
 	if d := cmp.Diff(responses[0], responses[1], nullIsEmpty, cmp.Options(opts)); d != "" {
 		t.Errorf("v%d of %+v (-Kafka +fake):\n%s", version, req, d)
@@ -140,6 +162,7 @@ func withoutMaxTimestamp(t *testing.T, timestamps []int64) []byte {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	batch, _, err := records.ReadBatch(data, nil)
 	if err != nil {
 		t.Fatal(err)

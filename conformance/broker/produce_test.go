@@ -18,16 +18,19 @@ import (
 func TestProduced(t *testing.T) {
 	b := theBroker(t)
 	topic := b.topic(t, b.dial(t), "produced")
+
 	seed, err := randomschema.Seed()
 	if err != nil {
 		t.Fatal(err)
 	}
 	random := rand.New(rand.NewPCG(seed, 0))
+
 	c, err := kapi.Dial(t.Context(), b.Addr, "kgen")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer c.Close()
+
 	codes := make(map[kerror.Code]int)
 	for i := range 1200 {
 		data, changes := producedBatch(t, random, int64(i))
@@ -38,6 +41,7 @@ func TestProduced(t *testing.T) {
 				changes, result.ErrorCode, result.ErrorMessage, code, err, data[:min(len(data), 300)])
 		}
 	}
+
 	t.Logf("seed %d: %v", seed, codes)
 	if codes[kerror.None] < 200 || len(codes) < 4 {
 		t.Errorf("got the responses %v, want more kinds", codes)
@@ -52,6 +56,7 @@ func producedBatch(t *testing.T, random *rand.Rand, producer int64) (data []byte
 	if random.IntN(2) == 0 {
 		o.Producer = &records.Producer{ID: producer}
 	}
+
 	var recs []records.Record
 	for i := range 1 + random.IntN(4) {
 		rec := records.Record{Timestamp: now - random.Int64N(100), Value: fmt.Appendf(nil, "value %d", i)}
@@ -60,6 +65,7 @@ func producedBatch(t *testing.T, random *rand.Rand, producer int64) (data []byte
 		}
 		recs = append(recs, rec)
 	}
+
 	data, err := records.Build(&o, recs...)
 	if err != nil {
 		t.Fatal(err)
@@ -68,6 +74,7 @@ func producedBatch(t *testing.T, random *rand.Rand, producer int64) (data []byte
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for range random.IntN(3) {
 		value := random.IntN(7) - 2
 		change := headerChanges[random.IntN(len(headerChanges))]
@@ -80,6 +87,7 @@ func producedBatch(t *testing.T, random *rand.Rand, producer int64) (data []byte
 	if data, err = b.AppendTo(nil); err != nil {
 		t.Fatal(err)
 	}
+
 	if random.IntN(3) == 0 {
 		change := byteChanges[random.IntN(len(byteChanges))]
 		data = change.apply(data, random)
@@ -130,7 +138,9 @@ var byteChanges = []struct {
 	}},
 	{"truncated", func(data []byte, random *rand.Rand) []byte { return data[:random.IntN(len(data))] }},
 	{"two batches", func(data []byte, _ *rand.Rand) []byte { return append(data, data...) }},
-	{"cut-off second batch", func(data []byte, random *rand.Rand) []byte { return append(data, data[:random.IntN(len(data))]...) }},
+	{"cut-off second batch", func(data []byte, random *rand.Rand) []byte {
+		return append(data, data[:random.IntN(len(data))]...)
+	}},
 	{"too large", func(_ []byte, random *rand.Rand) []byte {
 		return slices.Concat(make([]byte, 8), []byte{0, 0x10, 0, byte(random.IntN(2)), 0, 0, 0, 0, 2}, make([]byte, 1<<20+1))
 	}},

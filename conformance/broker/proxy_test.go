@@ -20,6 +20,7 @@ import (
 // without the prefix, and the broker only the name with it.
 func TestConsoleToolsThroughProxy(t *testing.T) {
 	b := theBroker(t)
+
 	var mu sync.Mutex
 	messages := map[string]int{}
 	p := &proxy.Proxy{Prefix: "hidden-", Log: func(m kreflect.LogText, err error) {
@@ -31,28 +32,34 @@ func TestConsoleToolsThroughProxy(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}}
+
 	addr, err := p.Listen(b.Addr)
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(p.Close)
+
 	through := []string{"--bootstrap-server", addr.String()}
 	const tools = "org.apache.kafka.tools."
 	kafkaTool(t, nil, tools+"TopicCommand", append(through, "--create", "--topic", "orders", "--partitions", "2")...)
 	kafkaTool(t, strings.NewReader("one\ntwo\n"), tools+"ConsoleProducer", append(through, "--topic", "orders")...)
-	got := kafkaTool(t, nil, tools+"consumer.ConsoleConsumer", append(through, "--topic", "orders", "--group", "through-proxy",
-		"--from-beginning", "--max-messages", "2", "--timeout-ms", fmt.Sprint(cluster.Patience.Milliseconds()))...)
+	got := kafkaTool(t, nil, tools+"consumer.ConsoleConsumer",
+		append(through, "--topic", "orders", "--group", "through-proxy",
+			"--from-beginning", "--max-messages", "2", "--timeout-ms", fmt.Sprint(cluster.Patience.Milliseconds()))...)
 	if lines := strings.Fields(got); len(lines) != 2 || !strings.Contains(got, "one") || !strings.Contains(got, "two") {
 		t.Errorf("the console consumer prints %q, want the lines one and two", got)
 	}
+
 	for tool, args := range map[string][]string{
 		"TopicCommand":                        {"--describe", "--topic", "orders"},
 		"consumer.group.ConsumerGroupCommand": {"--describe", "--group", "through-proxy"},
 	} {
-		if got := kafkaTool(t, nil, tools+tool, append(through, args...)...); !strings.Contains(got, "orders") || strings.Contains(got, "hidden-") {
+		if got := kafkaTool(t, nil, tools+tool, append(through, args...)...); !strings.Contains(got, "orders") ||
+			strings.Contains(got, "hidden-") {
 			t.Errorf("%s must show orders without the prefix hidden-; it shows:\n%s", tool, got)
 		}
 	}
+
 	// Without the proxy, the topic has the prefix.
 	var out bytes.Buffer
 	for _, args := range [][]string{{"topics"}, {"configs", "hidden-orders"}, {"group", "through-proxy"}} {
@@ -69,6 +76,7 @@ func TestConsoleToolsThroughProxy(t *testing.T) {
 			t.Errorf("the admin tool does not show %q:\n%s", want, out.String())
 		}
 	}
+
 	mu.Lock()
 	defer mu.Unlock()
 	if len(messages) < 10 {
@@ -85,6 +93,7 @@ func TestGuessRelease(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer conn.Close()
+
 	name, exact := kapi.GuessRelease(conn.Versions())
 	guess, _ := kapi.ReleaseVersions(name)
 	newest, _ := kapi.ReleaseVersions(kapi.Releases()[len(kapi.Releases())-1])

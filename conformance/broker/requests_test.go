@@ -27,6 +27,7 @@ func batchOf(t *testing.T, options *records.BuilderOptions, size int, timestamps
 	for _, at := range timestamps {
 		recs = append(recs, records.Record{Timestamp: at, Value: make([]byte, size)})
 	}
+
 	data, err := records.Build(options, recs...)
 	must(t, "Build", err)
 	batch, _, err := records.ReadBatch(data, nil)
@@ -36,7 +37,10 @@ func batchOf(t *testing.T, options *records.BuilderOptions, size int, timestamps
 }
 
 func metadataOf(topic string, id kwire.UUID) *kafka.MetadataRequest {
-	return &kafka.MetadataRequest{Topics: []kafka.MetadataRequestTopic{{Name: kwire.NullString{Value: topic, Valid: id == noID}, TopicId: id}}}
+	return &kafka.MetadataRequest{Topics: []kafka.MetadataRequestTopic{{
+		Name:    kwire.NullString{Value: topic, Valid: id == noID},
+		TopicId: id,
+	}}}
 }
 
 func autoCreate(topic string) *kafka.MetadataRequest {
@@ -49,7 +53,9 @@ func produceTo(topic string, id kwire.UUID, partition int32, batch []byte) *kafk
 	req := kafka.NewProduceRequest()
 	req.Acks, req.TimeoutMs = -1, 60_000
 	req.TopicData = []kafka.ProduceRequestTopicProduceData{{
-		Name: topic, TopicId: id, PartitionData: []kafka.ProduceRequestPartitionProduceData{{Index: partition, Records: batch}},
+		Name:          topic,
+		TopicId:       id,
+		PartitionData: []kafka.ProduceRequestPartitionProduceData{{Index: partition, Records: batch}},
 	}}
 	return req
 }
@@ -87,7 +93,9 @@ func createTopic(name string, partitions int32, replicas int16) *kafka.CreateTop
 	req := kafka.NewCreateTopicsRequest()
 	topic := kwire.Add(&req.Topics)
 	topic.Name, topic.NumPartitions, topic.ReplicationFactor = name, partitions, replicas
-	topic.Configs = []kafka.CreateTopicsRequestCreatableTopicConfig{{Name: "retention.ms", Value: kwire.StringOf("5000")}}
+	topic.Configs = []kafka.CreateTopicsRequestCreatableTopicConfig{
+		{Name: "retention.ms", Value: kwire.StringOf("5000")},
+	}
 	return req
 }
 
@@ -100,7 +108,10 @@ func validateTopic(name string, partitions int32, replicas int16) *kafka.CreateT
 func deleteTopic(name string, id kwire.UUID) *kafka.DeleteTopicsRequest {
 	req := kafka.NewDeleteTopicsRequest()
 	req.TimeoutMs = 60_000
-	req.Topics = []kafka.DeleteTopicsRequestDeleteTopicState{{Name: kwire.NullString{Value: name, Valid: id == noID}, TopicId: id}}
+	req.Topics = []kafka.DeleteTopicsRequestDeleteTopicState{{
+		Name:    kwire.NullString{Value: name, Valid: id == noID},
+		TopicId: id,
+	}}
 	return req
 }
 

@@ -22,16 +22,19 @@ func TestStored(t *testing.T) {
 		s := scenario{t, c, c, fmt.Sprintf("stored-%d", n), fmt.Sprintf("stored-group-%d", n)}
 		s.topic()
 	}
+
 	topic := b.topic(t, c, "stored")
 	s := scenario{t, c, c, topic.Name, "stored-group"}
 	s.produceAndFetch(topic)
 	if err := c.CommitOffset(s.group, nil, topic, 7, "größe"); err != nil {
 		t.Fatal(err)
 	}
+
 	checkpoints, err := filepath.Glob(filepath.Join(b.Data, "__cluster_metadata-0", "*.checkpoint"))
 	if err != nil || len(checkpoints) == 0 {
 		t.Fatalf("found no snapshot of the metadata: %v, %v", checkpoints, err)
 	}
+
 	const metadata, offsets, transactions, plain = "--cluster-metadata-decoder", "--offsets-decoder", "--transaction-log-decoder", "--print-data-log"
 	compareWithDump(t, filepath.Join(b.Data, "__cluster_metadata-0", firstSegment), metadata, clusterRecord)
 	compareWithDump(t, checkpoints[0], metadata, clusterRecord)
@@ -49,6 +52,7 @@ func compareWithDump(t *testing.T, path, decoder string, content func(t *testing
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	// The dump may have more records than data, because the broker is running.
 	lines := slices.Collect(strings.Lines(kafkaTool(t, nil, "org.apache.kafka.tools.DumpLogSegments", decoder, "--files", path)))
 	next := 2 // after the two lines of the heading
@@ -59,6 +63,7 @@ func compareWithDump(t *testing.T, path, decoder string, content func(t *testing
 		next++
 		return strings.TrimSuffix(lines[next-1], "\n")
 	}
+
 	position, count := 0, 0
 	for batch, err := range records.NewReader(data, nil).Batches() {
 		if err != nil {
@@ -68,6 +73,7 @@ func compareWithDump(t *testing.T, path, decoder string, content func(t *testing
 			t.Errorf("%s: different batch\nthe dump tool prints %s\nkgen reads %s", path, got, want)
 		}
 		position += batch.Size()
+
 		index := int32(0)
 		for rec, err := range batch.Records() {
 			if err != nil {
@@ -83,6 +89,7 @@ func compareWithDump(t *testing.T, path, decoder string, content func(t *testing
 			count++
 		}
 	}
+
 	if position != len(data) || count == 0 {
 		t.Errorf("%s: read %d records in %d of %d bytes, want all bytes and at least one record",
 			path, count, position, len(data))
@@ -101,6 +108,7 @@ func batchLine(b *records.Batch, position int) string {
 	if ms, found := b.DeleteHorizon(); found {
 		horizon = fmt.Sprintf("OptionalLong[%d]", ms)
 	}
+
 	return fmt.Sprintf("baseOffset: %d lastOffset: %d count: %d baseSequence: %d lastSequence: %d producerId: %d "+
 		"producerEpoch: %d partitionLeaderEpoch: %d isTransactional: %v isControl: %v deleteHorizonMs: %s position: %d "+
 		"%s: %d size: %d magic: %d compresscodec: %v crc: %d isvalid: true",
@@ -120,8 +128,10 @@ func recordLine(b *records.Batch, rec *records.Record, index int32) string {
 	for i, h := range rec.Headers {
 		keys[i] = h.Key
 	}
+
 	return fmt.Sprintf("| offset: %d %s: %d keySize: %d valueSize: %d sequence: %d headerKeys: [%s]",
-		rec.Offset, timestampType(rec.Attributes), rec.Timestamp, size(rec.Key), size(rec.Value), sequence, strings.Join(keys, ","))
+		rec.Offset, timestampType(rec.Attributes), rec.Timestamp, size(rec.Key), size(rec.Value),
+		sequence, strings.Join(keys, ","))
 }
 
 func timestampType(a records.Attributes) string {

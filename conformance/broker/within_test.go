@@ -40,13 +40,17 @@ func TestInternalTopics(t *testing.T) {
 	s.consumerGroup()
 	s.producerID()
 	joinShareAndStreams(t, b.Addr, s.name)
+
 	known := catalog(t)
 	wanted := map[string][]string{
 		"__consumer_offsets": {
 			"OffsetCommitValue", "GroupMetadataValue", "ConsumerProtocolSubscription", "ConsumerProtocolAssignment",
-			"ConsumerGroupMemberMetadataValue", "ShareGroupMemberMetadataValue", "StreamsGroupMemberMetadataValue", "StreamsGroupTopologyValue",
+			"ConsumerGroupMemberMetadataValue", "ShareGroupMemberMetadataValue",
+			"StreamsGroupMemberMetadataValue", "StreamsGroupTopologyValue",
 		},
-		"__transaction_state": {"TransactionLogValue"}, "__share_group_state": {"ShareSnapshotValue"}, "__cluster_metadata": {"TopicRecord", "LeaderChangeMessage"},
+		"__transaction_state": {"TransactionLogValue"},
+		"__share_group_state": {"ShareSnapshotValue"},
+		"__cluster_metadata":  {"TopicRecord", "LeaderChangeMessage"},
 	}
 	for topic, names := range wanted {
 		err := cluster.Within(func() error { return decodeTopic(t, known, b.Data, topic, names) })
@@ -65,6 +69,7 @@ func joinShareAndStreams(t *testing.T, addr, topic string) {
 		t.Fatal(err)
 	}
 	defer c.Close()
+
 	const member = "AAAAAAAAAAAAAAAAAAAAAw"
 	err = cluster.Within(func() error { // the coordinator needs time to load
 		share := kafka.NewShareGroupHeartbeatRequest()
@@ -72,12 +77,20 @@ func joinShareAndStreams(t *testing.T, addr, topic string) {
 		if _, err := kapi.Call(c, share); err != nil {
 			return err
 		}
+
 		streams := kafka.NewStreamsGroupHeartbeatRequest()
 		streams.GroupId, streams.MemberId, streams.RebalanceTimeoutMs = "opened-streams", member, 60_000
 		streams.ProcessId.Value, streams.ProcessId.Valid = "process", true
-		streams.ActiveTasks, streams.StandbyTasks, streams.WarmupTasks = []kafka.StreamsGroupHeartbeatRequestTaskIds{}, []kafka.StreamsGroupHeartbeatRequestTaskIds{}, []kafka.StreamsGroupHeartbeatRequestTaskIds{}
+		streams.ActiveTasks, streams.StandbyTasks, streams.WarmupTasks =
+			[]kafka.StreamsGroupHeartbeatRequestTaskIds{},
+			[]kafka.StreamsGroupHeartbeatRequestTaskIds{},
+			[]kafka.StreamsGroupHeartbeatRequestTaskIds{}
 		streams.ClientTags = []kafka.StreamsGroupHeartbeatRequestKeyValue{}
-		streams.Topology = &kafka.StreamsGroupHeartbeatRequestTopology{Subtopologies: []kafka.StreamsGroupHeartbeatRequestSubtopology{{SubtopologyId: "0", SourceTopics: []string{topic}}}}
+		streams.Topology = &kafka.StreamsGroupHeartbeatRequestTopology{
+			Subtopologies: []kafka.StreamsGroupHeartbeatRequestSubtopology{
+				{SubtopologyId: "0", SourceTopics: []string{topic}},
+			},
+		}
 		_, err := kapi.Call(c, streams)
 		return err
 	})
@@ -94,6 +107,7 @@ func decodeTopic(t *testing.T, known *layout.Catalog, data, topic string, names 
 	if err != nil {
 		return err
 	}
+
 	var text bytes.Buffer
 	n := 0
 	err = layout.ReadSegment(bytes.NewReader(segment), &layout.SegmentReader{
@@ -111,6 +125,7 @@ func decodeTopic(t *testing.T, known *layout.Catalog, data, topic string, names 
 	if err != nil {
 		return err
 	}
+
 	if strings.Contains(text.String(), "not decoded") {
 		t.Errorf("%s: some bytes are shown as \"not decoded\"", topic)
 	}
@@ -132,6 +147,7 @@ func checkRecords(t *testing.T, known *layout.Catalog, batch []byte, topic strin
 		t.Error(err)
 		return 0
 	}
+
 	for rec, err := range b.Records() {
 		if err != nil {
 			t.Error(err)

@@ -23,6 +23,7 @@ func BenchmarkAsk(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer brokers.Stop()
+
 	ours, err := kapi.Connect(b.Context(), brokers.Brokers[0].Addr, "bench")
 	if err != nil {
 		b.Fatal(err)
@@ -46,9 +47,11 @@ func BenchmarkAsk(b *testing.B) {
 		})
 		return err
 	}
+
 	if err := cluster.Within(ask); err != nil { // creates the topic
 		b.Fatal(err)
 	}
+
 	for _, goroutines := range []int{1, 64} {
 		b.Run(fmt.Sprintf("goroutines=%d", goroutines), func(b *testing.B) {
 			var ourTime, theirTime time.Duration

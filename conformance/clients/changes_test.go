@@ -33,6 +33,7 @@ auto.leader.rebalance.enable=false
 		t.Fatal(err)
 	}
 	defer brokers.Stop()
+
 	addr := brokers.Brokers[0].Addr
 	admin, err := kapi.Connect(t.Context(), addr, "admin")
 	if err != nil {
@@ -43,7 +44,12 @@ auto.leader.rebalance.enable=false
 	op.createTopic(1, 2)
 
 	// The scanner has its own routes, which no failed Produce corrects.
-	w := &workload{t: t, writer: connect(t.Context(), t, addr), reader: connect(t.Context(), t, addr), values: map[int64]string{}}
+	w := &workload{
+		t:      t,
+		writer: connect(t.Context(), t, addr),
+		reader: connect(t.Context(), t, addr),
+		values: map[int64]string{},
+	}
 	stop := w.start()
 	defer stop()
 	w.awaitProgress("the start")
@@ -63,6 +69,7 @@ auto.leader.rebalance.enable=false
 
 	stop()
 	w.checkRecords()
+
 	op.leadAtCoordinator()
 	op.limitProducers()
 	w.checkQuota()
@@ -94,6 +101,7 @@ func (w *workload) start() (stop func()) {
 			}
 		})
 	}
+
 	return func() {
 		stopped.Store(true)
 		workers.Wait()
@@ -119,6 +127,7 @@ func (w *workload) produceValue(ctx context.Context, value string) error {
 	if err != nil {
 		return err
 	}
+
 	if _, reused := w.acknowledged.Swap(offset, value); reused {
 		w.t.Errorf("offset %d was acknowledged twice", offset)
 	}
@@ -148,6 +157,7 @@ func (w *workload) commit(ctx context.Context) error {
 	topic.Name = changingTopic
 	position := w.position.Load()
 	kwire.Add(&topic.Partitions).CommittedOffset = position
+
 	_, err := kapi.Ask(ctx, w.writer, req)
 	if err == nil {
 		w.committed.Store(position)
@@ -161,7 +171,8 @@ func (w *workload) awaitProgress(event string) {
 	want := w.end.Load() + 10
 	err := cluster.Within(func() error {
 		if got := w.committed.Load(); got < want {
-			return fmt.Errorf("wrote %d, read %d and committed %d of %d records", w.end.Load(), w.position.Load(), got, want)
+			return fmt.Errorf("wrote %d, read %d and committed %d of %d records",
+				w.end.Load(), w.position.Load(), got, want)
 		}
 		return nil
 	})
@@ -196,11 +207,13 @@ func (w *workload) checkRecords() {
 	if err != nil {
 		w.t.Fatal(err)
 	}
+
 	for offset, want := range w.acknowledged.Range {
 		if got := w.values[offset.(int64)]; got != want {
 			w.t.Errorf("offset %d: read %.30q, want %.30q", offset, got, want)
 		}
 	}
+
 	req := kafka.NewOffsetFetchRequest()
 	group := kwire.Add(&req.Groups)
 	group.GroupId = changingGroup
@@ -229,6 +242,7 @@ func (w *workload) checkQuota() {
 	if err != nil {
 		w.t.Fatal(err)
 	}
+
 	if err := w.within(sessionTimeout, w.commit); err != nil {
 		w.t.Errorf("committing while Produce is throttled: %v", err)
 	}
@@ -282,6 +296,7 @@ func (op operator) reassign(replicas ...int32) {
 	topic.Name = changingTopic
 	kwire.Add(&topic.Partitions).Replicas = replicas
 	send(op, req, kerror.None)
+
 	op.await(func() error {
 		if p := op.partition(); !slices.Equal(p.ReplicaNodes, replicas) {
 			return fmt.Errorf("the replicas are %v, want %v", p.ReplicaNodes, replicas)
@@ -295,6 +310,7 @@ func (op operator) electPreferred(leader int32) {
 	topic := kwire.Add(&req.TopicPartitions)
 	topic.Topic, topic.Partitions = changingTopic, []int32{0}
 	send(op, req, kerror.ElectionNotNeeded)
+
 	op.await(func() error {
 		if got := op.partition().LeaderId; got != leader {
 			return fmt.Errorf("the leader is %d, want %d", got, leader)

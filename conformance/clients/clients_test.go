@@ -33,6 +33,7 @@ func javaClients(t *testing.T, config string) func(command string) string {
 	if err := os.WriteFile(path, []byte(config), 0o644); err != nil {
 		t.Fatal(err)
 	}
+
 	cmd, err := java.Command(context.WithoutCancel(t.Context()), "256m", "ClientTool", path)
 	if err != nil {
 		t.Fatal(err)
@@ -52,6 +53,7 @@ func javaClients(t *testing.T, config string) func(command string) string {
 		in.Close()
 		cmd.Wait()
 	})
+
 	lines := bufio.NewScanner(out)
 	return func(command string) string {
 		t.Helper()
@@ -94,6 +96,7 @@ func TestCluster(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer brokers.Stop()
+
 	addr := relays[0].addr
 	c := connect(t.Context(), t, addr)
 	java := javaClients(t, "bootstrap.servers="+addr+"\nclient.id=java\n")
@@ -135,16 +138,22 @@ func testGroups(t *testing.T, c *kapi.Cluster, java func(string) string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var ids []string
 	for i := range 8 {
 		ids = append(ids, fmt.Sprint("group", i))
 		commit := kafka.NewOffsetCommitRequest()
 		commit.GroupId = ids[i]
-		commit.Topics = []kafka.OffsetCommitRequestTopic{{Name: "t", TopicId: metadata.Topics[0].TopicId, Partitions: []kafka.OffsetCommitRequestPartition{*kafka.NewOffsetCommitRequestPartition()}}}
+		commit.Topics = []kafka.OffsetCommitRequestTopic{{
+			Name:       "t",
+			TopicId:    metadata.Topics[0].TopicId,
+			Partitions: []kafka.OffsetCommitRequestPartition{*kafka.NewOffsetCommitRequestPartition()},
+		}}
 		if _, err := kapi.Ask(t.Context(), c, commit); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	listed, err := kapi.Ask(t.Context(), c, kafka.NewListGroupsRequest())
 	if err != nil {
 		t.Fatal(err)
@@ -172,9 +181,12 @@ func testConfigs(t *testing.T, c *kapi.Cluster, java func(string) string) {
 	req := kafka.NewDescribeConfigsRequest()
 	for _, node := range []string{"1", "2", "3"} {
 		req.Resources = append(req.Resources, kafka.DescribeConfigsRequestResource{
-			ResourceType: int8(kenum.ConfigResourceTypeBroker), ResourceName: node, ConfigurationKeys: []string{"node.id"},
+			ResourceType:      int8(kenum.ConfigResourceTypeBroker),
+			ResourceName:      node,
+			ConfigurationKeys: []string{"node.id"},
 		})
 	}
+
 	resp, err := kapi.Ask(t.Context(), c, req)
 	if err != nil {
 		t.Fatal(err)
@@ -203,13 +215,19 @@ func testLogDirs(t *testing.T, c *kapi.Cluster, java func(string) string) {
 
 // Reading from remote storage takes longer than a Fetch request may wait.
 func testRemoteStorage(t *testing.T, c *kapi.Cluster, java func(string) string) {
-	createTopic(t, c, "tiered", map[string]string{"remote.storage.enable": "true", "segment.bytes": "1048576", "local.retention.bytes": "1"})
+	createTopic(t, c, "tiered", map[string]string{
+		"remote.storage.enable": "true",
+		"segment.bytes":         "1048576",
+		"local.retention.bytes": "1",
+	})
 	const count = 8
 	fill(t, c, "tiered", count, 400_000)
+
 	err := cluster.Within(func() error { // until the broker has deleted local segments
 		const earliestLocal = -4
 		resp, err := kapi.Ask(t.Context(), c, &kafka.ListOffsetsRequest{ReplicaId: -1, Topics: []kafka.ListOffsetsRequestTopic{{
-			Name: "tiered", Partitions: []kafka.ListOffsetsRequestPartition{{CurrentLeaderEpoch: -1, Timestamp: earliestLocal}},
+			Name:       "tiered",
+			Partitions: []kafka.ListOffsetsRequestPartition{{CurrentLeaderEpoch: -1, Timestamp: earliestLocal}},
 		}}})
 		if err == nil && resp.Topics[0].Partitions[0].Offset <= 0 {
 			err = errors.New("all segments are still local")
@@ -219,6 +237,7 @@ func testRemoteStorage(t *testing.T, c *kapi.Cluster, java func(string) string) 
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	found, err := read(t, c, "tiered")
 	same(t, java, fmt.Sprint("read tiered ", count), found, err)
 }
@@ -229,6 +248,7 @@ func testQuotas(t *testing.T, c *kapi.Cluster, java func(string) string) {
 	const count = 12
 	createTopic(t, c, "large", nil)
 	fill(t, c, "large", count, 900_000)
+
 	quotas := &kafka.AlterClientQuotasRequest{Entries: []kafka.AlterClientQuotasRequestEntryData{{
 		Entity: []kafka.AlterClientQuotasRequestEntityData{{EntityType: "client-id"}},
 		Ops: []kafka.AlterClientQuotasRequestOpData{
@@ -238,6 +258,7 @@ func testQuotas(t *testing.T, c *kapi.Cluster, java func(string) string) {
 	if _, err := kapi.Ask(t.Context(), c, quotas); err != nil {
 		t.Fatal(err)
 	}
+
 	found, err := read(t, c, "large")
 	same(t, java, fmt.Sprint("read large ", count), found, err)
 
@@ -248,9 +269,14 @@ func testQuotas(t *testing.T, c *kapi.Cluster, java func(string) string) {
 	for i := range 4 {
 		name := fmt.Sprint("quota", i)
 		names = append(names, name)
-		create.Topics = append(create.Topics, kafka.CreateTopicsRequestCreatableTopic{Name: name, NumPartitions: 10, ReplicationFactor: 1})
+		create.Topics = append(create.Topics, kafka.CreateTopicsRequestCreatableTopic{
+			Name:              name,
+			NumPartitions:     10,
+			ReplicationFactor: 1,
+		})
 		remove.Topics = append(remove.Topics, kafka.DeleteTopicsRequestDeleteTopicState{Name: kwire.StringOf(name)})
 	}
+
 	results := func(result string) string { return strings.Join(names, "="+result+" ") + "=" + result }
 	if created, err := kapi.Ask(t.Context(), c, create); err != nil || len(created.Topics) != 4 {
 		t.Errorf("creating topics: got %+v, %v", created, err)
@@ -267,12 +293,16 @@ func testTransactions(t *testing.T, addr string, java func(string) string) {
 	for _, level := range []int16{2, 0} {
 		if level == 0 {
 			const safeDowngrade = 2
-			if _, err := kapi.Ask(t.Context(), connect(t.Context(), t, addr), &kafka.UpdateFeaturesRequest{TimeoutMs: 10_000, FeatureUpdates: []kafka.UpdateFeaturesRequestFeatureUpdateKey{
-				{Feature: "transaction.version", MaxVersionLevel: level, UpgradeType: safeDowngrade},
-			}}); err != nil {
+			if _, err := kapi.Ask(t.Context(), connect(t.Context(), t, addr), &kafka.UpdateFeaturesRequest{
+				TimeoutMs: 10_000,
+				FeatureUpdates: []kafka.UpdateFeaturesRequestFeatureUpdateKey{
+					{Feature: "transaction.version", MaxVersionLevel: level, UpgradeType: safeDowngrade},
+				},
+			}); err != nil {
 				t.Fatal(err)
 			}
 		}
+
 		awaitTransactionVersion(t, connect(t.Context(), t, addr), level)
 		// The leader may not know the transaction coordinator yet.
 		err := cluster.Within(func() error {
@@ -313,12 +343,16 @@ func transaction(t *testing.T, c *kapi.Cluster, id string) error {
 	if err != nil {
 		return err
 	}
+
 	data, err := records.Build(&records.BuilderOptions{
-		ForProduce: true, Transactional: true, Producer: &records.Producer{ID: p.ProducerId, Epoch: p.ProducerEpoch},
+		ForProduce:    true,
+		Transactional: true,
+		Producer:      &records.Producer{ID: p.ProducerId, Epoch: p.ProducerEpoch},
 	}, records.Record{Timestamp: time.Now().UnixMilli(), Value: []byte("v")})
 	if err != nil {
 		return err
 	}
+
 	metadata, err := c.Metadata(t.Context(), "t")
 	if err != nil {
 		return err
@@ -327,26 +361,38 @@ func transaction(t *testing.T, c *kapi.Cluster, id string) error {
 	if err != nil {
 		return err
 	}
+
 	produce := kafka.NewProduceRequest()
 	produce.TransactionalId, produce.Acks, produce.TimeoutMs = begin.TransactionalId, -1, 10_000
 	produce.TopicData = []kafka.ProduceRequestTopicProduceData{{
-		Name: "t", TopicId: metadata.Topics[0].TopicId, PartitionData: []kafka.ProduceRequestPartitionProduceData{{Records: data}},
+		Name:          "t",
+		TopicId:       metadata.Topics[0].TopicId,
+		PartitionData: []kafka.ProduceRequestPartitionProduceData{{Records: data}},
 	}}
+
 	if version, err := leader.Version(produce); err != nil {
 		return err
 	} else if version < 12 { // newer versions add the partition to the transaction
 		add := &kafka.AddPartitionsToTxnRequest{
-			V3AndBelowTransactionalId: id, V3AndBelowProducerId: p.ProducerId, V3AndBelowProducerEpoch: p.ProducerEpoch,
-			V3AndBelowTopics: []kafka.AddPartitionsToTxnRequestTopic{{Name: "t", Partitions: []int32{0}}},
+			V3AndBelowTransactionalId: id,
+			V3AndBelowProducerId:      p.ProducerId,
+			V3AndBelowProducerEpoch:   p.ProducerEpoch,
+			V3AndBelowTopics:          []kafka.AddPartitionsToTxnRequestTopic{{Name: "t", Partitions: []int32{0}}},
 		}
 		if _, err := kapi.Ask(t.Context(), c, add); err != nil {
 			return err
 		}
 	}
+
 	if _, err := kapi.Call(leader, produce); err != nil {
 		return err
 	}
-	_, err = kapi.Ask(t.Context(), c, &kafka.EndTxnRequest{TransactionalId: id, ProducerId: p.ProducerId, ProducerEpoch: p.ProducerEpoch, Committed: true})
+	_, err = kapi.Ask(t.Context(), c, &kafka.EndTxnRequest{
+		TransactionalId: id,
+		ProducerId:      p.ProducerId,
+		ProducerEpoch:   p.ProducerEpoch,
+		Committed:       true,
+	})
 	return err
 }
 
@@ -354,13 +400,16 @@ func createTopic(t *testing.T, c *kapi.Cluster, name string, configs map[string]
 	t.Helper()
 	topic := kafka.CreateTopicsRequestCreatableTopic{Name: name, NumPartitions: 1, ReplicationFactor: 1}
 	for key, value := range configs {
-		topic.Configs = append(topic.Configs, kafka.CreateTopicsRequestCreatableTopicConfig{Name: key, Value: kwire.StringOf(value)})
+		topic.Configs = append(topic.Configs,
+			kafka.CreateTopicsRequestCreatableTopicConfig{Name: key, Value: kwire.StringOf(value)})
 	}
+
 	create := kafka.NewCreateTopicsRequest()
 	create.Topics = []kafka.CreateTopicsRequestCreatableTopic{topic}
 	if _, err := kapi.Ask(t.Context(), c, create); err != nil {
 		t.Fatal(err)
 	}
+
 	if err := cluster.Within(func() error { // until all brokers know the topic
 		req := kafka.NewMetadataRequest()
 		req.Topics = []kafka.MetadataRequestTopic{{Name: kwire.StringOf(name)}}
@@ -397,6 +446,7 @@ func fill(t *testing.T, c *kapi.Cluster, topic string, count, size int) {
 	for i := range value {
 		value[i] = byte(i*i>>8 ^ i*31)
 	}
+
 	for range count {
 		batch, err := records.Build(nil, records.Record{Timestamp: time.Now().UnixMilli(), Value: value})
 		if err == nil {
@@ -410,7 +460,9 @@ func fill(t *testing.T, c *kapi.Cluster, topic string, count, size int) {
 
 // read counts the records in partition 0.
 func read(t *testing.T, c *kapi.Cluster, topic string) (count int, err error) {
-	for _, err := range records.Scan(0, func(offset int64) ([]byte, error) { return c.Fetch(t.Context(), topic, 0, offset) }) {
+	for _, err := range records.Scan(0, func(offset int64) ([]byte, error) {
+		return c.Fetch(t.Context(), topic, 0, offset)
+	}) {
 		if err != nil {
 			return count, err
 		}

@@ -36,6 +36,7 @@ func topics(ctx context.Context, c *kapi.Cluster) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	var names []string
 	for _, t := range metadata.Topics {
 		if !t.IsInternal {
@@ -54,6 +55,7 @@ func testSilentBroker(t *testing.T, relays []*relay, java func(string) string) {
 		if _, err := old.Metadata(t.Context()); !errors.Is(err, os.ErrDeadlineExceeded) {
 			t.Errorf("the broker is silent: got error %v, want a timeout", err)
 		}
+
 		old.Timeout = 0
 		got, err := topics(t.Context(), old)
 		command := fmt.Sprintf("bootstrap.servers=%s,%s request.timeout.ms=1000 topics", relays[0].addr, relays[1].addr)
@@ -78,6 +80,7 @@ func testReset(t *testing.T, r *relay, java func(string) string) {
 			client.Close()
 			return true
 		}
+
 		r.with(reset, func() {
 			if _, err := topics(t.Context(), connect(t.Context(), t, r.addr)); err != nil {
 				t.Errorf("reset at ApiVersions %d: %v", first, err)
@@ -105,14 +108,18 @@ func testNoBrokers(t *testing.T, r *relay, java func(string) string) {
 		client.Write(frame)
 		return true
 	}
+
 	r.with(empty, func() {
 		left.Store(2)
 		create := kafka.NewCreateTopicsRequest()
-		create.Topics = []kafka.CreateTopicsRequestCreatableTopic{{Name: "kapi", NumPartitions: 1, ReplicationFactor: 1}}
+		create.Topics = []kafka.CreateTopicsRequestCreatableTopic{
+			{Name: "kapi", NumPartitions: 1, ReplicationFactor: 1},
+		}
 		_, err := kapi.Ask(t.Context(), connect(t.Context(), t, r.addr), create)
 		if err != nil || left.Load() > 0 {
 			t.Errorf("kapi: got error %v, and did not ask again for %d responses", err, left.Load())
 		}
+
 		left.Store(2)
 		if got := java("bootstrap.servers=" + r.addr + " create java"); got != "java=created" || left.Load() > 0 {
 			t.Errorf("Kafka's client: got %s, and did not ask again for %d responses", got, left.Load())
@@ -128,6 +135,7 @@ func testMisrouted(t *testing.T, c *kapi.Cluster, relays []*relay, java func(str
 	fill(t, c, "misrouted", 1, 1)
 	leader := leaderOf(t, c, "misrouted")
 	other := relays[leader%3]
+
 	relays[leader-1].misroute(other.broker)
 	found, err := read(t, connect(t.Context(), t, other.addr), "misrouted")
 	relays[leader-1].misroute(other.broker)
@@ -144,6 +152,7 @@ func testStoppedBroker(t *testing.T, c *kapi.Cluster, brokers *cluster.Cluster, 
 	}
 	leader := leaderOf(t, c, "kept")
 	fill(t, c, "kept", 1, 1)
+
 	var groups []string
 	for i := range 8 {
 		groups = append(groups, fmt.Sprint("group", i))
@@ -155,14 +164,18 @@ func testStoppedBroker(t *testing.T, c *kapi.Cluster, brokers *cluster.Cluster, 
 	if err := describe(); err != nil {
 		t.Fatal(err)
 	}
+
 	relays[leader-1].stopped.Store(true)
 	brokers.Brokers[leader-1].Exit()
 	fill(t, c, "kept", 1, 1)
 	if err := describe(); err != nil {
 		t.Errorf("groups: %v", err)
 	}
+
 	found, err := read(t, c, "kept")
-	viaSurvivor := func(command string) string { return java("bootstrap.servers=" + relays[leader%3].addr + " " + command) }
+	viaSurvivor := func(command string) string {
+		return java("bootstrap.servers=" + relays[leader%3].addr + " " + command)
+	}
 	same(t, viaSurvivor, "read kept 2", found, err)
 	testSplitByLeader(t, c, viaSurvivor, 1)
 }
@@ -171,6 +184,7 @@ func testStoppedBroker(t *testing.T, c *kapi.Cluster, brokers *cluster.Cluster, 
 // can take longer than the timeout for other requests.
 func testRebalance(t *testing.T, addr string, java func(string) string) {
 	const rebalance = 5 * time.Second // also the time that a member has to send SyncGroup
+
 	// join adds a member that then ignores the group. It returns the time that the
 	// member has waited.
 	join := func(group string, timeout time.Duration) time.Duration {
@@ -179,6 +193,7 @@ func testRebalance(t *testing.T, addr string, java func(string) string) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		req := kafka.NewJoinGroupRequest()
 		req.GroupId, req.ProtocolType, req.SessionTimeoutMs, req.RebalanceTimeoutMs = group, "consumer", 30_000, int32(rebalance.Milliseconds())
 		req.Protocols = []kafka.JoinGroupRequestProtocol{{Name: "range", Metadata: subscription}}
@@ -186,6 +201,7 @@ func testRebalance(t *testing.T, addr string, java func(string) string) {
 		if !errors.Is(err, kerror.MemberIdRequired.Err()) {
 			t.Fatalf("got error %v, want a member id", err)
 		}
+
 		req.MemberId = resp.MemberId
 		c.Timeout = timeout
 		start := time.Now()
@@ -194,24 +210,33 @@ func testRebalance(t *testing.T, addr string, java func(string) string) {
 			t.Fatalf("joining group %s: %v", group, err)
 		}
 		waited := time.Since(start)
+
 		c.Timeout = 0
 		if _, err := kapi.Ask(t.Context(), c, &kafka.SyncGroupRequest{
-			GroupId: group, GenerationId: resp.GenerationId, MemberId: resp.MemberId, ProtocolType: resp.ProtocolType, ProtocolName: resp.ProtocolName,
+			GroupId:      group,
+			GenerationId: resp.GenerationId,
+			MemberId:     resp.MemberId,
+			ProtocolType: resp.ProtocolType,
+			ProtocolName: resp.ProtocolName,
 		}); err != nil {
 			t.Fatal(err)
 		}
 		return waited
 	}
+
 	const timeout = 3 * time.Second
 	join("slow1", 0)
 	if waited := join("slow1", timeout); waited < timeout {
 		t.Errorf("kapi has waited only %v", waited)
 	}
+
 	join("slow2", 0)
 	start := time.Now()
-	command := fmt.Sprintf("group.id=slow2 group.protocol=classic max.poll.interval.ms=%d request.timeout.ms=%d join t", rebalance.Milliseconds(), timeout.Milliseconds())
+	command := fmt.Sprintf("group.id=slow2 group.protocol=classic max.poll.interval.ms=%d request.timeout.ms=%d join t",
+		rebalance.Milliseconds(), timeout.Milliseconds())
 	if got, waited := java(command), time.Since(start); got != "[t-0]" || waited < timeout {
-		t.Errorf("Kafka's consumer gets the partitions %s after %v, want [t-0] after more than %v", got, waited, timeout)
+		t.Errorf("Kafka's consumer gets the partitions %s after %v, want [t-0] after more than %v",
+			got, waited, timeout)
 	}
 }
 
@@ -224,6 +249,7 @@ func testVersions(t *testing.T, c *kapi.Cluster, relays []*relay) {
 		r.highest("kapi", ours)
 		r.highest("java", theirs)
 	}
+
 	// Kafka's consumer sends names, and so a lower version, while it does not know the id
 	// of a topic.
 	withNames := map[kafka.Key]int16{kafka.KeyOffsetCommit: 9, kafka.KeyOffsetFetch: 9}
@@ -237,6 +263,7 @@ func testVersions(t *testing.T, c *kapi.Cluster, relays []*relay) {
 		}
 	}
 	t.Logf("compared the versions of %d APIs", compared)
+
 	conn, err := c.Any(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -245,6 +272,7 @@ func testVersions(t *testing.T, c *kapi.Cluster, relays []*relay) {
 	if got, highest := ours[kafka.KeyAddPartitionsToTxn], common[kafka.KeyAddPartitionsToTxn].Highest; got != 3 || highest <= 3 {
 		t.Errorf("AddPartitionsToTxn: sent in version %d, highest common version %d; want 3 and more", got, highest)
 	}
+
 	for key := range common {
 		req, err := kafka.NewRequest(key)
 		if err != nil {

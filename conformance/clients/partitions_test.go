@@ -31,10 +31,12 @@ func createSpreadTopics(t *testing.T, c *kapi.Cluster) {
 	if _, err := kapi.Ask(t.Context(), c, create); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, topic := range spreadTopics {
 		for p := range spreadPartitions {
 			options := &records.BuilderOptions{ForProduce: true, Producer: &records.Producer{ID: int64(100 + p)}}
-			batch, err := records.Build(options, slices.Repeat([]records.Record{{Timestamp: time.Now().UnixMilli()}}, 10+p)...)
+			batch, err := records.Build(options,
+				slices.Repeat([]records.Record{{Timestamp: time.Now().UnixMilli()}}, 10+p)...)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -66,6 +68,7 @@ func testSplitByLeader(t *testing.T, c *kapi.Cluster, java func(string) string, 
 	// and try again if a slow machine exceeds them.
 	c.Patience = 500 * time.Millisecond
 	defer func() { c.Patience = 0 }()
+
 	deleteBefore := int64(2 + offline)
 	for _, test := range []struct {
 		api, command string
@@ -105,6 +108,7 @@ func latestOffsets(ctx context.Context, c *kapi.Cluster) (results partitionResul
 		}
 		req.Topics = append(req.Topics, topic)
 	}
+
 	resp, err := kapi.Ask(ctx, c, req)
 	if resp == nil {
 		return nil, err
@@ -127,6 +131,7 @@ func epochEndOffsets(ctx context.Context, c *kapi.Cluster) (results partitionRes
 		}
 		req.Topics = append(req.Topics, topic)
 	}
+
 	resp, err := kapi.Ask(ctx, c, req)
 	if resp == nil {
 		return nil, err
@@ -142,8 +147,10 @@ func epochEndOffsets(ctx context.Context, c *kapi.Cluster) (results partitionRes
 func activeProducers(ctx context.Context, c *kapi.Cluster) (results partitionResults, err error) {
 	req := kafka.NewDescribeProducersRequest()
 	for _, name := range spreadTopics {
-		req.Topics = append(req.Topics, kafka.DescribeProducersRequestTopicRequest{Name: name, PartitionIndexes: []int32{0, 1, 2}})
+		req.Topics = append(req.Topics,
+			kafka.DescribeProducersRequestTopicRequest{Name: name, PartitionIndexes: []int32{0, 1, 2}})
 	}
+
 	resp, err := kapi.Ask(ctx, c, req)
 	if resp == nil {
 		return nil, err
@@ -165,10 +172,12 @@ func deleteRecords(ctx context.Context, c *kapi.Cluster, before int64) (results 
 	for _, name := range spreadTopics {
 		topic := kafka.DeleteRecordsRequestTopic{Name: name}
 		for p := range int32(spreadPartitions) {
-			topic.Partitions = append(topic.Partitions, kafka.DeleteRecordsRequestPartition{PartitionIndex: p, Offset: before})
+			topic.Partitions = append(topic.Partitions,
+				kafka.DeleteRecordsRequestPartition{PartitionIndex: p, Offset: before})
 		}
 		req.Topics = append(req.Topics, topic)
 	}
+
 	resp, err := kapi.Ask(ctx, c, req)
 	if resp == nil {
 		return nil, err
@@ -187,10 +196,12 @@ func testPages(t *testing.T, c *kapi.Cluster, java func(string) string) {
 	for _, name := range spreadTopics {
 		req.Topics = append(req.Topics, kafka.DescribeTopicPartitionsRequestTopicRequest{Name: name})
 	}
+
 	resp, err := kapi.Ask(t.Context(), c, req)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var counts []string
 	for _, topic := range resp.Topics {
 		counts = append(counts, fmt.Sprint(topic.Name.Value, "=", len(topic.Partitions)))

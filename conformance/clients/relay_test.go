@@ -38,6 +38,7 @@ func newRelay(t *testing.T, broker string) *relay {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { l.Close() })
+
 	r := &relay{addr: l.Addr().String(), broker: broker, sent: map[string]map[kafka.Key]int16{}}
 	go func() {
 		for {
@@ -87,11 +88,13 @@ func (r *relay) serve(client *net.TCPConn) {
 	if r.stopped.Load() {
 		return
 	}
+
 	broker, err := net.Dial("tcp", r.target())
 	if err != nil {
 		return
 	}
 	defer broker.Close()
+
 	go func() {
 		io.Copy(client, broker)
 		client.Close()
@@ -113,6 +116,7 @@ func (r *relay) fails(client *net.TCPConn, request []byte) bool {
 	if err != nil {
 		return true
 	}
+
 	r.mu.Lock()
 	versions := r.sent[h.ClientId.Value]
 	if versions == nil {
@@ -123,6 +127,7 @@ func (r *relay) fails(client *net.TCPConn, request []byte) bool {
 	versions[key] = max(versions[key], h.RequestApiVersion)
 	fault := r.fault
 	r.mu.Unlock()
+
 	return fault != nil && fault(client, h)
 }
 

@@ -64,7 +64,15 @@ func certificate(t *testing.T) (keys, trusted string, pool *x509.CertPool) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	template := &x509.Certificate{SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: "kgen"}, NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().Add(time.Hour), IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}, IsCA: true, BasicConstraintsValid: true}
+	template := &x509.Certificate{
+		SerialNumber:          big.NewInt(1),
+		Subject:               pkix.Name{CommonName: "kgen"},
+		NotBefore:             time.Now().Add(-time.Hour),
+		NotAfter:              time.Now().Add(time.Hour),
+		IPAddresses:           []net.IP{net.IPv4(127, 0, 0, 1)},
+		IsCA:                  true,
+		BasicConstraintsValid: true,
+	}
 	der, err := x509.CreateCertificate(rand.Reader, template, template, &key.PublicKey, key)
 	if err != nil {
 		t.Fatal(err)
@@ -73,6 +81,7 @@ func certificate(t *testing.T) (keys, trusted string, pool *x509.CertPool) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	cert := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})
 	keys, trusted = filepath.Join(t.TempDir(), "keys.pem"), filepath.Join(t.TempDir(), "trusted.pem")
 	if err := errors.Join(
@@ -81,6 +90,7 @@ func certificate(t *testing.T) (keys, trusted string, pool *x509.CertPool) {
 	); err != nil {
 		t.Fatal(err)
 	}
+
 	pool = x509.NewCertPool()
 	pool.AppendCertsFromPEM(cert)
 	return keys, trusted, pool
@@ -94,6 +104,7 @@ func addUser(t *testing.T, internal string) {
 		t.Fatal(err)
 	}
 	defer c.Close()
+
 	salt := []byte("salt of alice")
 	short, err := pbkdf2.Key(sha256.New, "secret", salt, 4096, sha256.Size)
 	if err != nil {
@@ -103,10 +114,13 @@ func addUser(t *testing.T, internal string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for mechanism, salted := range map[int8][]byte{1: short, 2: long} {
-		if _, err := kapi.Ask(t.Context(), c, &kafka.AlterUserScramCredentialsRequest{Upsertions: []kafka.AlterUserScramCredentialsRequestScramCredentialUpsertion{
-			{Name: "alice", Mechanism: mechanism, Iterations: 4096, Salt: salt, SaltedPassword: salted},
-		}}); err != nil {
+		if _, err := kapi.Ask(t.Context(), c, &kafka.AlterUserScramCredentialsRequest{
+			Upsertions: []kafka.AlterUserScramCredentialsRequestScramCredentialUpsertion{
+				{Name: "alice", Mechanism: mechanism, Iterations: 4096, Salt: salt, SaltedPassword: salted},
+			},
+		}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -132,7 +146,8 @@ func awaitUser(t *testing.T, config kapi.Config) {
 func token(context.Context) (string, error) {
 	part := base64.RawURLEncoding.EncodeToString
 	now := time.Now().Unix()
-	return part([]byte(`{"alg":"none"}`)) + "." + part(fmt.Appendf(nil, `{"sub":"alice","iat":%d,"exp":%d}`, now, now+600)) + ".", nil
+	return part([]byte(`{"alg":"none"}`)) + "." +
+		part(fmt.Appendf(nil, `{"sub":"alice","iat":%d,"exp":%d}`, now, now+600)) + ".", nil
 }
 
 // testIdle checks that a cluster replaces a connection that the broker has closed
@@ -148,6 +163,7 @@ func testIdle(t *testing.T, config kapi.Config) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	// Once the broker closes a younger connection, it has closed those of c.
 	younger, err := config.Open(t.Context(), config.Addrs[0])
 	if err != nil {
@@ -158,6 +174,7 @@ func testIdle(t *testing.T, config kapi.Config) {
 	if _, err := younger.Read(make([]byte, 1)); err != io.EOF {
 		t.Fatalf("reading from an idle connection: got error %v, want EOF", err)
 	}
+
 	if _, err := c.Metadata(t.Context()); err != nil {
 		t.Errorf("after a pause: %v", err)
 	}
@@ -181,8 +198,11 @@ func testDelegationToken(t *testing.T, config kapi.Config) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	config.SASL = kapi.SASL{
-		Mechanism: "SCRAM-SHA-256", User: created.TokenId, Password: base64.StdEncoding.EncodeToString(created.Hmac),
+		Mechanism:  "SCRAM-SHA-256",
+		User:       created.TokenId,
+		Password:   base64.StdEncoding.EncodeToString(created.Hmac),
 		Extensions: map[string]string{"tokenauth": "true"},
 	}
 	authenticate := func() error {
@@ -194,9 +214,11 @@ func testDelegationToken(t *testing.T, config kapi.Config) {
 		_, err = kapi.Call(conn, kafka.NewMetadataRequest())
 		return err
 	}
+
 	if err := cluster.Within(authenticate); err != nil {
 		t.Errorf("delegation token: %v", err)
 	}
+
 	config.SASL.Extensions = nil
 	if err := authenticate(); !errors.Is(err, kerror.SaslAuthenticationFailed.Err()) {
 		t.Errorf("delegation token without tokenauth: got error %v, want SASL_AUTHENTICATION_FAILED", err)
@@ -213,18 +235,27 @@ func testWithheldConfig(t *testing.T, internal string, config kapi.Config) {
 	}
 	defer admin.Close()
 	if _, err := kapi.Ask(t.Context(), admin, &kafka.CreateAclsRequest{Creations: []kafka.CreateAclsRequestAclCreation{{
-		ResourceType: int8(kenum.ResourceTypeCluster), ResourceName: "kafka-cluster", ResourcePatternType: int8(kenum.PatternTypeLiteral),
-		Principal: "User:alice", Host: "*", Operation: int8(kenum.ACLOperationCreate), PermissionType: int8(kenum.ACLPermissionAllow),
+		ResourceType:        int8(kenum.ResourceTypeCluster),
+		ResourceName:        "kafka-cluster",
+		ResourcePatternType: int8(kenum.PatternTypeLiteral),
+		Principal:           "User:alice",
+		Host:                "*",
+		Operation:           int8(kenum.ACLOperationCreate),
+		PermissionType:      int8(kenum.ACLPermissionAllow),
 	}}}); err != nil {
 		t.Fatal(err)
 	}
+
 	c, err := config.Connect(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer c.Close()
+
 	create := kafka.NewCreateTopicsRequest()
-	create.Topics = []kafka.CreateTopicsRequestCreatableTopic{{Name: "withheld", NumPartitions: 1, ReplicationFactor: 1}}
+	create.Topics = []kafka.CreateTopicsRequestCreatableTopic{
+		{Name: "withheld", NumPartitions: 1, ReplicationFactor: 1},
+	}
 	dryRun := *create
 	dryRun.ValidateOnly = true
 	err = cluster.Within(func() error { // until the ACL is in effect
@@ -234,9 +265,11 @@ func testWithheldConfig(t *testing.T, internal string, config kapi.Config) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	resp, err := kapi.Ask(t.Context(), c, create)
 	if err != nil || resp.Topics[0].TopicConfigErrorCode != kerror.TopicAuthorizationFailed {
-		t.Errorf("creating a topic: got %+v, %v, want no error, and TOPIC_AUTHORIZATION_FAILED for the configuration", resp, err)
+		t.Errorf("creating a topic: got %+v, %v, want no error, and TOPIC_AUTHORIZATION_FAILED for the configuration",
+			resp, err)
 	}
 }
 
@@ -253,6 +286,7 @@ func TestSecured(t *testing.T) {
 
 	config := kapi.Config{Addrs: []string{broker.Addr}, ClientID: "kapi", TLS: &tls.Config{RootCAs: pool}}
 	awaitUser(t, config)
+
 	sessions := map[string]*kapi.Conn{}
 	for _, login := range []kapi.SASL{
 		{Mechanism: "PLAIN", User: "alice", Password: "secret"},
@@ -273,6 +307,7 @@ func TestSecured(t *testing.T) {
 		}
 		sessions[login.Mechanism] = conn
 	}
+
 	for _, pause := range []time.Duration{0, sessionLifetime + time.Second} {
 		time.Sleep(pause)
 		for mechanism, conn := range sessions {
@@ -295,6 +330,7 @@ sasl.mechanism=%s
 sasl.jaas.config=org.apache.kafka.common.security.%s required username="alice" password="%s";
 `, broker.Addr, trusted, mechanism, module, password)
 	}
+
 	// The errors must have the same cause as in Java.
 	for _, wrong := range []struct {
 		login  kapi.SASL
@@ -302,19 +338,37 @@ sasl.jaas.config=org.apache.kafka.common.security.%s required username="alice" p
 		code   kerror.Code
 		java   string
 	}{
-		{kapi.SASL{Mechanism: "SCRAM-SHA-256", User: "alice", Password: "secret"}, "scram.ScramLoginModule", kerror.None, "[]"},
-		{kapi.SASL{Mechanism: "PLAIN", User: "alice", Password: "wrong"}, "plain.PlainLoginModule", kerror.SaslAuthenticationFailed, "SaslAuthenticationException"},
-		{kapi.SASL{Mechanism: "SCRAM-SHA-512", User: "alice", Password: "wrong"}, "scram.ScramLoginModule", kerror.SaslAuthenticationFailed, "SaslAuthenticationException"},
+		{
+			kapi.SASL{Mechanism: "SCRAM-SHA-256", User: "alice", Password: "secret"},
+			"scram.ScramLoginModule",
+			kerror.None,
+			"[]",
+		},
+		{
+			kapi.SASL{Mechanism: "PLAIN", User: "alice", Password: "wrong"},
+			"plain.PlainLoginModule",
+			kerror.SaslAuthenticationFailed,
+			"SaslAuthenticationException",
+		},
+		{
+			kapi.SASL{Mechanism: "SCRAM-SHA-512", User: "alice", Password: "wrong"},
+			"scram.ScramLoginModule",
+			kerror.SaslAuthenticationFailed,
+			"SaslAuthenticationException",
+		},
 	} {
 		config.SASL = wrong.login
 		c, err := config.Connect(t.Context())
 		c.Close()
 		if !errors.Is(err, wrong.code.Err()) {
-			t.Errorf("%s with password %q: got error %v, want %s", wrong.login.Mechanism, wrong.login.Password, err, wrong.code)
+			t.Errorf("%s with password %q: got error %v, want %s",
+				wrong.login.Mechanism, wrong.login.Password, err, wrong.code)
 		}
 		t.Log(err)
+
 		if got := javaClients(t, properties(wrong.login.Mechanism, wrong.module, wrong.login.Password))("topics"); got != wrong.java {
-			t.Errorf("%s with password %q: Kafka's client returns %s, want %s", wrong.login.Mechanism, wrong.login.Password, got, wrong.java)
+			t.Errorf("%s with password %q: Kafka's client returns %s, want %s",
+				wrong.login.Mechanism, wrong.login.Password, got, wrong.java)
 		}
 	}
 
@@ -323,8 +377,15 @@ sasl.jaas.config=org.apache.kafka.common.security.%s required username="alice" p
 		addr   string
 		want   string
 	}{
-		"without TLS":             {kapi.Config{}, broker.Addr, "TLS"},
-		"unsupported mechanism":   {kapi.Config{TLS: config.TLS, SASL: kapi.SASL{Mechanism: "GSSAPI", Exchange: func(context.Context, string, func([]byte) ([]byte, error)) error { return nil }}}, broker.Addr, "the broker only supports"},
+		"without TLS": {kapi.Config{}, broker.Addr, "TLS"},
+		"unsupported mechanism": {
+			kapi.Config{TLS: config.TLS, SASL: kapi.SASL{
+				Mechanism: "GSSAPI",
+				Exchange:  func(context.Context, string, func([]byte) ([]byte, error)) error { return nil },
+			}},
+			broker.Addr,
+			"the broker only supports",
+		},
 		"TLS to a plain port":     {kapi.Config{TLS: config.TLS}, broker.Internal, "may not use TLS"},
 		"login without need":      {kapi.Config{SASL: config.SASL}, broker.Internal, "does not use SASL"},
 		"certificate not trusted": {kapi.Config{TLS: &tls.Config{}}, broker.Addr, "x509"},
@@ -337,6 +398,7 @@ sasl.jaas.config=org.apache.kafka.common.security.%s required username="alice" p
 			t.Logf("%s: %v", name, err)
 		}
 	}
+
 	conn, err := kapi.Config{TLS: config.TLS}.Open(t.Context(), broker.Addr)
 	if err != nil {
 		t.Fatal(err)

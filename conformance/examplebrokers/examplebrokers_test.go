@@ -41,6 +41,7 @@ func TestClients(t *testing.T) {
 		"franz-go":     testFranzGo,
 		"sarama":       testSarama,
 	}
+
 	for brokerName, start := range brokers {
 		for clientName, test := range clients {
 			t.Run(brokerName+"/"+clientName, func(t *testing.T) {
@@ -70,6 +71,7 @@ func startFakeBroker(t *testing.T) broker {
 func testJava(t *testing.T, b broker) {
 	_, err := java.Jars() // the first download does not count toward the time limit
 	check(t, err)
+
 	ctx, cancel := context.WithTimeout(t.Context(), cluster.Patience)
 	defer cancel()
 	out, err := java.Output(ctx, "128m", "RoundTripTool", b.args()...)

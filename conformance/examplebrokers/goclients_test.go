@@ -40,6 +40,7 @@ func testFranzGo(t *testing.T, b broker) {
 		t.Cleanup(client.Close)
 		return client
 	}
+
 	fetched := make(fetchHook, 1)
 	client := connect(kgo.ConsumeTopics(topic), kgo.WithHooks(fetched))
 	select {
@@ -47,12 +48,14 @@ func testFranzGo(t *testing.T, b broker) {
 	case <-ctx.Done():
 		t.Fatal("no response for the empty partition")
 	}
+
 	for i, value := range values {
 		record, err := client.ProduceSync(ctx, kgo.StringRecord(value)).First()
 		if err != nil || record.Offset != int64(i) {
 			t.Fatalf("produced at offset %d, %v, want %d", record.Offset, err, i)
 		}
 	}
+
 	var got []string
 	for len(got) < len(values) {
 		fetches := client.PollFetches(ctx)
@@ -77,9 +80,11 @@ func testSarama(t *testing.T, b broker) {
 	client, err := sarama.NewClient([]string{b.addr}, config)
 	check(t, err)
 	defer client.Close()
+
 	producer, err := sarama.NewSyncProducerFromClient(client)
 	check(t, err)
 	defer producer.Close()
+
 	leader, err := client.Leader(topic, 0)
 	check(t, err)
 	fetch := func(offset int64) *sarama.FetchResponseBlock {
@@ -92,12 +97,14 @@ func testSarama(t *testing.T, b broker) {
 	if got := fetch(0); got.Err != sarama.ErrNoError || got.HighWaterMarkOffset != 0 || len(got.RecordsSet) > 0 {
 		t.Errorf("the empty partition has %+v", got)
 	}
+
 	consumer, err := sarama.NewConsumerFromClient(client)
 	check(t, err)
 	defer consumer.Close()
 	partition, err := consumer.ConsumePartition(topic, 0, sarama.OffsetOldest)
 	check(t, err)
 	defer partition.Close()
+
 	for i, value := range values {
 		_, offset, err := producer.SendMessage(&sarama.ProducerMessage{
 			Topic: topic, Value: sarama.StringEncoder(value), Timestamp: time.Unix(int64(i+1), 0),
@@ -105,6 +112,7 @@ func testSarama(t *testing.T, b broker) {
 		if err != nil || offset != int64(i) {
 			t.Fatalf("produced at offset %d, %v, want %d", offset, err, i)
 		}
+
 		select {
 		case m := <-partition.Messages():
 			if string(m.Value) != value {
@@ -116,6 +124,7 @@ func testSarama(t *testing.T, b broker) {
 			t.Fatalf("did not receive %q", value)
 		}
 	}
+
 	if offset, err := client.GetOffset(topic, 0, 1500); err != nil || offset != 1 {
 		t.Errorf("the first offset after 1.5 s is %d, %v, want 1", offset, err)
 	}

@@ -24,12 +24,18 @@ const partitions, perPartition = 3, 200
 
 // The batches are small, so that an idempotent producer has several in flight when one fails.
 func TestRetriesStoreRecordsOnceAndInOrder(t *testing.T) {
-	failures := map[string]func(*fakebroker.Broker, func() kerror.Code){"partition": failPartition, "request": failRequest}
-	producers := map[string]func(t *testing.T, addr string){
-		"java":                    produceWithJava,
-		"franz-go":                func(t *testing.T, addr string) { produceWithFranzGo(t, addr) },
-		"franz-go not idempotent": func(t *testing.T, addr string) { produceWithFranzGo(t, addr, kgo.DisableIdempotentWrite()) },
+	failures := map[string]func(*fakebroker.Broker, func() kerror.Code){
+		"partition": failPartition,
+		"request":   failRequest,
 	}
+	producers := map[string]func(t *testing.T, addr string){
+		"java":     produceWithJava,
+		"franz-go": func(t *testing.T, addr string) { produceWithFranzGo(t, addr) },
+		"franz-go not idempotent": func(t *testing.T, addr string) {
+			produceWithFranzGo(t, addr, kgo.DisableIdempotentWrite())
+		},
+	}
+
 	for failureName, inject := range failures {
 		for producerName, produce := range producers {
 			t.Run(failureName+"/"+producerName, func(t *testing.T) {
@@ -80,6 +86,7 @@ func failRequest(b *fakebroker.Broker, outcome func() kerror.Code) {
 func produceWithJava(t *testing.T, addr string) {
 	_, err := java.Jars() // the first download does not count toward the time limit
 	check(t, err)
+
 	ctx, cancel := context.WithTimeout(t.Context(), cluster.Patience)
 	defer cancel()
 	_, err = java.Output(ctx, "128m", "SequenceTool", addr, topic, strconv.Itoa(partitions), strconv.Itoa(perPartition))
@@ -88,16 +95,26 @@ func produceWithJava(t *testing.T, addr string) {
 
 func produceWithFranzGo(t *testing.T, addr string, options ...kgo.Opt) {
 	producer, err := kgo.NewClient(append(options,
-		kgo.SeedBrokers(addr), kgo.RecordPartitioner(kgo.ManualPartitioner()), kgo.ProducerBatchMaxBytes(1024),
-		kgo.MetadataMinAge(10*time.Millisecond), kgo.RetryBackoffFn(func(int) time.Duration { return time.Millisecond }))...)
+		kgo.SeedBrokers(addr),
+		kgo.RecordPartitioner(kgo.ManualPartitioner()),
+		kgo.ProducerBatchMaxBytes(1024),
+		kgo.MetadataMinAge(10*time.Millisecond),
+		kgo.RetryBackoffFn(func(int) time.Duration { return time.Millisecond }))...)
 	check(t, err)
 	defer producer.Close()
+
 	var recs []*kgo.Record
 	for key := range perPartition {
 		for partition := range int32(partitions) {
-			recs = append(recs, &kgo.Record{Topic: topic, Partition: partition, Key: []byte(strconv.Itoa(key)), Value: make([]byte, 100)})
+			recs = append(recs, &kgo.Record{
+				Topic:     topic,
+				Partition: partition,
+				Key:       []byte(strconv.Itoa(key)),
+				Value:     make([]byte, 100),
+			})
 		}
 	}
+
 	ctx, cancel := context.WithTimeout(t.Context(), cluster.Patience)
 	defer cancel()
 	check(t, producer.ProduceSync(ctx, recs...).FirstErr())
@@ -107,9 +124,11 @@ func checkStoredKeys(t *testing.T, addr string) {
 	c, err := kapi.Connect(t.Context(), addr, "test")
 	check(t, err)
 	defer c.Close()
+
 	for partition := range int32(partitions) {
 		data, err := c.Fetch(t.Context(), topic, partition, 0)
 		check(t, err)
+
 		stored, misplaced := 0, 0
 		for rec, err := range records.Iterate(data, nil) {
 			check(t, err)
@@ -119,7 +138,8 @@ func checkStoredKeys(t *testing.T, addr string) {
 			stored++
 		}
 		if stored != perPartition || misplaced > 0 {
-			t.Errorf("partition %d has %d records, %d of them misplaced; want %d", partition, stored, misplaced, perPartition)
+			t.Errorf("partition %d has %d records, %d of them misplaced; want %d",
+				partition, stored, misplaced, perPartition)
 		}
 	}
 }

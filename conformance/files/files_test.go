@@ -38,6 +38,7 @@ func TestDataDirectories(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Stop()
+
 	fill(t, c)
 	c.Brokers[0].Exit()
 	c.Brokers[1].Exit()
@@ -49,6 +50,7 @@ func TestDataDirectories(t *testing.T) {
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
+
 	kinds := make(map[string]int)
 	for i, b := range c.Brokers {
 		err := filepath.WalkDir(b.Data, func(path string, entry fs.DirEntry, err error) error {
@@ -59,7 +61,8 @@ func TestDataDirectories(t *testing.T) {
 			kind, remarks, _ := strings.Cut(strings.TrimPrefix(errText, path+": "), "\n")
 			kinds[kind]++
 			if code != 0 || remarks != "" || strings.Contains(out, "not decoded") {
-				t.Errorf("broker %d, %s: exit code %d, %s\n%s", i+1, strings.TrimPrefix(path, b.Data), code, errText, out)
+				t.Errorf("broker %d, %s: exit code %d, %s\n%s",
+					i+1, strings.TrimPrefix(path, b.Data), code, errText, out)
 			}
 			return nil
 		})
@@ -67,6 +70,7 @@ func TestDataDirectories(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	t.Log(kinds)
 	if len(kinds) < 13 {
 		t.Errorf("found %d kinds of files, want 13", len(kinds))
@@ -89,6 +93,7 @@ func checkTruncated(t *testing.T, kgen, segment string) {
 		}
 		last = *b
 	}
+
 	if err := os.WriteFile(segment, data[:len(data)-last.Size()/2], 0o644); err != nil {
 		t.Fatal(err)
 	}
@@ -120,6 +125,7 @@ func fill(t *testing.T, c *cluster.Cluster) {
 		t.Fatal(err)
 	}
 	defer client.Close()
+
 	create := kafka.NewCreateTopicsRequest()
 	for name, configs := range map[string]map[string]string{
 		"tiered":    {"remote.storage.enable": "true", "segment.bytes": "1048576", "local.retention.bytes": "1"},
@@ -127,7 +133,10 @@ func fill(t *testing.T, c *cluster.Cluster) {
 	} {
 		topic := kafka.CreateTopicsRequestCreatableTopic{Name: name, NumPartitions: 2, ReplicationFactor: 3}
 		for key, value := range configs {
-			topic.Configs = append(topic.Configs, kafka.CreateTopicsRequestCreatableTopicConfig{Name: key, Value: kwire.NullString{Value: value, Valid: true}})
+			topic.Configs = append(topic.Configs, kafka.CreateTopicsRequestCreatableTopicConfig{
+				Name:  key,
+				Value: kwire.NullString{Value: value, Valid: true},
+			})
 		}
 		create.Topics = append(create.Topics, topic)
 	}
@@ -137,18 +146,24 @@ func fill(t *testing.T, c *cluster.Cluster) {
 	if err := cluster.AwaitTopics(t.Context(), client, "tiered", "compacted"); err != nil {
 		t.Fatal(err)
 	}
+
 	noise := rand.NewChaCha8([32]byte{})
 	for i := range 8 {
 		value := make([]byte, 400_000)
 		noise.Read(value)
 		for _, topic := range []string{"tiered", "compacted"} {
-			transaction(t, client, topic, i%3 > 0, records.Record{Timestamp: time.Now().UnixMilli(), Key: []byte("k"), Value: value})
+			transaction(t, client, topic, i%3 > 0,
+				records.Record{Timestamp: time.Now().UnixMilli(), Key: []byte("k"), Value: value})
 		}
 	}
-	if out, err := cluster.Tool(t.Context(), nil, "org.apache.kafka.tools.consumer.ConsoleShareConsumer", "--bootstrap-server", c.Brokers[0].Addr,
-		"--topic", "compacted", "--group", "share", "--timeout-ms", "5000", "--formatter-property", "print.value=false"); err != nil {
+
+	if out, err := cluster.Tool(t.Context(), nil, "org.apache.kafka.tools.consumer.ConsoleShareConsumer",
+		"--bootstrap-server", c.Brokers[0].Addr,
+		"--topic", "compacted", "--group", "share", "--timeout-ms", "5000",
+		"--formatter-property", "print.value=false"); err != nil {
 		t.Fatal(err, out)
 	}
+
 	// Reading the first segment again fills the cache of remote indexes.
 	err = cluster.Within(func() error {
 		if _, err := client.Fetch(t.Context(), "tiered", 0, 0); err != nil {
@@ -175,12 +190,16 @@ func transaction(t *testing.T, c *kapi.Cluster, topic string, commit bool, rec r
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	data, err := records.Build(&records.BuilderOptions{
-		ForProduce: true, Transactional: true, Producer: &records.Producer{ID: producer.ProducerId, Epoch: producer.ProducerEpoch},
+		ForProduce:    true,
+		Transactional: true,
+		Producer:      &records.Producer{ID: producer.ProducerId, Epoch: producer.ProducerEpoch},
 	}, rec)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	described, err := c.Metadata(t.Context(), topic)
 	if err != nil {
 		t.Fatal(err)
@@ -189,12 +208,17 @@ func transaction(t *testing.T, c *kapi.Cluster, topic string, commit bool, rec r
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	produce := kafka.NewProduceRequest()
 	produce.TransactionalId, produce.Acks, produce.TimeoutMs = begin.TransactionalId, -1, 10_000
 	produce.TopicData = []kafka.ProduceRequestTopicProduceData{{
-		Name: topic, TopicId: described.Topics[0].TopicId,
-		PartitionData: []kafka.ProduceRequestPartitionProduceData{{Index: described.Topics[0].Partitions[0].PartitionIndex, Records: data}},
+		Name:    topic,
+		TopicId: described.Topics[0].TopicId,
+		PartitionData: []kafka.ProduceRequestPartitionProduceData{
+			{Index: described.Topics[0].Partitions[0].PartitionIndex, Records: data},
+		},
 	}}
+
 	// The leader may not know the transaction coordinator yet. It discards duplicate batches.
 	err = cluster.Within(func() error {
 		_, err := kapi.Call(leader, produce)
@@ -207,6 +231,7 @@ func transaction(t *testing.T, c *kapi.Cluster, topic string, commit bool, rec r
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	end := kafka.NewEndTxnRequest()
 	end.TransactionalId, end.ProducerId, end.ProducerEpoch, end.Committed = "tx", producer.ProducerId, producer.ProducerEpoch, commit
 	if _, err := kapi.Ask(t.Context(), c, end); err != nil {

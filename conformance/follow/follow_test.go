@@ -42,6 +42,7 @@ func release(t *testing.T, changed map[string]string) {
 				files[name] = text
 			}
 		}
+
 		var jar bytes.Buffer
 		z := zip.NewWriter(&jar)
 		for name, text := range files {
@@ -74,6 +75,7 @@ func run(t *testing.T) (out, list string) {
 	if err := follow("newest", work, &printed, lists); err != nil {
 		t.Fatal(err)
 	}
+
 	text, err := os.ReadFile(filepath.Join(work, "follow-9.9.9.md"))
 	if err != nil {
 		t.Fatal(err)
@@ -116,6 +118,7 @@ func TestNewRelease(t *testing.T) {
   { "name": "A", "type": "int8", "versions": "0+", "entityType": "rackId" },
   { "name": "B", "type": "C", "versions": "1+", "fields": [ { "name": "D", "type": "int8", "versions": "1+" } ] } ] }`,
 	})
+
 	out, list := run(t)
 	want := `
   Extra: message added: data, versions 0-1 [message-added]
@@ -125,6 +128,7 @@ func TestNewRelease(t *testing.T) {
 	if !strings.Contains(out, want) {
 		t.Errorf("the output is\n%s\nand must contain%s", out, want)
 	}
+
 	wantList := `# Schemas of Kafka 9.9.9: tasks
 
 These tasks are part of the recipe "A Kafka release" in ` + "`internal/README.md`" + `.
@@ -172,6 +176,7 @@ func TestTasksForAPIs(t *testing.T) {
 		"kafka/ExtraResponse.json": `{ "type": "response", "apiKey": 900, "name": "ExtraResponse",
   "validVersions": "0", "flexibleVersions": "0+", "fields": [] }`,
 	}
+
 	validVersions := regexp.MustCompile(`"validVersions": "[^"]*"`)
 	for _, name := range []string{heartbeat, response} {
 		text, err := fs.ReadFile(schemas.FS(), name)
@@ -181,6 +186,7 @@ func TestTasksForAPIs(t *testing.T) {
 		changed[name] = validVersions.ReplaceAllString(string(text), `"validVersions": "0-99"`)
 	}
 	changed[heartbeat] = strings.Replace(changed[heartbeat], `"name": "GenerationId"`, `"name": "Epoch"`, 1)
+
 	release(t, changed)
 	_, list := run(t)
 	want := "\n### APIs for `kapi/apis.go`\n\n" +

@@ -21,6 +21,7 @@ func tableTasks(version string, lists func(version string) ([]string, error)) ([
 	if jars.CompareVersions(version, current) < 0 {
 		return nil, nil
 	}
+
 	outdated, err := lists(version)
 	if err != nil {
 		return nil, err
@@ -47,6 +48,7 @@ func checkLists(version string) ([]string, error) {
 	if err != nil && !errors.As(err, &exit) {
 		return nil, err
 	}
+
 	var items []string
 	for line := range strings.Lines(string(out)) {
 		if m := failure.FindStringSubmatch(strings.TrimRight(line, "\r\n")); m != nil {
@@ -56,6 +58,7 @@ func checkLists(version string) ([]string, error) {
 	if err != nil && len(items) == 0 {
 		return nil, fmt.Errorf("checking the lists in the code: %w\n%s", err, out)
 	}
+
 	slices.Sort(items)
 	return items, nil
 }

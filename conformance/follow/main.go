@@ -32,9 +32,11 @@ import (
 )
 
 func main() {
-	version := flag.String("kafka", "", "compare with this `VERSION` of Kafka: 4.5.0, 4.5 for its newest release, or newest")
+	version := flag.String("kafka", "",
+		"compare with this `VERSION` of Kafka: 4.5.0, 4.5 for its newest release, or newest")
 	work := flag.String("work", "work", "write the jars and the list to `DIR`")
 	flag.Parse()
+
 	if err := follow(*version, *work, os.Stdout, checkLists); err != nil {
 		fmt.Fprintln(os.Stderr, "follow:", err)
 		os.Exit(2)
@@ -69,6 +71,7 @@ func follow(version, work string, out io.Writer, lists func(version string) ([]s
 		return err
 	}
 	fmt.Fprintf(out, "Kafka %s\n", version)
+
 	var sections []section
 	for _, set := range jars.Sets() {
 		s, err := compareSet(set, version, work, out)
@@ -81,6 +84,7 @@ func follow(version, work string, out io.Writer, lists func(version string) ([]s
 	if err != nil {
 		return err
 	}
+
 	list := filepath.Join(work, "follow-"+version+".md")
 	if err := os.MkdirAll(work, 0o755); err != nil {
 		return err
@@ -112,6 +116,7 @@ func compareSet(set jars.Set, version, work string, out io.Writer) (section, err
 	if err != nil {
 		return s, err
 	}
+
 	ours, _, err := load(schema.EmbeddedPrefix + set.Name)
 	if err != nil {
 		return s, err
@@ -120,6 +125,7 @@ func compareSet(set jars.Set, version, work string, out io.Writer) (section, err
 	if err != nil {
 		return s, err
 	}
+
 	s.diffs = compare.Sets(ours, s.theirs)
 	was, is := compare.SizeOf(ours), compare.SizeOf(s.theirs)
 	fmt.Fprintf(out, "%s: messages %d -> %d, versions %d -> %d, fields %d -> %d, differences %d\n", set.Name,
@@ -138,6 +144,7 @@ func load(source string) (set *model.Set, refused []string, err error) {
 	if err != nil {
 		return nil, nil, err
 	}
+
 	if !schema.HasErrors(diagnostics) {
 		set, diagnostics = model.Build(files, model.Options{Accept: model.Accept{Level: model.AcceptAll}})
 	}
@@ -147,6 +154,7 @@ func load(source string) (set *model.Set, refused []string, err error) {
 		}
 		return nil, nil, fmt.Errorf("%s: invalid schemas; see the errors above", source)
 	}
+
 	_, diagnostics = model.Build(files, model.Options{})
 	for _, d := range diagnostics {
 		if !d.Warning {

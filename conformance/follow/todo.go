@@ -16,6 +16,7 @@ func todo(version string, sections []section, tables []string) []byte {
 	fmt.Fprintf(&b, "# Schemas of Kafka %s: tasks\n\n"+
 		"These tasks are part of the recipe \"A Kafka release\" in `internal/README.md`.\n"+
 		"Copy the facts from Kafka's schemas, but write all descriptions in your own words.\n", version)
+
 	done := len(tables) == 0
 	for _, s := range sections {
 		if len(s.diffs)+len(s.refused) == 0 {
@@ -31,6 +32,7 @@ func todo(version string, sections []section, tables []string) []byte {
 		boxes(&b, "### APIs for `kapi/apis.go`", s.apiTasks())
 		boxes(&b, "### Breaking changes for `docs/upgrade-steps.md`", s.breaking())
 	}
+
 	boxes(&b, "## Tables and lists in the code", tables)
 	if done {
 		b.WriteString("\nNothing to do: all schemas are the same.\n")
@@ -69,7 +71,8 @@ func only(kinds ...compare.Kind) func(compare.Kind) bool {
 
 func (s section) newMessages(b *bytes.Buffer) {
 	s.list(b, "New messages", only(compare.MessageAdded), func(d compare.Difference) {
-		fmt.Fprintf(b, "- [ ] `%s.json`: %s; describe its purpose and what each version changes\n", d.Message, d.New.Value)
+		fmt.Fprintf(b, "- [ ] `%s.json`: %s; describe its purpose and what each version changes\n",
+			d.Message, d.New.Value)
 		s.abouts(b, d.Message, "")
 	})
 }
@@ -111,6 +114,7 @@ func eachField(s *model.Struct, path string, seen map[*model.Struct]bool, visit 
 		return
 	}
 	seen[s] = true
+
 	for _, f := range s.Fields {
 		at := f.Name
 		if path != "" {

@@ -28,6 +28,7 @@ func kgenErrors(s randomschema.Schema) []string {
 			}
 		}
 	}
+
 	var list []string
 	for _, f := range found {
 		if !f.Warning {
@@ -58,6 +59,7 @@ func readAcceptance(t *testing.T) *acceptance {
 	if err := json.Unmarshal(text, a); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, d := range slices.Concat(a.OnlyKafkaAccepts, a.OnlyKgenAccepts, a.OtherValues) {
 		if d.pattern, err = regexp.Compile(d.Error); err != nil {
 			t.Fatal(err)
@@ -91,6 +93,7 @@ func (a *acceptance) check(t *testing.T, list []testSchema, kafkaErrors map[stri
 			}
 		}
 	}
+
 	t.Logf("%d schemas: same result for %d, only Kafka accepts %d, only kgen %d", len(list), same, onlyKafka, onlyKgen)
 	for _, d := range slices.Concat(a.OnlyKafkaAccepts, a.OnlyKgenAccepts) {
 		t.Logf("%4d %s: %s", d.seen, d.Error, d.Reason)

@@ -37,6 +37,7 @@ func checkMetadata(t *testing.T, addr string) {
 	client, err := kgo.NewClient(kgo.SeedBrokers(addr))
 	check(t, err)
 	defer client.Close()
+
 	ctx, cancel := context.WithTimeout(t.Context(), cluster.Patience)
 	defer cancel()
 	resp, err := kmsg.NewPtrMetadataRequest().RequestWith(ctx, client)
@@ -44,6 +45,7 @@ func checkMetadata(t *testing.T, addr string) {
 	if len(resp.Brokers) != 1 || len(resp.Topics) != 1 {
 		t.Fatalf("Metadata returned %+v, want one broker and one topic", resp)
 	}
+
 	node, described := resp.Brokers[0], resp.Topics[0]
 	if got := fmt.Sprintf("%s:%d", node.Host, node.Port); got != addr {
 		t.Errorf("Metadata returned the address %s, want %s", got, addr)
@@ -65,6 +67,7 @@ func checkCoordinator(t *testing.T, addr string, version int16) {
 	client, err := kgo.NewClient(kgo.SeedBrokers(addr), kgo.MaxVersions(versions))
 	check(t, err)
 	defer client.Close()
+
 	ctx, cancel := context.WithTimeout(t.Context(), cluster.Patience)
 	defer cancel()
 	resp, err := req.RequestWith(ctx, client.SeedBrokers()[0]) // a broker converts no fields
@@ -72,6 +75,7 @@ func checkCoordinator(t *testing.T, addr string, version int16) {
 	if resp.Version != version {
 		t.Fatalf("the client sent version %d, want %d", resp.Version, version)
 	}
+
 	host, port := resp.Host, resp.Port
 	if len(resp.Coordinators) == 1 && resp.Coordinators[0].Key == "billing" {
 		host, port = resp.Coordinators[0].Host, resp.Coordinators[0].Port
@@ -89,12 +93,14 @@ func buildBroker(t *testing.T) string {
 	if setup == nil {
 		t.Fatal("the guide does not run kgen init")
 	}
+
 	module := t.TempDir()
 	check(t, os.CopyFS(filepath.Join(module, "broker"), os.DirFS(root+"/examples/_porting")))
 	run(t, root, "go", "build", "-o", filepath.Join(module, "kgen.exe"), "./cmd/kgen")
 	run(t, module, "go", "mod", "init", "example.com/app")
 	run(t, module, "sh", "-euc", "./kgen.exe "+setup[1])
 	run(t, module, "go", "build", "-o", "broker.exe", "./broker")
+
 	if deps := run(t, module, "go", "list", "-deps", "./broker"); strings.Contains(deps, "github.com/kgen-go/kgen") {
 		t.Errorf("the broker imports kgen:\n%s", deps)
 	}
@@ -120,6 +126,7 @@ func startBroker(t *testing.T, program string, args ...string) (addr string) {
 			t.Logf("broker:\n%s", &log)
 		}
 	})
+
 	_, err = fmt.Fscanf(out, "listening on %s", &addr)
 	check(t, err)
 	return addr

@@ -22,6 +22,7 @@ func TestErrorResponses(t *testing.T) {
 	useKafka3(t)
 	stored, err := testvector.ReadFile(storedFile)
 	check(t, err)
+
 	var requests bytes.Buffer
 	apis, versions := map[string]bool{}, map[string]string{}
 	for _, v := range stored {
@@ -31,9 +32,11 @@ func TestErrorResponses(t *testing.T) {
 			apis[api], versions[prefix] = true, fmt.Sprintf("%s v%d", api, v.Version)
 		}
 	}
+
 	module, err := program.New(t.TempDir())
 	check(t, err)
 	check(t, os.CopyFS(module.Dir, os.DirFS("testdata/failures")))
+
 	input := filepath.Join(module.Dir, "requests.txt")
 	check(t, os.WriteFile(input, requests.Bytes(), 0o644))
 	responses, err := java.Output(t.Context(), "256m", "FailureTool", input)
@@ -43,6 +46,7 @@ func TestErrorResponses(t *testing.T) {
 			t.Errorf("Kafka rejects all requests for %s", name)
 		}
 	}
+
 	t.Logf("comparing %d responses in %d versions", bytes.Count(responses, []byte("\n")), len(versions))
 	check(t, os.WriteFile(filepath.Join(module.Dir, "responses.txt"), responses, 0o644))
 	check(t, module.Go("run", "github.com/kgen-go/kgen/cmd/kgen", "-out", "wire", "-history",

@@ -42,6 +42,7 @@ func TestMockClusterThroughTap(t *testing.T) {
 	addr, stop := startTap(t, startMock(t))
 	produceAndFetch(t, addr)
 	calls, log := stop()
+
 	for _, api := range []string{"Produce", "Fetch"} {
 		if n := strings.Count(calls, " "+api+" v"); n < partitions {
 			t.Errorf("tap printed %d %s calls, want one for each of %d partitions:\n%s", n, api, partitions, calls)
@@ -57,6 +58,7 @@ func produceAndFetch(t *testing.T, addr string) {
 	c, err := kapi.Connect(t.Context(), addr, "kgen")
 	check(t, err)
 	defer c.Close()
+
 	for partition := range int32(partitions) {
 		want := []string{"a plum", fmt.Sprint("partition ", partition)}
 		batch, err := records.Build(&records.BuilderOptions{ForProduce: true, Codec: records.Codec(partition)},
@@ -64,6 +66,7 @@ func produceAndFetch(t *testing.T, addr string) {
 		check(t, err)
 		_, err = c.Produce(t.Context(), topic, partition, batch)
 		check(t, err)
+
 		data, err := c.Fetch(t.Context(), topic, partition, 0)
 		check(t, err)
 		var got []string
@@ -93,6 +96,7 @@ func startMock(t *testing.T) (addr string) {
 			t.Logf("mock cluster:\n%s", &log)
 		}
 	})
+
 	_, err = fmt.Fscanln(out, &addr)
 	check(t, err)
 	return addr
@@ -105,6 +109,7 @@ func startTap(t *testing.T, broker string) (addr string, stop func() (calls, log
 	if out, err := exec.Command("go", "-C", "../..", "build", "-o", kgen, "./cmd/kgen").CombinedOutput(); err != nil {
 		t.Fatalf("building kgen: %v\n%s", err, out)
 	}
+
 	cmd := exec.CommandContext(t.Context(), kgen, "tap", "-listen", "127.0.0.1:0", "-to", broker)
 	var stdout strings.Builder
 	cmd.Stdout = &stdout
@@ -112,9 +117,11 @@ func startTap(t *testing.T, broker string) (addr string, stop func() (calls, log
 	check(t, err)
 	check(t, cmd.Start())
 	t.Cleanup(func() { cmd.Wait() })
+
 	stderr := bufio.NewReader(pipe)
 	_, err = fmt.Fscanf(stderr, "%s leads to broker", &addr)
 	check(t, err)
+
 	return addr, func() (calls, log string) {
 		check(t, cmd.Process.Signal(os.Interrupt))
 		text, err := io.ReadAll(stderr)

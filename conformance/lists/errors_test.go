@@ -17,11 +17,13 @@ func TestErrorCodes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	const entry = `"code": %d, "name": %q, "retriable": %v`
 	ours := map[int]string{}
 	for _, code := range kerror.Codes() {
 		ours[int(code)] = fmt.Sprintf(entry, int(code), code.String(), code.Retriable())
 	}
+
 	for line := range strings.Lines(string(out)) {
 		columns := strings.Fields(line)
 		code := must(strconv.Atoi(columns[0]))
@@ -30,6 +32,7 @@ func TestErrorCodes(t *testing.T) {
 		}
 		delete(ours, code)
 	}
+
 	for _, extra := range ours {
 		t.Errorf("kerror/codes.json has `%s`, but Kafka has no such code", extra)
 	}

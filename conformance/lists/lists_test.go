@@ -98,7 +98,9 @@ func kafkaLists(t *testing.T) map[string]map[string]string {
 		"numbers", controlTypes, "type", "numbers", codecs, "id", "numbers", listeners, "ordinal",
 		"numbers", apiKeys, "clusterAction",
 		"constants", topics, "TOPIC_NAME", "constants", remoteTopic, "TOPIC_NAME",
-		"configs", brokerConfig, "configDef", "configs", topicConfig, "configDefCopy", "configs", groupConfig, "CONFIG_DEF",
+		"configs", brokerConfig, "configDef",
+		"configs", topicConfig, "configDefCopy",
+		"configs", groupConfig, "CONFIG_DEF",
 	}
 	for _, e := range enums {
 		switch {
@@ -110,10 +112,12 @@ func kafkaLists(t *testing.T) map[string]map[string]string {
 			args = append(args, "numbers", e.class, e.member)
 		}
 	}
+
 	out, err := java.Output(t.Context(), "128m", "ListTool", args...)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	lists := map[string]map[string]string{}
 	for line := range strings.Lines(string(out)) {
 		words := strings.Split(strings.TrimSpace(line), "\t")
@@ -176,6 +180,7 @@ func checkBrokerAPIs(t *testing.T, clusterAction map[string]string) {
 			}
 			constant.WriteRune(unicode.ToUpper(c))
 		}
+
 		needed, found := clusterAction[constant.String()]
 		want := needed == "true" && !slices.Contains(alsoAdmin, api.Name)
 		if got := releases.OnlyBrokersSend(api.Name); found && got != want {
@@ -197,6 +202,7 @@ func checkEnums(t *testing.T, lists map[string]map[string]string) {
 	if err := json.Unmarshal(text, &ours); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, our := range ours {
 		e, found := enums[our.Name]
 		if !found {
@@ -206,6 +212,7 @@ func checkEnums(t *testing.T, lists map[string]map[string]string) {
 			}
 			continue
 		}
+
 		list := lists[e.class]
 		if len(list) == 0 {
 			t.Errorf("%s: found no values in Kafka's %s", our.Name, e.class)
@@ -219,12 +226,15 @@ func checkEnums(t *testing.T, lists map[string]map[string]string) {
 			if documented := e.renamed[name]; documented != "" {
 				name = documented
 			}
+
 			number, known := our.Values[name]
-			if (our.Values != nil && (!known || strconv.FormatInt(number, 10) != value)) || (our.Values == nil && !slices.Contains(our.Words, value)) {
+			if (our.Values != nil && (!known || strconv.FormatInt(number, 10) != value)) ||
+				(our.Values == nil && !slices.Contains(our.Words, value)) {
 				t.Errorf("Kafka's %s has %s = %s: add it to %s in kenum/values.json, then run make generate",
 					e.class, name, value, our.Name)
 			}
 		}
+
 		if our.Values != nil && len(our.Values) != len(list) {
 			t.Errorf("%s in kenum/values.json has %d values, but Kafka's %s has %d: remove the values that Kafka does not have",
 				our.Name, len(our.Values), e.class, len(list))
@@ -266,6 +276,7 @@ func checkListeners(t *testing.T, list map[string]string) {
 		word := head + upperFirst(tail)
 		text := fmt.Sprintf(`{"type": "request", "apiKey": 900, "listeners": [%q], "name": "AskRequest", "validVersions": "0", "flexibleVersions": "none", "fields": []}`,
 			word)
+
 		file, diagnostics := schema.Parse("AskRequest.json", "AskRequest.json", []byte(text))
 		_, more := model.Build([]*schema.File{file}, model.Options{})
 		for _, d := range append(diagnostics, more...) {
@@ -307,10 +318,12 @@ func TestSets(t *testing.T) {
 	for _, e := range entries {
 		dirs[e.Name()] = true
 	}
+
 	inJars := map[string]bool{}
 	for _, set := range jars.Sets() {
 		inJars[set.Name] = true
 	}
+
 	if d := cmp.Diff(slices.Sorted(maps.Keys(dirs)), slices.Sorted(maps.Keys(inJars))); d != "" {
 		t.Errorf("the directories in schemas are not the sets in conformance/internal/jars/jars.go: add a new directory there, with its jar (-dirs +jars):\n%s",
 			d)
@@ -332,6 +345,7 @@ func TestNoOtherJars(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	found := 0
 	for _, path := range paths {
 		files, _, err := schema.Load([]string{path}, nil)
@@ -339,11 +353,14 @@ func TestNoOtherJars(t *testing.T) {
 			continue // the jar has no schemas
 		}
 		found++
-		if !slices.ContainsFunc(jars.Sets(), func(s jars.Set) bool { return jars.FileName(s.Artifact, version) == filepath.Base(path) }) {
+		if !slices.ContainsFunc(jars.Sets(), func(s jars.Set) bool {
+			return jars.FileName(s.Artifact, version) == filepath.Base(path)
+		}) {
 			t.Errorf("%s has %d schemas: create a directory in schemas and a package in gen for them, and add the set to conformance/internal/jars/jars.go",
 				filepath.Base(path), len(files))
 		}
 	}
+
 	if found != len(jars.Sets()) {
 		t.Errorf("%d of %d jars have schemas, but there are %d sets", found, len(paths), len(jars.Sets()))
 	}

@@ -71,6 +71,7 @@ func readDifferences(t *testing.T) differences {
 	if err := json.Unmarshal(text, &list); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, d := range list {
 		d.detail = regexp.MustCompile(d.Detail)
 	}
@@ -132,6 +133,7 @@ func (list differences) check(t *testing.T, q question, v verdict) {
 	lenient, strict := messages.New(q.message), messages.New(q.message)
 	lenientErr := lenient.DecodeWith(q.body, q.version, kwire.Lenient)
 	strictErr := strict.Decode(q.body, q.version)
+
 	if v.Refuses != "" {
 		d := list.findLenient(v.Refuses)
 		switch {
@@ -147,6 +149,7 @@ func (list differences) check(t *testing.T, q question, v verdict) {
 		t.Errorf("%v: Kafka reads %s, but lenient decoding fails: %v", q, v.Value, lenientErr)
 		return
 	}
+
 	switch d := list.find(strictErr); {
 	case strictErr == nil && !sameEncoding(strict, lenient, q.version):
 		t.Errorf("%v: lenient decoding reads %+v, strict %+v", q, lenient, strict)
@@ -182,12 +185,14 @@ func (list differences) checkValue(t *testing.T, q question, v verdict, m kwire.
 		// compare.
 		return
 	}
+
 	if replaceInvalid(reflect.ValueOf(m).Elem()) {
 		list.mode(t, "text").count++
 		v.Value = json.RawMessage(collapse(string(v.Value)))
 	} else if err != nil || hex.EncodeToString(again) != v.Again {
 		t.Errorf("%v: encoded again: Kafka writes %s, kgen %x, %v", q, v.Again, again, err)
 	}
+
 	if strings.Contains(string(v.Value), `":"hex:7ff`) || strings.Contains(string(v.Value), `":"hex:fff`) {
 		return // JSON has no NaN and no infinity; the bytes were compared above
 	}
@@ -212,11 +217,13 @@ func TestDifferences(t *testing.T) {
 				checkOmitted(t, d, e, v)
 				continue
 			}
+
 			before := d.count
 			list.check(t, q, v)
 			if d.count == before {
 				t.Errorf("%s: the example %v does not show the difference", d.ID, q)
 			}
+
 			switch d.Mode {
 			case "strict":
 				sameValue(t, d.ID, e, v.Value)
@@ -239,6 +246,7 @@ func sameValue(t *testing.T, id string, e example, got json.RawMessage) {
 	if err := values.Fill(m, parseValue(t, e.Message, e.Kafka)); err != nil {
 		t.Fatal(err)
 	}
+
 	if len(got) == 0 {
 		t.Errorf("%s: Kafka returns no value", id)
 		return
@@ -255,6 +263,7 @@ func checkOmitted(t *testing.T, d *difference, e example, v verdict) {
 	if err := values.Fill(m, parseValue(t, e.Message, e.Kafka)); err != nil {
 		t.Fatal(err)
 	}
+
 	got, err := m.Encode(nil, e.Version)
 	if want := e.question(t).body; err != nil || !bytes.Equal(got, want) || v.Again != hex.EncodeToString(want) {
 		t.Errorf("%s: kgen writes %x, %v, and Kafka rewrites it as %s, want %x", d.ID, got, err, v.Again, want)
@@ -270,6 +279,7 @@ func checkAgain(t *testing.T, d *difference, e example, v verdict) {
 	if err := m.DecodeWith(e.question(t).body, e.Version, kwire.Lenient); err != nil {
 		t.Fatal(err)
 	}
+
 	got, err := m.Encode(nil, e.Version)
 	if err != nil || hex.EncodeToString(got) != want || v.Again == want {
 		t.Errorf("%s: kgen writes %x, %v, want %s; Kafka writes %s, want something else", d.ID, got, err, want, v.Again)

@@ -25,7 +25,8 @@ import (
 
 var (
 	duration = flag.Duration("duration", 0, "keep comparing random values and corrupt bytes for about this long")
-	seed     = flag.Uint64("seed", 0, "seed of the random values; 0 means KGEN_SEED, or the default seed if that is not set")
+	seed     = flag.Uint64("seed", 0,
+		"seed of the random values; 0 means KGEN_SEED, or the default seed if that is not set")
 )
 
 // source returns a source of random numbers and logs its seed.
@@ -62,6 +63,7 @@ func bodies(t *testing.T, r *rand.Rand) []question {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var all []question
 	for _, s := range schemas {
 		m := messages.New(s.Name)
@@ -83,6 +85,7 @@ func bodies(t *testing.T, r *rand.Rand) []question {
 func TestKafkaReadsOurs(t *testing.T) {
 	kafka := newOracle(t, "decode-json")
 	r := source(t)
+
 	compared, converted := 0, 0
 	for range rounds(30, *duration/3) {
 		questions := bodies(t, r)
@@ -91,6 +94,7 @@ func TestKafkaReadsOurs(t *testing.T) {
 			if v.Refuses != "" || v.RefusesAgain != "" || v.Left > 0 || v.Again != hex.EncodeToString(q.body) {
 				t.Fatalf("%v: Kafka must read this and write the same bytes; it returns %+v", q, v)
 			}
+
 			// Compare the value too: both sides could lose the same field when
 			// writing.
 			m := messages.New(q.message)
@@ -100,6 +104,7 @@ func TestKafkaReadsOurs(t *testing.T) {
 			for _, difference := range values.Compare(m, parseValue(t, q.message, v.Value)) {
 				t.Errorf("%v: %s", q, difference)
 			}
+
 			if string(v.JSON) == "null" || hasRecords(m) {
 				continue
 			}
@@ -125,6 +130,7 @@ func sameJSON(t *testing.T, q question, m kwire.Message, want json.RawMessage) {
 	if err != nil || string(got) != string(want) {
 		t.Errorf("%v: %v\nkgen writes  %s\nKafka writes %s", q, err, got, want)
 	}
+
 	again := messages.New(q.message)
 	if err := kreflect.ParseJSON(again, want, q.version); err != nil || !kreflect.Equal(known, again, q.version) {
 		t.Errorf("%v: ParseJSON returns a different message for %s: %v", q, want, err)
@@ -190,12 +196,14 @@ func TestCorruptBytes(t *testing.T) {
 	kafka := newOracle(t, "decode")
 	r := source(t)
 	known := readDifferences(t)
+
 	accepted, compared := 0, 0
 	for range rounds(130, *duration/2) {
 		questions := bodies(t, r)
 		for i := range questions {
 			questions[i].body = corrupt(r, slices.Clone(questions[i].body))
 		}
+
 		for i, v := range kafka.ask(questions) {
 			if v.Refuses == "" {
 				accepted++
@@ -204,6 +212,7 @@ func TestCorruptBytes(t *testing.T) {
 		}
 		compared += len(questions)
 	}
+
 	t.Logf("compared %d corrupt bodies; Kafka accepts %d of them", compared, accepted)
 	known.log(t)
 }

@@ -15,14 +15,17 @@ func TestLimits(t *testing.T) {
 	kafka := newOracle(t, "decode")
 	inputs := map[string]func(n int) question{"many-tags": manyTags, "many-elements": manyElements}
 	limits := map[string]int{"many-tags": 10_000, "many-elements": 1_000_000}
+
 	for _, d := range readDifferences(t) {
 		if d.Mode != "limit" {
 			continue
 		}
+
 		atLimit := inputs[d.ID](limits[d.ID])
 		if v := kafka.ask([]question{atLimit})[0]; v.Refuses != "" {
 			t.Errorf("%s: Kafka rejects %d: %s", d.ID, limits[d.ID], v.Refuses)
 		}
+
 		more := inputs[d.ID](limits[d.ID] + 1)
 		if v := kafka.ask([]question{more})[0]; v.Refuses == "" || !d.detail.MatchString(v.Refuses) {
 			t.Errorf("%s: for %d, Kafka returns the error %q, want %q", d.ID, limits[d.ID]+1, v.Refuses, d.Detail)

@@ -28,6 +28,7 @@ type misfit struct {
 func TestMisfits(t *testing.T) {
 	r := source(t)
 	absent := readDifferences(t).mode(t, "absent")
+
 	written, refused := 0, 0
 	for range rounds(4, *duration/6) {
 		lines := tool(t, "misfits", strconv.FormatUint(uint64(r.Uint32()), 10))
@@ -38,10 +39,12 @@ func TestMisfits(t *testing.T) {
 			} else if err != nil {
 				t.Fatal(err)
 			}
+
 			m := messages.New(f.Message)
 			if err := values.Fill(m, parseValue(t, f.Message, f.Value)); err != nil {
 				t.Fatalf("%s: %v", f.Message, err)
 			}
+
 			got, err := m.Encode(nil, f.Version)
 			switch {
 			case err == nil && rejectsOnlyNilSlices(absent, f, m):
@@ -56,6 +59,7 @@ func TestMisfits(t *testing.T) {
 			}
 		}
 	}
+
 	if written == 0 || refused == 0 {
 		t.Error("want both written and rejected values")
 	}

@@ -76,6 +76,7 @@ func (o *oracle) ask(questions []question) []verdict {
 		}
 		w.Flush()
 	}()
+
 	verdicts := make([]verdict, len(questions))
 	for i := range verdicts {
 		if err := o.out.Decode(&verdicts[i]); err != nil {

@@ -29,6 +29,7 @@ func TestProxies(t *testing.T) {
 	c, err := cluster.StartWith(1, nil, settings)
 	check(t, err)
 	t.Cleanup(c.Stop)
+
 	broker := c.Brokers[0]
 	admin, err := kapi.Connect(t.Context(), broker.Internal, "admin")
 	check(t, err)
@@ -52,6 +53,7 @@ func TestProxies(t *testing.T) {
 			}
 		}
 	})
+
 	t.Run("tenant", func(t *testing.T) { testTenant(t, admin, listen(t, tenantProxy(t, "red"), broker.Internal)) })
 	t.Run("transaction with Produce v11", func(t *testing.T) { testCappedTransaction(t, admin, broker.Internal) })
 }
@@ -141,6 +143,7 @@ func createTopic(t *testing.T, admin *kapi.Cluster, name string) {
 	req.Topics = []kafka.CreateTopicsRequestCreatableTopic{{Name: name, NumPartitions: 1, ReplicationFactor: 1}}
 	_, err := kapi.Ask(t.Context(), admin, req)
 	check(t, err)
+
 	check(t, cluster.Within(func() error {
 		_, err := admin.Fetch(t.Context(), name, 0, 0)
 		return err

@@ -34,6 +34,7 @@ func TestMixedSets(t *testing.T) {
 	for i := range 2000 {
 		partitions[strconv.Itoa(i)] = randomSet(t, random)
 	}
+
 	refused := 0
 	for name, kafka := range kafkaReads(t, partitions) {
 		ours, err := recordsOf(partitions[name])
@@ -45,6 +46,7 @@ func TestMixedSets(t *testing.T) {
 			refused++
 			continue
 		}
+
 		var want []recordtool.Record
 		for _, b := range kafka.Batches {
 			want = append(want, b.Records...)
@@ -53,6 +55,7 @@ func TestMixedSets(t *testing.T) {
 			t.Errorf("%x (-Kafka +kgen):\n%s", partitions[name], cmp.Diff(want, ours))
 		}
 	}
+
 	t.Logf("seed %d: %d sets, of which both reject %d", seed, len(partitions), refused)
 	if refused == 0 || refused > len(partitions)/2 {
 		t.Errorf("%d of %d sets are invalid, want some but not most", refused, len(partitions))
@@ -65,7 +68,13 @@ func recordsOf(data []byte) ([]recordtool.Record, error) {
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, recordtool.Record{Offset: rec.Offset, Timestamp: rec.Timestamp, Key: rec.Key, Value: rec.Value, Headers: []recordtool.Header{}})
+		all = append(all, recordtool.Record{
+			Offset:    rec.Offset,
+			Timestamp: rec.Timestamp,
+			Key:       rec.Key,
+			Value:     rec.Value,
+			Headers:   []recordtool.Header{},
+		})
 	}
 	return all, nil
 }
@@ -89,6 +98,7 @@ func randomSet(t *testing.T, random *rand.Rand) []byte {
 			}
 			value = compress(t, codec, inner)
 		}
+
 		appendTime := records.Attributes(random.IntN(2)) * records.LogAppendTime
 		set = append(set, message(magic, codec, appendTime, offset, value)...)
 	}
@@ -104,6 +114,7 @@ func message(magic byte, codec records.Codec, flags records.Attributes, offset i
 	body = append(body, 0, 0, 0, 1, 'k')
 	body = binary.BigEndian.AppendUint32(body, uint32(len(value)))
 	body = append(body, value...)
+
 	out := binary.BigEndian.AppendUint64(nil, uint64(offset))
 	out = binary.BigEndian.AppendUint32(out, uint32(4+len(body)))
 	out = binary.BigEndian.AppendUint32(out, crc32.ChecksumIEEE(body))
@@ -123,6 +134,7 @@ func compress(t *testing.T, codec records.Codec, set []byte) []byte {
 	case records.LZ4:
 		w = lz4.NewWriter(&out)
 	}
+
 	if _, err := w.Write(set); err != nil {
 		t.Fatal(err)
 	}

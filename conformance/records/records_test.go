@@ -39,6 +39,7 @@ func TestVectors(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	stored := readVectors(t)
 	fresh := parse(t, lines)
 	if len(fresh) != len(stored) {
@@ -91,6 +92,7 @@ func TestKafkaReadsOurs(t *testing.T) {
 		if strings.Contains(v.Name, " inside magic ") {
 			continue // kwire/records writes one format in each message set
 		}
+
 		i := 0
 		for b, err := range records.NewReader(v.Data, nil).Batches() {
 			if err != nil {
@@ -101,6 +103,7 @@ func TestKafkaReadsOurs(t *testing.T) {
 			if (b.Magic < 2 && wanted.AppendTime) || wanted.DeleteHorizon != nil || len(wanted.Records) == 0 {
 				continue // only brokers write such batches
 			}
+
 			for _, codec := range codecs(b.Magic) {
 				for _, level := range levels(codec) {
 					name := fmt.Sprintf("%s, batch %d, %v level %d", v.Name, i, codec, level)
@@ -113,6 +116,7 @@ func TestKafkaReadsOurs(t *testing.T) {
 	if len(partitions) < 500 {
 		t.Fatalf("the vectors result in %d batches, want at least 500", len(partitions))
 	}
+
 	for name, got := range kafkaReads(t, partitions) {
 		if got.Error != "" || len(got.Batches) == 0 {
 			t.Errorf("%s: Kafka reads %d batches, error %q", name, len(got.Batches), got.Error)
@@ -158,6 +162,7 @@ func write(t *testing.T, b *records.Batch, codec records.Codec, level int) []byt
 		}
 		recs = append(recs, rec)
 	}
+
 	if b.Magic < 2 {
 		set, err := records.AppendMessages(nil, b.Magic, codec, level, recs)
 		if err != nil {
@@ -165,6 +170,7 @@ func write(t *testing.T, b *records.Batch, codec records.Codec, level int) []byt
 		}
 		return set
 	}
+
 	header := *b
 	header.Attributes = b.Attributes.WithCodec(codec)
 	header.Payload, header.BaseTimestamp = payload(t, b, recs, codec, level)
@@ -190,6 +196,7 @@ func payload(t *testing.T, b *records.Batch, recs []records.Record, codec record
 			t.Fatal(err)
 		}
 	}
+
 	data, err := builder.Finish()
 	if err != nil {
 		t.Fatal(err)

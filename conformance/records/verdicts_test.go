@@ -38,12 +38,18 @@ func TestVerdicts(t *testing.T) {
 		"bytes after gzip":             {1, 1, gzipped + "\x00", true, true},
 		"offset delta of 33 bits":      {0, 1, "\x14\x00\x00\xfe\xff\xff\xff\x1f\x01\x01\x00", true, true},
 	}
+
 	partitions := make(map[string][]byte)
 	for name, v := range verdicts {
 		b := records.Batch{
-			Magic: 2, Attributes: v.attributes, Count: v.count, Payload: []byte(v.payload),
-			LeaderEpoch: records.NoLeaderEpoch, ProducerID: records.NoProducerID,
-			ProducerEpoch: records.NoProducerEpoch, BaseSequence: records.NoSequence,
+			Magic:         2,
+			Attributes:    v.attributes,
+			Count:         v.count,
+			Payload:       []byte(v.payload),
+			LeaderEpoch:   records.NoLeaderEpoch,
+			ProducerID:    records.NoProducerID,
+			ProducerEpoch: records.NoProducerEpoch,
+			BaseSequence:  records.NoSequence,
 		}
 		data, err := b.AppendTo(nil)
 		if err != nil {
@@ -51,11 +57,13 @@ func TestVerdicts(t *testing.T) {
 		}
 		partitions[name] = data
 	}
+
 	for name, reading := range kafkaReads(t, partitions) {
 		v := verdicts[name]
 		if accepted := reading.Error == ""; accepted != v.kafka {
 			t.Errorf("%s: accepted by Kafka: %v, want %v (error %q)", name, accepted, v.kafka, reading.Error)
 		}
+
 		var failed error
 		for _, err := range records.Iterate(partitions[name], nil) {
 			failed = err

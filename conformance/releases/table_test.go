@@ -61,6 +61,7 @@ func TestTable(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	releases := jars.Releases()
 	var paths []string
 	for _, release := range releases {
@@ -70,6 +71,7 @@ func TestTable(t *testing.T) {
 		}
 		paths = append(paths, jar)
 	}
+
 	var table strings.Builder
 	table.WriteString(tableHead)
 	for i, jar := range paths {
@@ -81,16 +83,23 @@ func TestTable(t *testing.T) {
 		if tree, _ := kgen.run(0, "layout", "-schemas", jar, "Metadata"); !bytes.Contains(tree, []byte("MetadataRequest")) {
 			t.Errorf("%s: kgen layout Metadata prints\n%s", releases[i], tree)
 		}
+
 		next := "-"
 		if i+1 < len(paths) {
 			next = kgen.compare(jar, paths[i+1])
 		}
-		fmt.Fprintf(&table, "%9s  %4d  %4d  %4d  %4d  %s\n", releases[i], count(t, code, "*.go"), bytes.Count(warnings, []byte(": warning: ")),
-			bytes.Count(diagnostics, []byte(": warning: ")), count(t, site, "*.html"), next)
+		fmt.Fprintf(&table, "%9s  %4d  %4d  %4d  %4d  %s\n",
+			releases[i],
+			count(t, code, "*.go"),
+			bytes.Count(warnings, []byte(": warning: ")),
+			bytes.Count(diagnostics, []byte(": warning: ")),
+			count(t, site, "*.html"),
+			next)
 		if err := os.RemoveAll(site); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if *update {
 		if err := os.WriteFile(tableFile, []byte(table.String()), 0o644); err != nil {
 			t.Fatal(err)
@@ -103,6 +112,7 @@ func TestTable(t *testing.T) {
 	if d := cmp.Diff(strings.Split(string(want), "\n"), strings.Split(table.String(), "\n")); d != "" {
 		t.Errorf("%s (-want +got):\n%s\nIf the new figures are correct, run: go test ./releases -update", tableFile, d)
 	}
+
 	vet := []string{"vet"}
 	for _, release := range releasesToVet() {
 		if !slices.Contains(releases, release) {
@@ -137,6 +147,7 @@ func (c command) compare(jar, next string) string {
 		}
 		diffs = append(diffs, compare.Difference{API: f.API, Class: f.Class})
 	}
+
 	apis := map[compare.Class]int{}
 	code := 0
 	for _, v := range compare.Verdicts(diffs) {
@@ -145,12 +156,14 @@ func (c command) compare(jar, next string) string {
 			code = 1
 		}
 	}
+
 	var counts []string
 	for _, class := range compare.Classes() {
 		if apis[class] > 0 {
 			counts = append(counts, fmt.Sprint(apis[class], " ", class))
 		}
 	}
+
 	c.run(code, "compare", jar, next)
 	return strings.Join(counts, ", ")
 }
@@ -165,6 +178,7 @@ func (c command) run(code int, args ...string) (stdout, stderr []byte) {
 	if err := cmd.Run(); err != nil && !errors.As(err, &exit) {
 		c.t.Fatal(err)
 	}
+
 	if got := cmd.ProcessState.ExitCode(); got != code {
 		c.t.Errorf("kgen %s: exit code %d, want %d\n%s", strings.Join(args, " "), got, code, &log)
 	}

@@ -41,6 +41,7 @@ func TestVetFindsWhatAnUpgradeBreaks(t *testing.T) {
 	if out, err := exec.Command("go", "-C", "../..", "build", "-o", kgen.path, "./cmd/kgen").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
+
 	module, err := program.New(dir)
 	if err != nil {
 		t.Fatal(err)
@@ -48,6 +49,7 @@ func TestVetFindsWhatAnUpgradeBreaks(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "main.go"), []byte(reassigner), 0o644); err != nil {
 		t.Fatal(err)
 	}
+
 	generate := func(release string) {
 		jar, err := jars.Fetch("../work", "kafka-clients", release)
 		if err != nil {
@@ -66,6 +68,7 @@ func TestVetFindsWhatAnUpgradeBreaks(t *testing.T) {
 	if err := module.Go("run", "."); err == nil || !strings.Contains(err.Error(), "AllowReplicationFactorChange") {
 		t.Fatalf("before the fix: got %v, want an error about AllowReplicationFactorChange", err)
 	}
+
 	out, _ := kgen.run(1, "vet", dir)
 	for _, want := range []string{
 		"main.go:10:9: AlterPartitionReassignmentsRequest literal omits the default AllowReplicationFactorChange: true",
@@ -75,6 +78,7 @@ func TestVetFindsWhatAnUpgradeBreaks(t *testing.T) {
 			t.Errorf("vet printed %q, want %q", out, want)
 		}
 	}
+
 	kgen.run(1, "vet", "-fix", dir)
 	if err := module.Go("run", "."); err != nil {
 		t.Errorf("after the fix: %v", err)

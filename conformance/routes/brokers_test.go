@@ -24,6 +24,7 @@ func TestBrokers(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer brokers.Stop()
+
 	c, err := kapi.Connect(t.Context(), brokers.Brokers[0].Addr, "test")
 	if err != nil {
 		t.Fatal(err)
@@ -35,17 +36,25 @@ func TestBrokers(t *testing.T) {
 	p := *kafka.NewFetchRequestPartition()
 	p.PartitionMaxBytes = 1 << 20
 	fetch.Topics = []kafka.FetchRequestTopic{{Topic: topic, TopicId: id, Partitions: []kafka.FetchRequestPartition{p}}}
+
 	offsets := kafka.NewListOffsetsRequest()
-	offsets.Topics = []kafka.ListOffsetsRequestTopic{{Name: topic, Partitions: []kafka.ListOffsetsRequestPartition{{CurrentLeaderEpoch: -1, Timestamp: -1}}}}
+	offsets.Topics = []kafka.ListOffsetsRequestTopic{{
+		Name:       topic,
+		Partitions: []kafka.ListOffsetsRequestPartition{{CurrentLeaderEpoch: -1, Timestamp: -1}},
+	}}
+
 	committed := *kafka.NewOffsetFetchRequestGroup()
 	committed.GroupId, committed.Topics = group, nil
 	fetchOffsets := kafka.NewOffsetFetchRequest()
 	fetchOffsets.Groups = []kafka.OffsetFetchRequestGroup{committed}
+
 	producer := kafka.NewInitProducerIdRequest()
 	producer.TransactionalId, producer.TransactionTimeoutMs = kwire.StringOf(transaction), 1000
+
 	create := kafka.NewCreateTopicsRequest()
 	create.ValidateOnly = true
 	create.Topics = []kafka.CreateTopicsRequestCreatableTopic{{Name: "another", NumPartitions: 1, ReplicationFactor: 1}}
+
 	quotas := kafka.NewAlterClientQuotasRequest()
 	quotas.ValidateOnly = true
 
@@ -82,12 +91,15 @@ func TestBrokers(t *testing.T) {
 				rejected++
 			}
 		}
+
 		t.Logf("%s: Route returns %s; %d of 3 brokers reject it", key, kapi.Route(key), rejected)
 		switch target := kapi.Route(key); {
-		case test.wrongBroker == kerror.None && (target == kapi.PartitionLeader || target == kapi.GroupCoordinator || target == kapi.TransactionCoordinator):
+		case test.wrongBroker == kerror.None &&
+			(target == kapi.PartitionLeader || target == kapi.GroupCoordinator || target == kapi.TransactionCoordinator):
 			t.Errorf("%s: Route returns %s, but all brokers accept the request", key, target)
 		case test.wrongBroker != kerror.None && rejected != 2:
-			t.Errorf("%s: Route returns %s, so 2 brokers must return %s; %d do", key, target, test.wrongBroker, rejected)
+			t.Errorf("%s: Route returns %s, so 2 brokers must return %s; %d do",
+				key, target, test.wrongBroker, rejected)
 		}
 	}
 }
@@ -122,6 +134,7 @@ func prepare(t *testing.T, c *kapi.Cluster) kwire.UUID {
 	if err := cluster.AwaitTopics(ctx, c, topic); err != nil {
 		t.Fatal(err)
 	}
+
 	batch, err := records.Build(nil, records.Record{Value: []byte("v")})
 	if err != nil {
 		t.Fatal(err)
@@ -132,6 +145,7 @@ func prepare(t *testing.T, c *kapi.Cluster) kwire.UUID {
 	if data, err := c.Fetch(ctx, topic, 0, 0); err != nil || len(data) != len(batch) {
 		t.Fatalf("Fetch returns %d bytes, error %v; want %d bytes", len(data), err, len(batch))
 	}
+
 	committed := *kafka.NewOffsetFetchRequestGroup()
 	committed.GroupId, committed.Topics = group, nil
 	offsets := kafka.NewOffsetFetchRequest()
@@ -139,6 +153,7 @@ func prepare(t *testing.T, c *kapi.Cluster) kwire.UUID {
 	if _, err := kapi.Ask(ctx, c, offsets); err != nil {
 		t.Fatal(err)
 	}
+
 	producer := kafka.NewInitProducerIdRequest()
 	producer.TransactionalId, producer.TransactionTimeoutMs = kwire.StringOf(transaction), 1000
 	if _, err := kapi.Ask(ctx, c, producer); err != nil {

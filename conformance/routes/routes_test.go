@@ -46,14 +46,19 @@ func TestAdminClient(t *testing.T) {
 	}
 	for api, targets := range sent {
 		if route := kapi.Route(keyOf(t, api)); !targets[route] {
-			t.Errorf("%s: Route returns %s, but the admin client sends it to %v", api, route, slices.Sorted(maps.Keys(targets)))
+			t.Errorf("%s: Route returns %s, but the admin client sends it to %v",
+				api, route, slices.Sorted(maps.Keys(targets)))
 		}
 	}
+
 	// Check that the bytecode is understood, with targets from Kafka's
 	// documentation.
 	for api, want := range map[string]kapi.Target{
-		"CreateTopics": kapi.Controller, "DescribeProducers": kapi.PartitionLeader, "DeleteGroups": kapi.GroupCoordinator,
-		"DescribeTransactions": kapi.TransactionCoordinator, "ListTransactions": kapi.ParticularBroker,
+		"CreateTopics":         kapi.Controller,
+		"DescribeProducers":    kapi.PartitionLeader,
+		"DeleteGroups":         kapi.GroupCoordinator,
+		"DescribeTransactions": kapi.TransactionCoordinator,
+		"ListTransactions":     kapi.ParticularBroker,
 	} {
 		if !sent[api][want] {
 			t.Errorf("%s: found the targets %v in the bytecode, want %s", api, sent[api], want)
@@ -69,6 +74,7 @@ func TestEveryRoute(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	classes := allClasses(t)
 	listed := map[string]bool{}
 	for line := range strings.Lines(string(text)) {
@@ -81,11 +87,13 @@ func TestEveryRoute(t *testing.T) {
 		if route := kapi.Route(keyOf(t, api)); route.String() != target {
 			t.Errorf("%s: Route returns %s, but testdata/senders.txt has %s", api, route, target)
 		}
+
 		request := strings.Replace(api, "OffsetFor", "OffsetsFor", 1) + "Request"
 		if class != "-" && !strings.Contains(classes(class), request) {
 			t.Errorf("%s: class %s is missing or does not refer to %s", api, class, request)
 		}
 	}
+
 	for _, key := range kafka.Keys() {
 		if _, found := kafka.RequestInfo(key); found && !listed[key.String()] && sent[key.String()] == nil {
 			t.Errorf("%s: the admin client does not send it; add it to testdata/senders.txt", key)
@@ -138,6 +146,7 @@ func adminRoutes(t *testing.T) map[string]map[kapi.Target]bool {
 			routes[api][target] = true
 		}
 	}
+
 	classes := disassemble(t)
 	calls := map[string][]string{}
 	for _, c := range classes {
@@ -145,6 +154,7 @@ func adminRoutes(t *testing.T) map[string]map[kapi.Target]bool {
 			calls[c.name] = c.sends()
 		}
 	}
+
 	for _, c := range classes {
 		// A method creates a provider first, and then the call that uses it.
 		for method := range strings.SplitSeq(c.body, "\n\n") {
@@ -161,6 +171,7 @@ func adminRoutes(t *testing.T) map[string]map[kapi.Target]bool {
 				}
 			}
 		}
+
 		if !strings.HasSuffix(c.name, "Handler") {
 			continue
 		}
@@ -171,7 +182,10 @@ func adminRoutes(t *testing.T) map[string]map[kapi.Target]bool {
 			}
 		}
 		for _, m := range coordinator.FindAllStringSubmatch(c.body, -1) {
-			add(c.sends(), map[string]kapi.Target{"GROUP": kapi.GroupCoordinator, "TRANSACTION": kapi.TransactionCoordinator}[m[1]])
+			add(c.sends(), map[string]kapi.Target{
+				"GROUP":       kapi.GroupCoordinator,
+				"TRANSACTION": kapi.TransactionCoordinator,
+			}[m[1]])
 		}
 	}
 	return routes
@@ -186,18 +200,22 @@ func disassemble(t *testing.T) []class {
 		t.Fatal(err)
 	}
 	defer r.Close()
+
 	args := []string{"-c", "-p", "-cp", jar}
 	for _, f := range r.File {
 		name, isClass := strings.CutSuffix(f.Name, ".class")
 		dir, base := filepath.Split(name)
-		if isClass && (dir == "org/apache/kafka/clients/admin/" && strings.HasPrefix(base, "KafkaAdminClient") || dir == "org/apache/kafka/clients/admin/internals/") {
+		if isClass && (dir == "org/apache/kafka/clients/admin/" && strings.HasPrefix(base, "KafkaAdminClient") ||
+			dir == "org/apache/kafka/clients/admin/internals/") {
 			args = append(args, name)
 		}
 	}
+
 	out, err := exec.Command("javap", args...).Output()
 	if err != nil {
 		t.Fatalf("running javap, which is part of the JDK: %v", err)
 	}
+
 	var list []class
 	for _, m := range classPattern.FindAllStringSubmatch(string(out), -1) {
 		list = append(list, class{m[1], m[2]})
@@ -223,6 +241,7 @@ func allClasses(t *testing.T) func(name string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	found := map[string]*zip.File{}
 	for _, jar := range jars {
 		r, err := zip.OpenReader(jar)
@@ -234,6 +253,7 @@ func allClasses(t *testing.T) func(name string) string {
 			found[strings.TrimPrefix(f.Name, "org/apache/kafka/")] = f
 		}
 	}
+
 	return func(name string) string {
 		f := found[name+".class"]
 		if f == nil {

@@ -33,6 +33,7 @@ func load(t *testing.T, source string) *model.Set {
 	if err != nil {
 		t.Fatal(err, diagnostics)
 	}
+
 	set, diagnostics := model.Build(files, model.Options{})
 	if schema.HasErrors(diagnostics) {
 		t.Fatal(diagnostics)
@@ -48,6 +49,7 @@ func TestSameFacts(t *testing.T) {
 		for _, f := range compare.Sets(theirs, ours) {
 			t.Error(f)
 		}
+
 		want, got := compare.SizeOf(theirs), compare.SizeOf(ours)
 		if got != want {
 			t.Errorf("%s: the project has %+v, Kafka has %+v", set.Name, got, want)

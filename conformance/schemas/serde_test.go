@@ -45,9 +45,11 @@ type coordinator struct {
 
 var coordinators = map[string]coordinator{
 	"groupcoordinator": {groupcoordinator.NewCoordinatorKey, groupcoordinator.NewCoordinatorValue,
-		groupcoordinator.AppendKey, groupcoordinator.DecodeKey, groupcoordinator.AppendValue, groupcoordinator.DecodeValue},
+		groupcoordinator.AppendKey, groupcoordinator.DecodeKey,
+		groupcoordinator.AppendValue, groupcoordinator.DecodeValue},
 	"sharecoordinator": {sharecoordinator.NewCoordinatorKey, sharecoordinator.NewCoordinatorValue,
-		sharecoordinator.AppendKey, sharecoordinator.DecodeKey, sharecoordinator.AppendValue, sharecoordinator.DecodeValue},
+		sharecoordinator.AppendKey, sharecoordinator.DecodeKey,
+		sharecoordinator.AppendValue, sharecoordinator.DecodeValue},
 	"transactioncoordinator": {transactioncoordinator.NewCoordinatorKey, transactioncoordinator.NewCoordinatorValue,
 		func(dst []byte, key kwire.Message) ([]byte, error) {
 			return transactioncoordinator.AppendKey(dst, key.(*transactioncoordinator.TransactionLogKey))
@@ -83,9 +85,13 @@ var metadataLogs = map[string]metadataLog{
 func samples() (messages map[string]kwire.Message, values map[string]kwire.Message) {
 	offset := groupcoordinator.NewOffsetCommitValue()
 	offset.Offset, offset.LeaderEpoch, offset.Metadata, offset.CommitTimestamp = 42, 6, "m", 3
+
 	transaction := transactioncoordinator.NewTransactionLogValue()
 	transaction.ProducerId = 8
-	transaction.TransactionPartitions = []transactioncoordinator.TransactionLogValuePartitionsSchema{{Topic: "t", PartitionIds: []int32{2}}}
+	transaction.TransactionPartitions = []transactioncoordinator.TransactionLogValuePartitionsSchema{
+		{Topic: "t", PartitionIds: []int32{2}},
+	}
+
 	messages = map[string]kwire.Message{
 		"TopicRecord*":       &metadata.TopicRecord{Name: "orders", TopicId: kwire.UUID{7: 1, 15: 2}},
 		"OffsetCommitKey*":   &groupcoordinator.OffsetCommitKey{Group: "g", Topic: "t", Partition: 7},
@@ -117,6 +123,7 @@ func TestRecordFrames(t *testing.T) {
 		}
 		version, key, value := int16(n), nullableBytes(t, line[3]), nullableBytes(t, line[4])
 		records[set]++
+
 		t.Run(fmt.Sprintf("%s/%s/%d", set, name, version), func(t *testing.T) {
 			if log, found := metadataLogs[set]; found {
 				record := messages[name]
@@ -126,6 +133,7 @@ func TestRecordFrames(t *testing.T) {
 				checkMetadataRecord(t, log, record, version, value)
 				return
 			}
+
 			c := coordinators[set]
 			wantKey, wantValue := messages[name], values[name]
 			if wantKey == nil {
@@ -135,6 +143,7 @@ func TestRecordFrames(t *testing.T) {
 			checkCoordinatorRecord(t, c, wantKey, wantValue, version, key, value)
 		})
 	}
+
 	for _, set := range []string{"metadata", "storage", "groupcoordinator", "sharecoordinator", "transactioncoordinator"} {
 		t.Logf("%-22s %d records", set, records[set])
 		if records[set] == 0 {
@@ -149,6 +158,7 @@ func checkMetadataRecord(t *testing.T, log metadataLog, want kwire.Message, vers
 	if d := cmp.Diff(value, got); err != nil || d != "" {
 		t.Errorf("encoded record, error %v (-Kafka +kgen):\n%s", err, d)
 	}
+
 	record, gotVersion, err := log.decode(value)
 	if d := cmp.Diff(want, record, sameMessage); err != nil || d != "" || gotVersion != version {
 		t.Errorf("decoded record, version %d, error %v (-want +got):\n%s", gotVersion, err, d)
@@ -157,7 +167,9 @@ func checkMetadataRecord(t *testing.T, log metadataLog, want kwire.Message, vers
 
 // checkCoordinatorRecord compares a record with a key. The version is -1 if the
 // record has no value.
-func checkCoordinatorRecord(t *testing.T, c coordinator, wantKey, wantValue kwire.Message, version int16, key, value []byte) {
+func checkCoordinatorRecord(
+	t *testing.T, c coordinator, wantKey, wantValue kwire.Message, version int16, key, value []byte,
+) {
 	t.Helper()
 	got, err := c.appendKey(nil, wantKey)
 	if d := cmp.Diff(key, got); err != nil || d != "" {
@@ -167,6 +179,7 @@ func checkCoordinatorRecord(t *testing.T, c coordinator, wantKey, wantValue kwir
 	if d := cmp.Diff(wantKey, decodedKey, sameMessage); err != nil || d != "" {
 		t.Fatalf("decoded key, error %v (-want +got):\n%s", err, d)
 	}
+
 	if version < 0 {
 		wantValue = nil
 	} else {

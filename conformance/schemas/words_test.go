@@ -27,6 +27,7 @@ func TestOwnWords(t *testing.T) {
 			}
 		}
 	}
+
 	if compared < 1500 {
 		t.Errorf("compared %d descriptions, want at least 1500", compared)
 	}
@@ -52,6 +53,7 @@ func abouts(set *model.Set) map[string]string {
 // texts.
 func similarity(a, b string) float64 {
 	x, y := plainWords(a), plainWords(b)
+
 	// lengths[j] is the length of the longest common subsequence of y[:j] and
 	// the words of x so far.
 	lengths := make([]int, len(y)+1)

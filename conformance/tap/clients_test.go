@@ -35,12 +35,14 @@ func values(client string) map[string]bool {
 // workKgo produces to all partitions and consumes the records in a group.
 func workKgo(t *testing.T, address string, side *recorder) {
 	createTopic(t, "kgo")
-	client, err := kgo.NewClient(kgo.SeedBrokers(address), kgo.Dialer(side.dial), kgo.ConsumeTopics("kgo"), kgo.ConsumerGroup("kgo"),
+	client, err := kgo.NewClient(kgo.SeedBrokers(address), kgo.Dialer(side.dial),
+		kgo.ConsumeTopics("kgo"), kgo.ConsumerGroup("kgo"),
 		kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()), kgo.RecordPartitioner(kgo.RoundRobinPartitioner()))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer client.Close()
+
 	ctx, cancel := context.WithTimeout(t.Context(), cluster.Patience)
 	defer cancel()
 	want, got := values("kgo"), map[string]bool{}
@@ -49,12 +51,14 @@ func workKgo(t *testing.T, address string, side *recorder) {
 			t.Fatal(err)
 		}
 	}
+
 	for len(got) < len(want) && ctx.Err() == nil {
 		client.PollFetches(ctx).EachRecord(func(r *kgo.Record) { got[string(r.Value)] = true })
 	}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("consumed values (-want +got):\n%s", d)
 	}
+
 	if err := client.CommitUncommittedOffsets(ctx); err != nil {
 		t.Error(err)
 	}
@@ -80,6 +84,7 @@ func workSarama(t *testing.T, address string, side *recorder) {
 		t.Fatal(err)
 	}
 	defer client.Close()
+
 	producer, err := sarama.NewSyncProducerFromClient(client)
 	if err != nil {
 		t.Fatal(err)
@@ -87,10 +92,14 @@ func workSarama(t *testing.T, address string, side *recorder) {
 	defer producer.Close()
 	want, got := values("sarama"), map[string]bool{}
 	for value := range want {
-		if _, _, err := producer.SendMessage(&sarama.ProducerMessage{Topic: "sarama", Value: sarama.StringEncoder(value)}); err != nil {
+		if _, _, err := producer.SendMessage(&sarama.ProducerMessage{
+			Topic: "sarama",
+			Value: sarama.StringEncoder(value),
+		}); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	consumer, err := sarama.NewConsumerFromClient(client)
 	if err != nil {
 		t.Fatal(err)
@@ -113,6 +122,7 @@ func workSarama(t *testing.T, address string, side *recorder) {
 			t.Fatal(err)
 		}
 	}
+
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("consumed values (-want +got):\n%s", d)
 	}
@@ -127,19 +137,25 @@ func workConsole(t *testing.T, address string, side *recorder) {
 		t.Fatal(err)
 	}
 	defer recording.Close()
+
 	run := func(in, tool string, args ...string) string {
 		t.Helper()
-		text, err := cluster.Tool(t.Context(), strings.NewReader(in), "org.apache.kafka.tools."+tool, append(args, "--bootstrap-server", recording.Addr().String())...)
+		text, err := cluster.Tool(t.Context(), strings.NewReader(in), "org.apache.kafka.tools."+tool,
+			append(args, "--bootstrap-server", recording.Addr().String())...)
 		if err != nil {
 			t.Fatal(err)
 		}
 		return text
 	}
-	run("", "TopicCommand", "--create", "--topic", "console", "--partitions", fmt.Sprint(partitions), "--replication-factor", fmt.Sprint(nodes))
+
+	run("", "TopicCommand", "--create", "--topic", "console",
+		"--partitions", fmt.Sprint(partitions), "--replication-factor", fmt.Sprint(nodes))
 	want := values("console")
 	// The producer does not wait for full batches, so each line becomes a batch
 	// for another partition.
-	run(strings.Join(slices.Collect(maps.Keys(want)), "\n")+"\n", "ConsoleProducer", "--topic", "console", "--command-property", "partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner")
+	run(strings.Join(slices.Collect(maps.Keys(want)), "\n")+"\n", "ConsoleProducer", "--topic", "console",
+		"--command-property", "partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner")
+
 	got := map[string]bool{}
 	text := run("", "consumer.ConsoleConsumer", "--topic", "console", "--group", "console", "--from-beginning",
 		"--max-messages", fmt.Sprint(messages), "--timeout-ms", fmt.Sprint(cluster.Patience.Milliseconds()))
@@ -149,6 +165,7 @@ func workConsole(t *testing.T, address string, side *recorder) {
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("consumed values (-want +got):\n%s", d)
 	}
+
 	if text := run("", "consumer.group.ConsumerGroupCommand", "--describe", "--group", "console"); strings.Count(text, " console ") < partitions {
 		t.Errorf("the description of the group must have %d partitions; it is\n%s", partitions, text)
 	}

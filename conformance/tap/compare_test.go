@@ -23,13 +23,16 @@ func compareSides(t *testing.T, client, broker []connection, brokers map[string]
 		responses += len(frames(c.responses))
 		client[i].responses = originalResponses(t, c, brokers, changed)
 	}
+
 	onlyClient, onlyBroker := unmatched(client, broker)
 	for _, c := range onlyClient {
-		t.Errorf("only a client saw this connection to %s:\nrequests %x\nresponses %x", c.server, c.requests, c.responses)
+		t.Errorf("only a client saw this connection to %s:\nrequests %x\nresponses %x",
+			c.server, c.requests, c.responses)
 	}
 	for _, c := range onlyBroker {
 		t.Errorf("only broker %s saw this connection:\nrequests %x\nresponses %x", c.server, c.requests, c.responses)
 	}
+
 	t.Logf("%d connections, %d requests, %d responses; responses with addresses: %v",
 		len(client), requests, responses, changed)
 	if requests < 30 || responses < 30 || changed["Metadata"] == 0 {
@@ -71,6 +74,7 @@ func TestConnectionsMatchInAnyOrder(t *testing.T) {
 		}
 		return list
 	}
+
 	for _, c := range []struct {
 		name, client, broker   string
 		onlyClient, onlyBroker int
@@ -86,7 +90,8 @@ func TestConnectionsMatchInAnyOrder(t *testing.T) {
 	} {
 		client, broker := unmatched(parse(c.client), parse(c.broker))
 		if len(client) != c.onlyClient || len(broker) != c.onlyBroker {
-			t.Errorf("%s: %d and %d unmatched, want %d and %d", c.name, len(client), len(broker), c.onlyClient, c.onlyBroker)
+			t.Errorf("%s: %d and %d unmatched, want %d and %d",
+				c.name, len(client), len(broker), c.onlyClient, c.onlyBroker)
 		}
 	}
 }
@@ -99,6 +104,7 @@ func originalResponses(t *testing.T, c connection, brokers map[string]string, ch
 	for _, frame := range frames(c.requests) {
 		requests[binary.BigEndian.Uint32(frame[8:])] = frame
 	}
+
 	var stream []byte
 	for _, frame := range frames(c.responses) {
 		request := requests[binary.BigEndian.Uint32(frame[4:])]
@@ -110,6 +116,7 @@ func originalResponses(t *testing.T, c connection, brokers map[string]string, ch
 			stream = append(stream, frame...)
 			continue
 		}
+
 		original := withAddresses(t, frame, key, version, brokers)
 		if !bytes.Equal(original, frame) {
 			changed[key.String()]++
@@ -132,6 +139,7 @@ func withAddresses(t *testing.T, frame []byte, key kafka.Key, version int16, bro
 	if err != nil {
 		t.Fatalf("%s v%d: %v", key, version, err)
 	}
+
 	eachAddress(reflect.ValueOf(m), func(host, port reflect.Value) {
 		own := net.JoinHostPort(host.String(), strconv.FormatInt(port.Int(), 10))
 		broker := brokers[own]
@@ -139,6 +147,7 @@ func withAddresses(t *testing.T, frame []byte, key kafka.Key, version int16, bro
 			t.Errorf("%s v%d has the address %s, which is not one of the tap's: %v", key, version, own, brokers)
 			return
 		}
+
 		name, number, _ := net.SplitHostPort(broker)
 		n, err := strconv.ParseInt(number, 10, 32)
 		if err != nil {
@@ -147,6 +156,7 @@ func withAddresses(t *testing.T, frame []byte, key kafka.Key, version int16, bro
 		host.SetString(name)
 		port.SetInt(n)
 	})
+
 	original, err := kafka.AppendResponse(nil, header.CorrelationId, m, version)
 	if err != nil {
 		t.Fatalf("%s v%d: %v", key, version, err)

@@ -46,6 +46,7 @@ func TestLosses(t *testing.T) {
 	if len(all.calls) < 2000 {
 		t.Errorf("found %d calls, want at least 2000", len(all.calls))
 	}
+
 	for seed := range 10 {
 		t.Run(fmt.Sprintf("every 50th lost from %d", 5*seed), func(t *testing.T) {
 			rest, lost := without(complete, func(i int) bool { return i%50 == 5*seed })
@@ -59,6 +60,7 @@ func TestLosses(t *testing.T) {
 				found.covers(t, tsharkRequests(t, rest), all)
 			}
 		})
+
 		t.Run(fmt.Sprintf("swapped and repeated %d", seed), func(t *testing.T) {
 			found := read(t, known, shuffled(complete, rand.New(rand.NewPCG(uint64(seed), 50))))
 			found.allIn(t, all)
@@ -78,6 +80,7 @@ func recordLoad(t *testing.T) []packet {
 	var file bytes.Buffer
 	w := tap.NewPacketWriter(&file)
 	brokerSide.write(w)
+
 	ctx, cancel := context.WithTimeout(t.Context(), cluster.Patience)
 	defer cancel()
 	var all sync.WaitGroup
@@ -85,6 +88,7 @@ func recordLoad(t *testing.T) []packet {
 		all.Go(func() { load(ctx, t, client) })
 	}
 	all.Wait()
+
 	brokerSide.idle(t)
 	brokerSide.write(nil)
 	if err := w.Flush(); err != nil {
@@ -98,13 +102,21 @@ const clients, records = 4, 600
 // load produces records of random sizes, up to eight at a time, and consumes
 // all records of the topic.
 func load(ctx context.Context, t *testing.T, number int) {
-	client, err := kgo.NewClient(kgo.SeedBrokers(advertised[0]), kgo.ClientID(fmt.Sprintf("load-%d", number)), kgo.ConsumeTopics("load"),
-		kgo.DefaultProduceTopic("load"), kgo.ProducerLinger(0), kgo.MaxBufferedRecords(8), kgo.FetchMaxPartitionBytes(16<<10), kgo.RecordPartitioner(kgo.RoundRobinPartitioner()))
+	client, err := kgo.NewClient(
+		kgo.SeedBrokers(advertised[0]),
+		kgo.ClientID(fmt.Sprintf("load-%d", number)),
+		kgo.ConsumeTopics("load"),
+		kgo.DefaultProduceTopic("load"),
+		kgo.ProducerLinger(0),
+		kgo.MaxBufferedRecords(8),
+		kgo.FetchMaxPartitionBytes(16<<10),
+		kgo.RecordPartitioner(kgo.RoundRobinPartitioner()))
 	if err != nil {
 		t.Error(err)
 		return
 	}
 	defer client.Close()
+
 	rnd := rand.New(rand.NewPCG(uint64(number), 1))
 	for range records {
 		value := make([]byte, rnd.IntN(3000))
@@ -117,6 +129,7 @@ func load(ctx context.Context, t *testing.T, number int) {
 			}
 		})
 	}
+
 	for consumed := 0; consumed < clients*records; {
 		fetches := client.PollFetches(ctx)
 		if err := fetches.Err0(); err != nil {
@@ -137,6 +150,7 @@ func packets(t *testing.T, file io.Reader) []packet {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var list []packet
 	for {
 		data, info, err := r.ReadPacketData()
@@ -247,7 +261,8 @@ func (r *reading) allIn(t *testing.T, complete *reading) {
 			c.Response != nil && (!bytes.Equal(c.Response, w.Response) || !c.ResponseTime.Equal(w.ResponseTime)),
 			c.Outcome != w.Outcome && !(c.Outcome == capture.Missing && w.Outcome == capture.Answered):
 			t.Errorf("wrong call: key %d v%d #%d from %s, %d bytes, %v to %v, outcome %d; the complete capture has key %d v%d, %d bytes, %v to %v, outcome %d",
-				c.APIKey, c.Version, c.CorrelationID, c.Client, c.RequestSize, c.Time, c.ResponseTime, c.Outcome, w.APIKey, w.Version, w.RequestSize, w.Time, w.ResponseTime, w.Outcome)
+				c.APIKey, c.Version, c.CorrelationID, c.Client, c.RequestSize, c.Time, c.ResponseTime, c.Outcome,
+				w.APIKey, w.Version, w.RequestSize, w.Time, w.ResponseTime, w.Outcome)
 		}
 	}
 }
@@ -266,6 +281,7 @@ func (r *reading) covers(t *testing.T, requests map[callKey]bool, complete *read
 			confirmed++
 		}
 	}
+
 	t.Logf("tshark finds %d requests, %d of them correct; kgen finds %d calls", len(requests), confirmed, len(r.calls))
 	if confirmed < 1000 {
 		t.Errorf("tshark finds %d correct requests, want at least 1000", confirmed)
@@ -278,22 +294,26 @@ func tsharkRequests(t *testing.T, list []packet) map[callKey]bool {
 	if _, err := exec.LookPath("tshark"); err != nil {
 		t.Skip("tshark is missing, so kgen was not compared with it")
 	}
+
 	path := filepath.Join(t.TempDir(), "some.pcap")
 	if err := os.WriteFile(path, pcap(t, list), 0o644); err != nil {
 		t.Fatal(err)
 	}
+
 	args := []string{"-r", path}
 	ports := make([]string, nodes)
 	for i, b := range kafkas.Brokers {
 		_, ports[i], _ = net.SplitHostPort(b.Addr)
 		args = append(args, "-d", "tcp.port=="+ports[i]+",kafka")
 	}
-	args = append(args, "-Y", "kafka.api_key && tcp.dstport in {"+strings.Join(ports, ",")+"}", "-T", "fields", "-E", "aggregator=,",
+	args = append(args, "-Y", "kafka.api_key && tcp.dstport in {"+strings.Join(ports, ",")+"}",
+		"-T", "fields", "-E", "aggregator=,",
 		"-e", "ip.src", "-e", "tcp.srcport", "-e", "ip.dst", "-e", "tcp.dstport", "-e", "kafka.correlation_id")
 	out, err := exec.Command("tshark", args...).Output()
 	if err != nil {
 		t.Fatalf("tshark %v: %v", args, err)
 	}
+
 	found := map[callKey]bool{}
 	for line := range strings.Lines(string(out)) {
 		columns := strings.Split(strings.TrimSpace(line), "\t")

@@ -40,6 +40,7 @@ type connection struct {
 func (r *recorder) connect(client, server net.Addr) *connection {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	c := &connection{number: r.next, server: server.String()}
 	r.next++
 	r.open++
@@ -61,6 +62,7 @@ func (r *recorder) sent(c *connection, byClient bool, data []byte) {
 	} else {
 		c.responses = append(c.responses, data...)
 	}
+
 	if r.packets != nil {
 		for part := range slices.Chunk(data, segment) {
 			r.packets.Sent(c.number, byClient, part, time.Now())
@@ -174,6 +176,7 @@ func (r *recorder) proxy(server string) (address string, err error) {
 	if err != nil {
 		return "", err
 	}
+
 	go func() {
 		for {
 			client, err := l.Accept()
@@ -193,6 +196,7 @@ func (r *recorder) forward(client net.Conn, address string) {
 		return // closes the client's connection, as a broker would do
 	}
 	defer server.Close()
+
 	go func() {
 		pass(client, server)
 		server.(*recordedConn).Conn.(*net.TCPConn).CloseWrite()

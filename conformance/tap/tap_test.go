@@ -119,11 +119,13 @@ func TestClients(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			clientSide := &recorder{}
 			client.work(t, tapped.Addr().String(), clientSide)
 			awaitRequests(t, clientSide, brokerSide)
 			tapped.Close()
 			brokerSide.idle(t)
+
 			if found.notes != nil {
 				t.Errorf("the tap reports problems: %q", found.notes)
 			}
@@ -156,13 +158,17 @@ func awaitRequests(t *testing.T, clients, brokers *recorder) {
 func createTopic(t *testing.T, name string) {
 	t.Helper()
 	req := kafka.NewCreateTopicsRequest()
-	req.Topics = []kafka.CreateTopicsRequestCreatableTopic{{Name: name, NumPartitions: partitions, ReplicationFactor: nodes}}
+	req.Topics = []kafka.CreateTopicsRequestCreatableTopic{
+		{Name: name, NumPartitions: partitions, ReplicationFactor: nodes},
+	}
+
 	for i, broker := range kafkas.Brokers {
 		conn, err := kapi.Dial(t.Context(), broker.Addr, "test")
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer conn.Close()
+
 		if i == 0 {
 			if _, err := kapi.Call(conn, req); err != nil {
 				t.Fatal(err)
@@ -181,10 +187,12 @@ func checkLeader(conn *kapi.Conn, name string) error {
 		p := kafka.ListOffsetsRequestPartition{PartitionIndex: i, CurrentLeaderEpoch: -1, Timestamp: -1}
 		topic.Partitions = append(topic.Partitions, p)
 	}
+
 	resp, err := kapi.Do(conn, &kafka.ListOffsetsRequest{ReplicaId: -1, Topics: []kafka.ListOffsetsRequestTopic{topic}})
 	if err != nil {
 		return err
 	}
+
 	served := 0
 	for _, p := range resp.Topics[0].Partitions {
 		if p.ErrorCode == kerror.None {

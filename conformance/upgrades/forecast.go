@@ -26,7 +26,7 @@ type result struct {
 	advice, needed upgrade.Level
 }
 
-// missed and wrong differences fail a test.
+// problems returns the missed and wrong differences, which fail a test.
 func (r result) problems() []string {
 	problems := slices.Concat(r.missedErrors, r.missedBytes, r.missedMeaning, r.falseAlarms)
 	if r.advice != r.needed {
@@ -45,11 +45,13 @@ func (c *checker) try(from, to *generated) (result, error) {
 	if err != nil {
 		return result{}, err
 	}
+
 	diffs := upgrade.Compare(from.read, to.read)
 	var text strings.Builder
 	if err := report.New("", from.read, to.read, diffs).Write(&text, report.Text); err != nil {
 		return result{}, err
 	}
+
 	r := result{errors: errors, differences: differencesOf(from.set, to.set)}
 	for _, name := range p.uses {
 		if name != "" {
@@ -61,6 +63,7 @@ func (c *checker) try(from, to *generated) (result, error) {
 			r.missedErrors = append(r.missedErrors, name)
 		}
 	}
+
 	r.score(diffs)
 	r.advice, _ = upgrade.Advise(diffs)
 	r.needed, err = c.needed(r, from, to)
@@ -75,6 +78,7 @@ func (c *checker) needed(r result, from, to *generated) (upgrade.Level, error) {
 	if len(r.errors)+len(r.bytes)+len(r.lost)+len(r.meaning) > 0 {
 		return upgrade.Major, nil
 	}
+
 	added, err := c.errors(programFor(to.types), from.types)
 	if err != nil {
 		return "", err
@@ -99,12 +103,14 @@ func isForetold(name, text string, set *model.Set) bool {
 			}
 		}
 	}
+
 	return slices.ContainsFunc(set.Messages, func(m *model.Message) bool {
 		message := gogen.StructName(m.Name, "")
 		isType := strings.HasPrefix(thing, message) && thing != message
 		isKey := m.Type == model.Request && thing == "Key"+m.APIName()
 		isPart := isType || isKey
-		return isPart && !strings.Contains(thing, ".") && regexp.MustCompile(`\b`+message+`(,? \w+)*: removed \(|renamed, was `+message+`\b`).MatchString(text)
+		return isPart && !strings.Contains(thing, ".") &&
+			regexp.MustCompile(`\b`+message+`(,? \w+)*: removed \(|renamed, was `+message+`\b`).MatchString(text)
 	})
 }
 
@@ -118,12 +124,14 @@ func (r *result) score(diffs []compare.Difference) {
 			r.missedBytes = append(r.missedBytes, version)
 		}
 	}
+
 	for _, name := range r.meaning {
 		breaksName := func(d compare.Difference) bool { return d.Class.AtLeast(compare.Source) && nameOf(d) == name }
 		if !slices.ContainsFunc(diffs, breaksName) {
 			r.missedMeaning = append(r.missedMeaning, name)
 		}
 	}
+
 	var renamed []string // the new names of fields
 	for _, d := range diffs {
 		if d.Kind == compare.Name && d.Field != "" {
@@ -166,7 +174,9 @@ func nameOf(d compare.Difference) string {
 // isTrue reports whether there is a change that a difference can be about.
 func (r *result) isTrue(d compare.Difference, renamed []string) bool {
 	of := func(list []string) bool { // versions of the message
-		return slices.ContainsFunc(list, func(version string) bool { return strings.HasPrefix(version, d.OldMessage+" ") })
+		return slices.ContainsFunc(list, func(version string) bool {
+			return strings.HasPrefix(version, d.OldMessage+" ")
+		})
 	}
 	if !d.Versions.Empty() {
 		return of(r.bytes)
@@ -174,10 +184,12 @@ func (r *result) isTrue(d compare.Difference, renamed []string) bool {
 	if d.Kind == compare.ValidVersions || d.Kind == compare.MessageRemoved {
 		return of(r.lost)
 	}
+
 	name := nameOf(d)
 	if slices.Contains(r.meaning, name) || slices.Contains(renamed, name) {
 		return true
 	}
+
 	fails := func(name string) bool { return slices.Contains(r.errors, name) }
 	structFails := d.OldMessage != "" && fails(gogen.StructName(d.OldMessage, d.OldStruct))
 	if fails(name) || fails(name+equality) || structFails {
@@ -186,6 +198,7 @@ func (r *result) isTrue(d compare.Difference, renamed []string) bool {
 	if d.Kind == compare.Name || d.Kind == compare.StructName {
 		return fails(oldNameOf(d))
 	}
+
 	// Another map key changes the method that finds elements.
 	return strings.Contains(d.Text(), "map key") && slices.ContainsFunc(r.errors, func(name string) bool {
 		return strings.HasPrefix(name, d.OldMessage) && strings.Contains(name, ".Find")

@@ -31,6 +31,7 @@ import (
 func main() {
 	work := flag.String("work", "work", "write the jars to `DIR`")
 	flag.Parse()
+
 	c, err := newChecker()
 	m := measurement{checker: c, work: *work, out: os.Stdout}
 	if err == nil && flag.NArg() > 0 {
@@ -38,6 +39,7 @@ func main() {
 	} else if err == nil {
 		err = errors.Join(m.releases(jars.Releases()), m.parts())
 	}
+
 	if m.problems != nil {
 		fmt.Printf("\nMissed or wrong:\n%s\n", strings.Join(m.problems, "\n"))
 	}
@@ -86,6 +88,7 @@ func (m *measurement) add(title string, r result) {
 func (m *measurement) releases(releases []string) error {
 	fmt.Fprintln(m.out, "                     compile errors            changed bytes    changed meaning")
 	fmt.Fprintln(m.out, "  from     to  uses  all  missed  versions  all  missed     all  missed  findings  false  advice")
+
 	var former *generated
 	for i, release := range releases {
 		set, err := load(m.work, release)
@@ -96,6 +99,7 @@ func (m *measurement) releases(releases []string) error {
 		if err != nil {
 			return fmt.Errorf("%s: %w", release, err)
 		}
+
 		if former != nil {
 			r, err := m.try(former, current)
 			if err != nil {
@@ -120,6 +124,7 @@ func (m *measurement) parts() error {
 			if part.Since != "" {
 				flags += " -since " + part.Since
 			}
+
 			r, err := m.tryPart(m.work, move, part)
 			if err != nil {
 				return fmt.Errorf("%s: %w", flags, err)
@@ -161,6 +166,7 @@ func load(work, release string) (*model.Set, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	set, diagnostics := model.BuildSound(files, diagnostics, model.Options{})
 	if schema.HasErrors(diagnostics) {
 		return nil, errors.New(jar + ": the schemas have errors")

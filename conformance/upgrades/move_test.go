@@ -38,9 +38,11 @@ func TestMoveToNewRelease(t *testing.T) {
 					}
 				}
 			}
+
 			useJar(oldJar)
 			runIn(t, dir, 0, "go", "generate", "./...")
 			preview := runIn(t, dir, 1, "kgen", "-check", "-report", "text", "-schemas", newJar, "./...")
+
 			useJar(newJar)
 			report := runIn(t, dir, 0, "kgen", "-update", "-report", "text", "./...")
 			for _, text := range []string{preview, report} {

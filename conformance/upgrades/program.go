@@ -35,11 +35,13 @@ func newChecker() (*checker, error) {
 	if err != nil {
 		return nil, fmt.Errorf("go list: %w", err)
 	}
+
 	exports := map[string]string{}
 	for line := range strings.Lines(string(out)) {
 		path, file, _ := strings.Cut(strings.TrimSpace(line), " ")
 		exports[path] = file
 	}
+
 	fset := token.NewFileSet()
 	return &checker{fset, importer.ForCompiler(fset, "gc", func(path string) (io.ReadCloser, error) {
 		if exports[path] == "" {
@@ -65,6 +67,7 @@ func (c *checker) generate(set *model.Set) (*generated, error) {
 	if err != nil || len(diffs) > 0 {
 		return nil, fmt.Errorf("cannot generate Go: %v %v", err, diffs)
 	}
+
 	var parsed []*ast.File
 	var written []output.File
 	for _, f := range files {
@@ -75,11 +78,13 @@ func (c *checker) generate(set *model.Set) (*generated, error) {
 		}
 		parsed = append(parsed, file)
 	}
+
 	config := types.Config{Importer: c.others, IgnoreFuncBodies: true, Error: func(error) {}}
 	pkg, err := config.Check(packagePath, c.fset, parsed, nil)
 	if err != nil && !strings.Contains(err.Error(), "imported and not used") { // only bodies use it
 		return nil, err
 	}
+
 	read, err := upgrade.Read("p", written)
 	return &generated{set, pkg, read}, err
 }
@@ -99,11 +104,13 @@ func programFor(pkg *types.Package) program {
 			return p.Name()
 		})
 	}
+
 	var lines, uses []string
 	use := func(thing, format string, args ...any) {
 		lines = append(lines, fmt.Sprintf(format, args...))
 		uses = append(uses, thing)
 	}
+
 	for _, n := range pkg.Scope().Names() {
 		object := pkg.Scope().Lookup(n)
 		if !object.Exported() {
@@ -123,13 +130,16 @@ func programFor(pkg *types.Package) program {
 			if types.Comparable(object.Type()) {
 				use(n+equality, "func _(a, b p.%s) bool { return a == b }", n)
 			}
+
 			if s, isStruct := object.Type().Underlying().(*types.Struct); isStruct {
 				for f := range s.Fields() {
 					if f.Exported() {
-						use(n+"."+f.Name(), "func _(m *p.%s) { var v %s = m.%s; m.%s = v }", n, name(f.Type()), f.Name(), f.Name())
+						use(n+"."+f.Name(), "func _(m *p.%s) { var v %s = m.%s; m.%s = v }",
+							n, name(f.Type()), f.Name(), f.Name())
 					}
 				}
 			}
+
 			methods := types.NewMethodSet(types.NewPointer(object.Type()))
 			for m := range methods.Methods() {
 				if m.Obj().Exported() {
@@ -138,6 +148,7 @@ func programFor(pkg *types.Package) program {
 			}
 		}
 	}
+
 	head := []string{"package main", "", "import ("}
 	for _, path := range slices.Sorted(maps.Keys(imports)) {
 		head = append(head, fmt.Sprintf("%q", path))
@@ -168,6 +179,7 @@ func (c *checker) errors(p program, pkg *types.Package) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	failed := map[string]bool{}
 	config := types.Config{Importer: withPackage{c.others, pkg}, Error: func(err error) {
 		if e, isTypeError := err.(types.Error); isTypeError && !e.Soft {
@@ -175,6 +187,7 @@ func (c *checker) errors(p program, pkg *types.Package) ([]string, error) {
 		}
 	}}
 	config.Check("main", c.fset, []*ast.File{file}, nil) // the errors are in failed
+
 	var names []string
 	for _, name := range slices.Sorted(maps.Keys(failed)) {
 		typ, _, _ := strings.Cut(strings.TrimPrefix(strings.TrimSuffix(name, equality), "New"), ".")

@@ -34,6 +34,7 @@ func (l *layout) add(s *model.Struct, version int16, path string) string {
 		if !f.Versions.Contains(version) {
 			continue
 		}
+
 		kind, array := f.Type.Kind, ""
 		if f.Type.Elem != nil {
 			kind, array = f.Type.Elem.Kind, "array of "
@@ -46,6 +47,7 @@ func (l *layout) add(s *model.Struct, version int16, path string) string {
 		case model.Records:
 			kind = model.Bytes
 		}
+
 		text := fmt.Sprint(array, kind, " compact ", f.Flexible.Contains(version), " null ", f.Nullable.Contains(version))
 		if f.Tagged.Contains(version) {
 			path := fmt.Sprint(path, f.Tag, "/")
@@ -56,6 +58,7 @@ func (l *layout) add(s *model.Struct, version int16, path string) string {
 			l.tagged[path] = fmt.Sprint(text, " default ", d.Null, d.Bool, d.Int, d.Float, d.String, d.UUID)
 			continue
 		}
+
 		if inner := f.Type.Inner(); inner != nil {
 			text += " {" + l.add(inner, version, fmt.Sprint(path, b.Len(), "/")) + "}"
 		}
@@ -100,6 +103,7 @@ func latest(set *model.Set, m *model.Message) int16 {
 	if request := byKey(set, &model.Message{Name: m.APIName() + "Request"}); request != nil {
 		unstable = request.Unstable
 	}
+
 	if !unstable {
 		return m.Valid.High
 	}
@@ -140,6 +144,7 @@ func differencesOf(from, to *model.Set) differences {
 			d.meaning = append(d.meaning, meaning(from, to, m, current)...)
 		}
 	}
+
 	for _, m := range to.Messages {
 		former := byKey(from, m)
 		for v := m.Valid.Low; v <= m.Valid.High; v++ {
@@ -157,6 +162,7 @@ func isNeeded(set *model.Set, m *model.Message, version int16) bool {
 	if m.Type != model.Header {
 		return true
 	}
+
 	kind := map[string]model.MessageType{"RequestHeader": model.Request, "ResponseHeader": model.Response}[m.Name]
 	return slices.ContainsFunc(set.Messages, func(o *model.Message) bool {
 		for v := o.Valid.Low; v <= o.Valid.High; v++ {
@@ -181,11 +187,13 @@ func meaning(from, to *model.Set, m, current *model.Message) []string {
 	newFields := fieldsByName(current)
 	was, is := latest(from, m), latest(to, current)
 	common := m.Valid.Intersect(current.Valid)
+
 	for name, old := range fieldsByName(m) {
 		f, found := newFields[name]
 		if !found {
 			continue // a compile error
 		}
+
 		inLatest := func(v model.Versions, version int16) bool { return version >= 0 && v.Contains(version) }
 		wasInLatest, isInLatest := inLatest(old.field.Versions, was), inLatest(f.field.Versions, is)
 		lost := wasInLatest && !isInLatest && inLatest(f.within.Versions, is)
@@ -203,6 +211,7 @@ func meaning(from, to *model.Set, m, current *model.Message) []string {
 			changed = append(changed, name)
 		}
 	}
+
 	slices.Sort(changed)
 	return changed
 }

@@ -13,6 +13,7 @@ func TestUpgrades(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, test := range []struct {
 		from, to string
 		part     prune.Selection
@@ -28,6 +29,7 @@ func TestUpgrades(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		for _, problem := range r.problems() {
 			t.Errorf("%s to %s, %v: %s", test.from, test.to, test.part.Names, problem)
 		}
@@ -46,6 +48,7 @@ func TestIsForetold(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, test := range []struct {
 		name, text string
 		want       bool

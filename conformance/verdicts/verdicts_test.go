@@ -43,6 +43,7 @@ func TestCompare(t *testing.T) {
 	for i, release := range releases[1:] {
 		next := load(t, release)
 		pair := releases[i] + " to " + release
+
 		changes := map[string]bool{}
 		classes := map[compare.Class]int{}
 		for _, v := range compare.Verdicts(compare.Sets(old, next)) {
@@ -60,6 +61,7 @@ func TestCompare(t *testing.T) {
 		if len(changes) > 0 {
 			got[pair] = slices.Sorted(maps.Keys(changes))
 		}
+
 		var summary string
 		for _, class := range compare.Classes() {
 			summary += fmt.Sprintf(" %3d %s", classes[class], class)
@@ -67,6 +69,7 @@ func TestCompare(t *testing.T) {
 		t.Logf("%s:%s  %v", pair, summary, got[pair])
 		old = next
 	}
+
 	if d := cmp.Diff(broken, got); d != "" {
 		t.Errorf("message versions whose bytes change (-known +found):\n%s", d)
 	}
@@ -74,7 +77,13 @@ func TestCompare(t *testing.T) {
 
 // expectedRules lists the rules that some releases break. lint reports them
 // only as warnings, because Kafka's own generator accepts these schemas.
-var expectedRules = []string{"flexible-versions-missing", "header-version-missing", "json-extra-bracket", "json-repeated-key", "tagged-struct-versions"}
+var expectedRules = []string{
+	"flexible-versions-missing",
+	"header-version-missing",
+	"json-extra-bracket",
+	"json-repeated-key",
+	"tagged-struct-versions",
+}
 
 // expectedDiagnostics lists all other warnings, by file and rule. Each of them is
 // correct.
@@ -111,12 +120,14 @@ func TestLint(t *testing.T) {
 		}
 		messages += len(set.Messages)
 	}
+
 	for _, release := range releases {
 		lint("kafka-clients", release)
 	}
 	for _, set := range jars.Sets()[1:] {
 		lint(set.Artifact, releases[len(releases)-1])
 	}
+
 	for _, diagnostic := range expectedDiagnostics {
 		if !found[diagnostic] {
 			t.Errorf("missing diagnostic: %s", diagnostic)

@@ -32,6 +32,7 @@ func makeTable(work, out string) error {
 	if err != nil {
 		return err
 	}
+
 	var b bytes.Buffer
 	t.print(&b)
 	if out == "" {

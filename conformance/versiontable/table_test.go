@@ -23,12 +23,14 @@ func TestCommittedTable(t *testing.T) {
 		t.Fatalf("the newest release in conformance/internal/jars/releases.go is %s, but the tests use %s: add it there",
 			newest, version)
 	}
+
 	want, err := readReleases("../work")
 	if err != nil {
 		t.Fatal(err)
 	}
 	var b bytes.Buffer
 	want.print(&b)
+
 	committed, err := os.ReadFile("../../internal/kafkadata/releases/releases.txt")
 	if err != nil {
 		t.Fatal(err)
@@ -43,11 +45,20 @@ func TestReadSchema(t *testing.T) {
 		api    api
 		stable model.Versions
 	}{
-		"// c\n{\"name\": \"FetchRequest\", \"apiKey\": 1, \"validVersions\": \"4-17\"}]\n":          {api{"Fetch", 1}, model.Versions{Low: 4, High: 17}},
-		`{"name": "NewRequest", "apiKey": 9, "validVersions": "0-1", "latestVersionUnstable": true}`: {api{"New", 9}, model.Versions{Low: 0, High: 0}},
-		`{"name": "NewRequest", "apiKey": 9, "validVersions": "0", "latestVersionUnstable": true}`:   {api{"New", 9}, model.None},
-		`{"name": "OldRequest", "apiKey": 4, "validVersions": "none"}`:                               {api{"Old", 4}, model.None},
+		"// c\n{\"name\": \"FetchRequest\", \"apiKey\": 1, \"validVersions\": \"4-17\"}]\n": {
+			api{"Fetch", 1}, model.Versions{Low: 4, High: 17},
+		},
+		`{"name": "NewRequest", "apiKey": 9, "validVersions": "0-1", "latestVersionUnstable": true}`: {
+			api{"New", 9}, model.Versions{Low: 0, High: 0},
+		},
+		`{"name": "NewRequest", "apiKey": 9, "validVersions": "0", "latestVersionUnstable": true}`: {
+			api{"New", 9}, model.None,
+		},
+		`{"name": "OldRequest", "apiKey": 4, "validVersions": "none"}`: {
+			api{"Old", 4}, model.None,
+		},
 	}
+
 	for text, want := range tests {
 		a, stable, err := readSchema([]byte(text))
 		if err != nil || a != want.api || (stable != want.stable && !(stable.Empty() && want.stable.Empty())) {

@@ -18,6 +18,7 @@ func main() {
 	listener, err := net.Listen("tcp", "localhost:0")
 	check(err)
 	go serveOne(listener)
+
 	conn, err := net.Dial("tcp", listener.Addr().String())
 	check(err)
 	defer conn.Close()
@@ -42,6 +43,7 @@ func serveOne(listener net.Listener) {
 	conn, err := listener.Accept()
 	check(err)
 	defer conn.Close()
+
 	frame, err := kwire.ReadFrame(conn, nil, maxFrame)
 	check(err)
 	header, body, err := ping.DecodeRequest(frame)

@@ -24,6 +24,7 @@ func (b *broker) respond(frame []byte, self *net.TCPAddr) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var resp kwire.Message
 	switch req := req.(type) {
 	case *kafka.ApiVersionsRequest:
@@ -59,6 +60,7 @@ func (b *broker) metadata(req *kafka.MetadataRequest, version int16, self *net.T
 	resp.ControllerId = nodeID
 	node := kwire.Add(&resp.Brokers)
 	node.NodeId, node.Host, node.Port = nodeID, self.IP.String(), int32(self.Port)
+
 	var names []string
 	for _, topic := range req.Topics {
 		names = append(names, topic.Name)
@@ -66,6 +68,7 @@ func (b *broker) metadata(req *kafka.MetadataRequest, version int16, self *net.T
 	if req.Topics == nil || (version == 0 && len(names) == 0) { // all topics; version 0 has no null
 		names = b.topics
 	}
+
 	for _, name := range names {
 		topic := kwire.Add(&resp.Topics)
 		topic.Name = name

@@ -19,11 +19,13 @@ func main() {
 	if len(os.Args) < 3 {
 		log.Fatal("usage: broker ADDRESS TOPIC...")
 	}
+
 	listener, err := net.Listen("tcp", os.Args[1])
 	if err != nil {
 		log.Fatal(err)
 	}
 	fmt.Println("listening on", listener.Addr())
+
 	b := &broker{topics: os.Args[2:]}
 	for {
 		conn, err := listener.Accept()

@@ -31,6 +31,7 @@ func TestEveryAddressIsListed(t *testing.T) {
 		if info, _ := kafka.RequestInfo(key); info.HasListener("controller") && !info.HasListener("broker") {
 			continue // clients cannot send it to a broker
 		}
+
 		schema, err := kreflect.Of(resp)
 		if err != nil {
 			t.Fatal(err)

@@ -19,6 +19,7 @@ func lag(ctx context.Context, w io.Writer, c *kapi.Cluster) error {
 	if err != nil {
 		return err
 	}
+
 	req := kafka.NewOffsetFetchRequest()
 	for _, listed := range all.Groups {
 		if strings.EqualFold(listed.GroupType, "share") {
@@ -30,6 +31,7 @@ func lag(ctx context.Context, w io.Writer, c *kapi.Cluster) error {
 	if len(req.Groups) == 0 {
 		return nil
 	}
+
 	committed, err := kapi.Ask(ctx, c, req)
 	if err != nil {
 		return err
@@ -38,6 +40,7 @@ func lag(ctx context.Context, w io.Writer, c *kapi.Cluster) error {
 	if err != nil {
 		return err
 	}
+
 	for _, g := range committed.Groups {
 		for _, t := range g.Topics {
 			for _, p := range t.Partitions {
@@ -63,6 +66,7 @@ func endOffsets(ctx context.Context, c *kapi.Cluster) (map[partition]int64, erro
 	if err != nil {
 		return nil, err
 	}
+
 	req := kafka.NewListOffsetsRequest()
 	req.ReplicaId = -1 // a client; the default, 0, would be a broker
 	for _, t := range metadata.Topics {
@@ -76,10 +80,12 @@ func endOffsets(ctx context.Context, c *kapi.Cluster) (map[partition]int64, erro
 			latest.PartitionIndex, latest.Timestamp = p.PartitionIndex, int64(kenum.OffsetSpecLatest)
 		}
 	}
+
 	resp, err := kapi.Ask(ctx, c, req)
 	if err != nil {
 		return nil, err
 	}
+
 	ends := map[partition]int64{}
 	for _, t := range resp.Topics {
 		for _, p := range t.Partitions {

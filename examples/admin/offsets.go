@@ -28,6 +28,7 @@ func offsets(ctx context.Context, w io.Writer, c *kapi.Cluster) error {
 	if topic == nil {
 		return errors.New("there are no committed offsets yet")
 	}
+
 	for _, p := range topic.Partitions {
 		if err := printRecords(ctx, w, c, p.PartitionIndex); err != nil {
 			return err
@@ -84,6 +85,7 @@ func describe(rec records.Record) string {
 	if err != nil {
 		return err.Error()
 	}
+
 	name := key.Info().Name + " = tombstone"
 	if value != nil {
 		name = fmt.Sprintf("%s v%d", value.Info().Name, version)

@@ -21,6 +21,7 @@ func Read(data []byte) (recs []records.Record, err error) {
 		}
 		recs = append(recs, rec)
 	}
+
 	if partial := reader.Partial(); partial.Bytes > 0 {
 		return nil, fmt.Errorf("truncated batch: %v", partial)
 	}
@@ -34,6 +35,7 @@ func Build(recs []records.Record, first, last int64, codec records.Codec) ([]byt
 	if err != nil {
 		return nil, err
 	}
+
 	for _, rec := range recs {
 		if err := b.AppendWithOffset(rec); err != nil {
 			return nil, err
@@ -51,6 +53,7 @@ func Rebuild(data []byte, drop func(records.Record) bool, codec records.Codec) (
 	if err != nil || batch.Attributes.IsControl() {
 		return data, err
 	}
+
 	recs, err := Read(data)
 	if err != nil {
 		return nil, err
@@ -63,6 +66,7 @@ func Rebuild(data []byte, drop func(records.Record) bool, codec records.Codec) (
 	if err != nil {
 		return nil, err
 	}
+
 	batch.Count, batch.Payload, batch.BaseTimestamp = built.Count, built.Payload, built.BaseTimestamp
 	if built.Count > 0 { // an emptied batch keeps its timestamp, by which Kafka expires the producer
 		batch.MaxTimestamp = built.MaxTimestamp

@@ -43,6 +43,7 @@ func TestReadRejectsTruncatedData(t *testing.T) {
 		if got := must(Read(data)); len(got) != 1 {
 			t.Errorf("%s: got %d records, want 1", name, len(got))
 		}
+
 		for size := 1; size < len(data); size++ {
 			if _, err := Read(data[:size]); err == nil {
 				t.Errorf("%s: no error for %d of %d bytes", name, size, len(data))
@@ -61,6 +62,7 @@ func TestAcceptedRecordCanBeFetched(t *testing.T) {
 	options := &records.BuilderOptions{ForProduce: true, Codec: records.Gzip, MaxBytes: math.MaxInt32}
 	produced := must(records.Build(options, records.Record{Value: make([]byte, 2<<20)}))
 	must(records.CheckProduce(produced))
+
 	if got := must(Read(must(Build(must(Read(produced)), 0, 0, records.None)))); len(got[0].Value) != 2<<20 {
 		t.Errorf("got a value of %d bytes, want 2 MiB", len(got[0].Value))
 	}
@@ -73,23 +75,32 @@ func TestRebuildKeepsHeader(t *testing.T) {
 		want             string
 		wantMaxTimestamp int64
 	}{
-		"transactional":   {records.Transactional, records.Transactional.WithCodec(records.Zstd), 45, "45:pear@200 ", 200},
-		"log append time": {records.LogAppendTime, records.LogAppendTime.WithCodec(records.Zstd), 45, "45:pear@300 ", 300},
-		"delete horizon":  {records.HasDeleteHorizon, records.Attributes(records.Zstd), 45, "45:pear@200 ", 200},
-		"emptied":         {records.Transactional, records.Transactional, -1, "", 300},
+		"transactional": {
+			records.Transactional, records.Transactional.WithCodec(records.Zstd), 45, "45:pear@200 ", 200,
+		},
+		"log append time": {
+			records.LogAppendTime, records.LogAppendTime.WithCodec(records.Zstd), 45, "45:pear@300 ", 300,
+		},
+		"delete horizon": {records.HasDeleteHorizon, records.Attributes(records.Zstd), 45, "45:pear@200 ", 200},
+		"emptied":        {records.Transactional, records.Transactional, -1, "", 300},
 	} {
 		t.Run(name, func(t *testing.T) {
 			stored := header(must(Build(fruit, 38, 50, records.Gzip)))
 			stored.Attributes |= c.flags
 			stored.LeaderEpoch, stored.ProducerID, stored.ProducerEpoch, stored.BaseSequence = 1, 2, 3, 4
-			data := must(Rebuild(must(stored.AppendTo(nil)), func(r records.Record) bool { return r.Offset != c.keep }, records.Zstd))
+
+			data := must(Rebuild(must(stored.AppendTo(nil)),
+				func(r records.Record) bool { return r.Offset != c.keep }, records.Zstd))
 			if got := list(data); got != c.want {
 				t.Errorf("Rebuild kept %q, want %q", got, c.want)
 			}
+
 			b := header(data)
-			got := fmt.Sprint(b.BaseOffset, b.LastOffset(), b.LeaderEpoch, b.ProducerID, b.ProducerEpoch, b.BaseSequence)
+			got := fmt.Sprint(b.BaseOffset, b.LastOffset(),
+				b.LeaderEpoch, b.ProducerID, b.ProducerEpoch, b.BaseSequence)
 			if want := "38 50 1 2 3 4"; got != want || b.Attributes != c.wantFlags {
-				t.Errorf("Rebuild wrote the header %s with flags %#x, want %s with %#x", got, b.Attributes, want, c.wantFlags)
+				t.Errorf("Rebuild wrote the header %s with flags %#x, want %s with %#x",
+					got, b.Attributes, want, c.wantFlags)
 			}
 			if b.MaxTimestamp != c.wantMaxTimestamp {
 				t.Errorf("Rebuild wrote MaxTimestamp %d, want %d", b.MaxTimestamp, c.wantMaxTimestamp)
@@ -99,7 +110,11 @@ func TestRebuildKeepsHeader(t *testing.T) {
 }
 
 func TestRebuildKeepsTransactionMarkers(t *testing.T) {
-	options := &records.BuilderOptions{Control: true, Transactional: true, Producer: &records.Producer{BaseSequence: records.NoSequence}}
+	options := &records.BuilderOptions{
+		Control:       true,
+		Transactional: true,
+		Producer:      &records.Producer{BaseSequence: records.NoSequence},
+	}
 	marker := must(records.Build(options, records.EndTxnMarker{Type: records.Commit}.Record(100)))
 	if got := must(Rebuild(marker, func(records.Record) bool { return true }, records.Zstd)); !bytes.Equal(got, marker) {
 		t.Errorf("got %x, want %x", got, marker)

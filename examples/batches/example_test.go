@@ -17,11 +17,13 @@ func ExampleRebuild() {
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	isPear := func(rec records.Record) bool { return string(rec.Value) == "pear" }
 	filtered, err := batches.Rebuild(stored, isPear, records.Gzip)
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	recs, err := batches.Read(filtered)
 	if err != nil {
 		log.Fatal(err)

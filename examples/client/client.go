@@ -49,6 +49,7 @@ func Dial(ctx context.Context, addr, clientID string) (*Client, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	c := New(conn, clientID)
 	if _, err := c.APIVersions(); err != nil {
 		conn.Close()
@@ -61,10 +62,11 @@ func Dial(ctx context.Context, addr, clientID string) (*Client, error) {
 // sending other requests.
 func New(conn net.Conn, clientID string) *Client {
 	return &Client{
-		conn: conn, clientID: clientID,
-		offered: map[kafka.Key]Range{kafka.KeyApiVersions: {0, 3}},
-		pinned:  make(map[kafka.Key]int16),
-		Sent:    make(map[Request]int),
+		conn:     conn,
+		clientID: clientID,
+		offered:  map[kafka.Key]Range{kafka.KeyApiVersions: {0, 3}},
+		pinned:   make(map[kafka.Key]int16),
+		Sent:     make(map[Request]int),
 	}
 }
 
@@ -81,6 +83,7 @@ func (c *Client) APIVersions() (*kafka.ApiVersionsResponse, error) {
 	if version >= 3 {
 		req.ClientSoftwareName, req.ClientSoftwareVersion = "kgen-example", "1"
 	}
+
 	resp := kafka.NewApiVersionsResponse()
 	if err := c.Do(req, resp); err != nil {
 		return nil, err
@@ -88,6 +91,7 @@ func (c *Client) APIVersions() (*kafka.ApiVersionsResponse, error) {
 	if err := resp.ErrorCode.Err(); err != nil {
 		return nil, err
 	}
+
 	for _, api := range resp.ApiKeys {
 		c.offered[kafka.Key(api.ApiKey)] = Range{api.MinVersion, api.MaxVersion}
 	}
@@ -102,6 +106,7 @@ func (c *Client) Versions(key kafka.Key) (common Range, found bool) {
 	if !found || err != nil {
 		return Range{}, false
 	}
+
 	info := req.Info()
 	common = Range{max(theirs.Lowest, info.Lowest), min(theirs.Highest, info.Highest)}
 	return common, common.Lowest <= common.Highest
@@ -131,17 +136,20 @@ func (c *Client) Do(req, resp kwire.Message) error {
 	if err != nil {
 		return err
 	}
+
 	c.next++
 	c.request, err = kafka.AppendRequest(c.request[:0], c.next, c.clientID, req, version)
 	if err != nil {
 		return err
 	}
+
 	if err := c.conn.SetDeadline(time.Now().Add(timeout)); err != nil {
 		return err
 	}
 	if _, err := c.conn.Write(c.request); err != nil {
 		return fmt.Errorf("%s v%d: %w", key, version, err)
 	}
+
 	// Read each response into a new buffer, because decoded bytes fields alias
 	// it.
 	frame, err := kwire.ReadFrame(c.conn, nil, maxFrame)
@@ -155,6 +163,7 @@ func (c *Client) Do(req, resp kwire.Message) error {
 	if header.CorrelationId != c.next {
 		return fmt.Errorf("%s v%d: response has correlation ID %d, want %d", key, version, header.CorrelationId, c.next)
 	}
+
 	c.Sent[Request{key, version}]++
 	return nil
 }

@@ -20,6 +20,7 @@ func answering(t *testing.T, correlationID int32, resp kwire.Message) (*client.C
 	asked := make(chan kwire.Message, 1)
 	go func() {
 		defer theirs.Close()
+
 		frame, err := kwire.ReadFrame(theirs, nil, 1<<20)
 		if err != nil {
 			t.Error(err)
@@ -31,6 +32,7 @@ func answering(t *testing.T, correlationID int32, resp kwire.Message) (*client.C
 			return
 		}
 		asked <- body
+
 		out, err := kafka.AppendResponse(nil, correlationID, resp, header.RequestApiVersion)
 		if err != nil {
 			t.Error(err)
@@ -40,6 +42,7 @@ func answering(t *testing.T, correlationID int32, resp kwire.Message) (*client.C
 			t.Error(err)
 		}
 	}()
+
 	c := client.New(ours, "test")
 	t.Cleanup(func() { c.Close() })
 	return c, asked
@@ -54,6 +57,7 @@ func TestVersions(t *testing.T) {
 		{ApiKey: 30_000, MinVersion: 0, MaxVersion: 1},                        // an unknown API
 		{ApiKey: int16(kafka.KeyDeleteRecords), MinVersion: 1, MaxVersion: 1}, // a single version
 	}
+
 	c, asked := answering(t, 1, resp)
 	if _, err := c.APIVersions(); err != nil {
 		t.Fatal(err)
@@ -61,8 +65,11 @@ func TestVersions(t *testing.T) {
 	if req := (<-asked).(*kafka.ApiVersionsRequest); req.ClientSoftwareName == "" {
 		t.Error("the request does not name the client")
 	}
+
 	for key, want := range map[kafka.Key]client.Range{
-		kafka.KeyFetch: {Lowest: 4, Highest: 11}, kafka.KeyProduce: {Lowest: 9, Highest: 13}, kafka.KeyDeleteRecords: {Lowest: 1, Highest: 1},
+		kafka.KeyFetch:         {Lowest: 4, Highest: 11},
+		kafka.KeyProduce:       {Lowest: 9, Highest: 13},
+		kafka.KeyDeleteRecords: {Lowest: 1, Highest: 1},
 	} {
 		if got, found := c.Versions(key); got != want || !found {
 			t.Errorf("%s: %v, %v, want %v", key, got, found, want)
@@ -71,6 +78,7 @@ func TestVersions(t *testing.T) {
 			t.Errorf("%s: version %d, %v, want %d", key, got, err, want.Highest)
 		}
 	}
+
 	for _, key := range []kafka.Key{kafka.KeyMetadata, 30_000, kafka.KeyVote} {
 		if got, found := c.Versions(key); found {
 			t.Errorf("%s: %v", key, got)
@@ -79,6 +87,7 @@ func TestVersions(t *testing.T) {
 			t.Errorf("%s: no error", key)
 		}
 	}
+
 	c.Pin(kafka.KeyFetch, 7)
 	if got, err := c.Version(kafka.KeyFetch); got != 7 || err != nil {
 		t.Errorf("pinned: %d, %v", got, err)
@@ -94,9 +103,11 @@ func TestFailures(t *testing.T) {
 	if _, err := c.APIVersions(); !errors.Is(err, kerror.InvalidRequest.Err()) {
 		t.Errorf("refused: %v", err)
 	}
+
 	if _, err := c.APIVersions(); !errors.Is(err, io.ErrClosedPipe) && !errors.Is(err, io.EOF) {
 		t.Errorf("closed: %v", err)
 	}
+
 	c, _ = answering(t, 2, kafka.NewApiVersionsResponse())
 	if _, err := c.APIVersions(); err == nil {
 		t.Error("no error for the response to another request")

@@ -27,17 +27,20 @@ func Example() {
 		log.Fatal(err)
 	}
 	defer c.Close()
+
 	metadata, err := c.Metadata("orders")
 	if err != nil {
 		log.Fatal(err)
 	}
 	orders := client.Topic{Name: "orders", ID: metadata.Topics[0].TopicId}
+
 	_, err = c.Produce(orders, records.Zstd,
 		records.Record{Timestamp: 1_700_000_000_000, Key: []byte("7"), Value: []byte("two pears")},
 		records.Record{Timestamp: 1_700_000_000_001, Key: []byte("8"), Value: []byte("a plum")})
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	recs, err := c.Fetch(orders, 0)
 	if err != nil {
 		log.Fatal(err)
@@ -45,6 +48,7 @@ func Example() {
 	for _, rec := range recs {
 		fmt.Printf("%d: %s, %s\n", rec.Offset, rec.Key, rec.Value)
 	}
+
 	version, err := c.Version(kafka.KeyFetch)
 	fmt.Println("fetched in version", version, err)
 	// Output:

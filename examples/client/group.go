@@ -31,10 +31,12 @@ func (c *Client) FindCoordinator(keyType int8, key string) (node int32, err erro
 	} else {
 		req.Key = key
 	}
+
 	resp := kafka.NewFindCoordinatorResponse()
 	if err := c.Do(req, resp); err != nil {
 		return 0, err
 	}
+
 	if version < 4 {
 		return resp.NodeId, resp.ErrorCode.Err()
 	}
@@ -52,11 +54,13 @@ func (c *Client) JoinGroup(group string, topics ...string) (*kafka.JoinGroupResp
 	if err != nil {
 		return nil, err
 	}
+
 	req := kafka.NewJoinGroupRequest()
 	req.GroupId, req.SessionTimeoutMs, req.RebalanceTimeoutMs = group, timeoutMs, timeoutMs
 	req.ProtocolType = protocolType
 	protocol := kwire.Add(&req.Protocols)
 	protocol.Name, protocol.Metadata = protocolName, metadata
+
 	resp := kafka.NewJoinGroupResponse()
 	if err := c.Do(req, resp); err != nil {
 		return nil, err
@@ -72,7 +76,9 @@ func (c *Client) JoinGroup(group string, topics ...string) (*kafka.JoinGroupResp
 
 // SyncGroup assigns partition 0 of each topic to the client, which must be the group's
 // leader and only member, and returns the assignment from the group.
-func (c *Client) SyncGroup(group string, joined *kafka.JoinGroupResponse, topics ...string) (*kafka.ConsumerProtocolAssignment, error) {
+func (c *Client) SyncGroup(
+	group string, joined *kafka.JoinGroupResponse, topics ...string,
+) (*kafka.ConsumerProtocolAssignment, error) {
 	assignment := kafka.NewConsumerProtocolAssignment()
 	for _, topic := range topics {
 		t := kwire.Add(&assignment.AssignedPartitions)
@@ -82,11 +88,13 @@ func (c *Client) SyncGroup(group string, joined *kafka.JoinGroupResponse, topics
 	if err != nil {
 		return nil, err
 	}
+
 	req := kafka.NewSyncGroupRequest()
 	req.GroupId, req.GenerationId, req.MemberId = group, joined.GenerationId, joined.MemberId
 	req.ProtocolType, req.ProtocolName = kwire.StringOf(protocolType), kwire.StringOf(protocolName)
 	member := kwire.Add(&req.Assignments)
 	member.MemberId, member.Assignment = joined.MemberId, content
+
 	resp := kafka.NewSyncGroupResponse()
 	if err := c.Do(req, resp); err != nil {
 		return nil, err
@@ -97,6 +105,7 @@ func (c *Client) SyncGroup(group string, joined *kafka.JoinGroupResponse, topics
 	if len(resp.Assignment) == 0 {
 		return nil, errMissing
 	}
+
 	got := kafka.NewConsumerProtocolAssignment()
 	_, err = kwire.DecodeVersioned(resp.Assignment, got)
 	return got, err
@@ -126,6 +135,7 @@ func (c *Client) LeaveGroup(group, member string) error {
 	} else {
 		req.MemberId = member
 	}
+
 	resp := kafka.NewLeaveGroupResponse()
 	if err := c.Do(req, resp); err != nil {
 		return err
@@ -147,13 +157,16 @@ func (c *Client) InitProducerID(transactionalID string) (*kafka.InitProducerIdRe
 // ConsumerHeartbeat sends a heartbeat in the KIP-848 consumer protocol. Pass
 // epoch 0 to join the group, -1 to leave it, and otherwise the epoch from the
 // last response.
-func (c *Client) ConsumerHeartbeat(group, member string, epoch int32, topics ...string) (*kafka.ConsumerGroupHeartbeatResponse, error) {
+func (c *Client) ConsumerHeartbeat(
+	group, member string, epoch int32, topics ...string,
+) (*kafka.ConsumerGroupHeartbeatResponse, error) {
 	req := kafka.NewConsumerGroupHeartbeatRequest()
 	req.GroupId, req.MemberId, req.MemberEpoch = group, member, epoch
 	if epoch == 0 {
 		req.RebalanceTimeoutMs, req.SubscribedTopicNames = timeoutMs, topics
 		req.TopicPartitions = []kafka.ConsumerGroupHeartbeatRequestTopicPartitions{} // empty, not null: none so far
 	}
+
 	resp := kafka.NewConsumerGroupHeartbeatResponse()
 	if err := c.Do(req, resp); err != nil {
 		return nil, err

@@ -7,7 +7,9 @@ import (
 
 // CommitOffset commits an offset for partition 0 of a topic, with note as its
 // metadata. If the group has no members, joined is nil.
-func (c *Client) CommitOffset(group string, joined *kafka.JoinGroupResponse, topic Topic, offset int64, note string) error {
+func (c *Client) CommitOffset(
+	group string, joined *kafka.JoinGroupResponse, topic Topic, offset int64, note string,
+) error {
 	req := kafka.NewOffsetCommitRequest()
 	req.GroupId = group
 	if joined != nil {
@@ -17,6 +19,7 @@ func (c *Client) CommitOffset(group string, joined *kafka.JoinGroupResponse, top
 	t.Name, t.TopicId = topic.Name, topic.ID
 	partition := kwire.Add(&t.Partitions)
 	partition.CommittedOffset, partition.CommittedMetadata = offset, kwire.StringOf(note)
+
 	resp := kafka.NewOffsetCommitResponse()
 	if err := c.Do(req, resp); err != nil {
 		return err
@@ -45,10 +48,12 @@ func (c *Client) CommittedOffset(group string, topic Topic) (offset int64, note 
 		t := kwire.Add(&g.Topics)
 		t.Name, t.TopicId, t.PartitionIndexes = topic.Name, topic.ID, []int32{0}
 	}
+
 	resp := kafka.NewOffsetFetchResponse()
 	if err := c.Do(req, resp); err != nil {
 		return 0, "", err
 	}
+
 	if version < 8 {
 		if err := resp.ErrorCode.Err(); err != nil {
 			return 0, "", err
@@ -59,6 +64,7 @@ func (c *Client) CommittedOffset(group string, topic Topic) (offset int64, note 
 		p := resp.Topics[0].Partitions[0]
 		return p.CommittedOffset, p.Metadata.Value, p.ErrorCode.Err()
 	}
+
 	if len(resp.Groups) != 1 {
 		return 0, "", errMissing
 	}
@@ -80,6 +86,7 @@ func (c *Client) DeleteOffset(group, topic string) error {
 	t := kwire.Add(&req.Topics)
 	t.Name = topic
 	kwire.Add(&t.Partitions) // partition 0
+
 	resp := kafka.NewOffsetDeleteResponse()
 	if err := c.Do(req, resp); err != nil {
 		return err

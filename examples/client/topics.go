@@ -27,6 +27,7 @@ func (c *Client) CreateTopic(name string) error {
 	req.TimeoutMs = timeoutMs
 	t := kwire.Add(&req.Topics)
 	t.Name, t.NumPartitions, t.ReplicationFactor = name, 1, 1
+
 	resp := kafka.NewCreateTopicsResponse()
 	if err := c.Do(req, resp); err != nil {
 		return err
@@ -42,6 +43,7 @@ func (c *Client) CreateTopic(name string) error {
 func (c *Client) Metadata(topic string) (*kafka.MetadataResponse, error) {
 	req := kafka.NewMetadataRequest()
 	kwire.Add(&req.Topics).Name = kwire.StringOf(topic)
+
 	resp := kafka.NewMetadataResponse()
 	if err := c.Do(req, resp); err != nil {
 		return nil, err
@@ -59,6 +61,7 @@ func (c *Client) DescribeTopic(name string) (map[string]string, error) {
 	resource := kwire.Add(&req.Resources)
 	resource.ResourceType, resource.ResourceName = topicResource, name
 	resource.ConfigurationKeys = nil // null means all keys
+
 	resp := kafka.NewDescribeConfigsResponse()
 	if err := c.Do(req, resp); err != nil {
 		return nil, err
@@ -66,6 +69,7 @@ func (c *Client) DescribeTopic(name string) (map[string]string, error) {
 	if len(resp.Results) != 1 {
 		return nil, errMissing
 	}
+
 	configs := make(map[string]string)
 	for _, config := range resp.Results[0].Configs {
 		configs[config.Name] = config.Value.Value
@@ -81,6 +85,7 @@ func (c *Client) DeleteRecords(topic string, offset int64) (lowWatermark int64, 
 	t := kwire.Add(&req.Topics)
 	t.Name = topic
 	kwire.Add(&t.Partitions).Offset = offset
+
 	resp := kafka.NewDeleteRecordsResponse()
 	if err := c.Do(req, resp); err != nil {
 		return 0, err
@@ -105,6 +110,7 @@ func (c *Client) DeleteTopic(name string) error {
 	} else {
 		req.TopicNames = []string{name}
 	}
+
 	resp := kafka.NewDeleteTopicsResponse()
 	if err := c.Do(req, resp); err != nil {
 		return err

@@ -58,6 +58,7 @@ func run(addr string) error {
 	if err != nil {
 		return err
 	}
+
 	for _, p := range offsets.Groups[0].Topics[0].Partitions {
 		fmt.Println("partition", p.PartitionIndex, "offset", p.CommittedOffset)
 	}

@@ -12,6 +12,7 @@ func Example() {
 		log.Fatal(err)
 	}
 	defer broker.Close()
+
 	if err := run(broker.Addr().String()); err != nil {
 		log.Fatal(err)
 	}

@@ -25,6 +25,7 @@ func TestNewLeader(t *testing.T) {
 		}
 		return kerror.None // respond as usual
 	}
+
 	if err := broker.Start("localhost:0"); err != nil { // port 0 picks a free port
 		t.Fatal(err)
 	}
@@ -35,6 +36,7 @@ func TestNewLeader(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer cluster.Close()
+
 	batch, err := records.Build(nil, records.Record{Timestamp: time.Now().UnixMilli(), Value: []byte("a pear")})
 	if err != nil {
 		t.Fatal(err)

@@ -30,24 +30,67 @@ func TestBeforeEditsProduce(t *testing.T) {
 	type list = []kafka.ProduceRequestTopicProduceData
 	var idOfB, idOfC kwire.UUID
 	unknown := kwire.UUID{9}
+
 	for name, test := range map[string]struct {
 		edit     func(l list) list
 		v12, v13 [3]int64 // the records in a, b and c
 	}{
-		"nothing":                 {func(l list) list { return l }, [3]int64{1, 2, 0}, [3]int64{1, 2, 0}},
-		"name":                    {func(l list) list { l[0].Name = "c"; return l }, [3]int64{0, 2, 1}, [3]int64{0, 2, 1}},
-		"name of the other topic": {func(l list) list { l[0].Name = "b"; return l }, [3]int64{0, 3, 0}, [3]int64{0, 3, 0}},
-		"name instead of the ID":  {func(l list) list { l[0].Name, l[0].TopicId = "a", kwire.UUID{}; return l }, [3]int64{1, 2, 0}, [3]int64{1, 2, 0}},
-		"name and ID":             {func(l list) list { l[0].Name, l[0].TopicId = "c", unknown; return l }, [3]int64{0, 2, 1}, [3]int64{0, 2, 1}},
-		"ID":                      {func(l list) list { l[0].TopicId = idOfC; return l }, [3]int64{1, 2, 0}, [3]int64{0, 2, 1}},
-		"ID of the other topic":   {func(l list) list { l[0].TopicId = idOfB; return l }, [3]int64{1, 2, 0}, [3]int64{0, 3, 0}},
-		"ID instead of the name":  {func(l list) list { l[0].Name, l[0].TopicId = "", idOfC; return l }, [3]int64{0, 2, 1}, [3]int64{0, 2, 1}},
-		"unknown ID":              {func(l list) list { l[0].TopicId = unknown; return l }, [3]int64{1, 2, 0}, [3]int64{0, 2, 0}},
-		"filter":                  {func(l list) list { return slices.Delete(l, 0, 1) }, [3]int64{0, 2, 0}, [3]int64{0, 2, 0}},
-		"filter and name":         {func(l list) list { l[1].Name = "c"; return l[1:] }, [3]int64{0, 0, 2}, [3]int64{0, 0, 2}},
-		"filter and ID":           {func(l list) list { l[1].TopicId = idOfC; return l[1:] }, [3]int64{0, 2, 0}, [3]int64{0, 0, 2}},
-		"reorder":                 {func(l list) list { slices.Reverse(l); return l }, [3]int64{1, 2, 0}, [3]int64{1, 2, 0}},
-		"reorder and ID":          {func(l list) list { l[0].TopicId = idOfC; slices.Reverse(l); return l }, [3]int64{1, 2, 0}, [3]int64{0, 2, 1}},
+		"nothing": {
+			func(l list) list { return l },
+			[3]int64{1, 2, 0}, [3]int64{1, 2, 0},
+		},
+		"name": {
+			func(l list) list { l[0].Name = "c"; return l },
+			[3]int64{0, 2, 1}, [3]int64{0, 2, 1},
+		},
+		"name of the other topic": {
+			func(l list) list { l[0].Name = "b"; return l },
+			[3]int64{0, 3, 0}, [3]int64{0, 3, 0},
+		},
+		"name instead of the ID": {
+			func(l list) list { l[0].Name, l[0].TopicId = "a", kwire.UUID{}; return l },
+			[3]int64{1, 2, 0}, [3]int64{1, 2, 0},
+		},
+		"name and ID": {
+			func(l list) list { l[0].Name, l[0].TopicId = "c", unknown; return l },
+			[3]int64{0, 2, 1}, [3]int64{0, 2, 1},
+		},
+		"ID": {
+			func(l list) list { l[0].TopicId = idOfC; return l },
+			[3]int64{1, 2, 0}, [3]int64{0, 2, 1},
+		},
+		"ID of the other topic": {
+			func(l list) list { l[0].TopicId = idOfB; return l },
+			[3]int64{1, 2, 0}, [3]int64{0, 3, 0},
+		},
+		"ID instead of the name": {
+			func(l list) list { l[0].Name, l[0].TopicId = "", idOfC; return l },
+			[3]int64{0, 2, 1}, [3]int64{0, 2, 1},
+		},
+		"unknown ID": {
+			func(l list) list { l[0].TopicId = unknown; return l },
+			[3]int64{1, 2, 0}, [3]int64{0, 2, 0},
+		},
+		"filter": {
+			func(l list) list { return slices.Delete(l, 0, 1) },
+			[3]int64{0, 2, 0}, [3]int64{0, 2, 0},
+		},
+		"filter and name": {
+			func(l list) list { l[1].Name = "c"; return l[1:] },
+			[3]int64{0, 0, 2}, [3]int64{0, 0, 2},
+		},
+		"filter and ID": {
+			func(l list) list { l[1].TopicId = idOfC; return l[1:] },
+			[3]int64{0, 2, 0}, [3]int64{0, 0, 2},
+		},
+		"reorder": {
+			func(l list) list { slices.Reverse(l); return l },
+			[3]int64{1, 2, 0}, [3]int64{1, 2, 0},
+		},
+		"reorder and ID": {
+			func(l list) list { l[0].TopicId = idOfC; slices.Reverse(l); return l },
+			[3]int64{1, 2, 0}, [3]int64{0, 2, 1},
+		},
 		"filter and append": {
 			func(l list) list { return append(l[1:], list{{Name: "c", PartitionData: l[0].PartitionData}}...) },
 			[3]int64{0, 2, 1}, [3]int64{0, 2, 1},
@@ -67,11 +110,13 @@ func TestBeforeEditsProduce(t *testing.T) {
 						req.TopicData = test.edit(req.TopicData)
 						return nil
 					}
+
 					// The response is prefilled, so both topics have two entries. Partition 1 does not exist.
 					req := producing(t, topics[0].id, nil, 0, 1)
 					req.TopicData = append(req.TopicData, producing(t, idOfB, nil, 0, 0).TopicData...)
 					req.TopicData[0].Name, req.TopicData[1].Name = "a", "b"
 					answer(t, b, req, kafka.NewProduceResponse(), version)
+
 					var got [3]int64
 					for i, topic := range topics {
 						got[i] = topic.partitions[0].End()
@@ -112,12 +157,14 @@ func TestBeforeEditsOtherAPIs(t *testing.T) {
 				return nil
 			}
 			conn := dial(t, b)
+
 			fetch, commit, offsets := kafka.NewFetchRequest(), kafka.NewOffsetCommitRequest(), kafka.NewOffsetFetchRequest()
 			kwire.Add(&fetch.Topics).TopicId, kwire.Add(&commit.Topics).TopicId = id, id
 			kwire.Add(&fetch.Topics[0].Partitions)
 			kwire.Add(&commit.Topics[0].Partitions)
 			asked := kwire.Add(&kwire.Add(&offsets.Groups).Topics)
 			asked.TopicId, asked.PartitionIndexes = id, []int32{0}
+
 			if got := do(t, conn, fetch).Responses[0].Partitions[0].ErrorCode; got != test.want {
 				t.Errorf("Fetch: got %v, want %v", got, test.want)
 			}
@@ -136,6 +183,7 @@ func TestUneditedRequestIsNotWrittenTo(t *testing.T) {
 	b := NewUnstarted()
 	sent := producing(t, b.addTopic("a", 1).id, nil, 0)
 	sent.TopicData[0].Name = "a"
+
 	var kept *kafka.ProduceRequest
 	seen := make(chan topicLabel)
 	label := func() topicLabel { return topicLabel{kept.TopicData[0].Name, kept.TopicData[0].TopicId} }
@@ -144,6 +192,7 @@ func TestUneditedRequestIsNotWrittenTo(t *testing.T) {
 		go func() { seen <- label() }()
 		return nil
 	}
+
 	for version, want := range map[int16]topicLabel{12: {name: "a"}, 13: {"a", sent.TopicData[0].TopicId}} {
 		answer(t, b, sent, kafka.NewProduceResponse(), version)
 		if during, after := <-seen, label(); during != want || after != want {

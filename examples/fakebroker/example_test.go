@@ -17,6 +17,7 @@ func Example() {
 		log.Fatal(err)
 	}
 	defer broker.Close()
+
 	broker.AddTopic("orders", 1)
 	err = broker.AddRecords("orders", 0,
 		records.Record{Timestamp: 1000, Value: []byte("two pears")},
@@ -32,6 +33,7 @@ func Example() {
 		log.Fatal(err)
 	}
 	defer cluster.Close()
+
 	data, err := cluster.Fetch(ctx, "orders", 0, 0)
 	if err != nil {
 		log.Fatal(err)

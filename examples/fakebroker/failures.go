@@ -25,6 +25,7 @@ func (b *Broker) callBefore(h *kafka.RequestHeader, req kwire.Message) error {
 	if b.Before == nil {
 		return nil
 	}
+
 	shown := b.addNames(req)
 	if err := b.Before(h, req); err != nil {
 		if produce, isProduce := req.(*kafka.ProduceRequest); isProduce && causesResend(err) {
@@ -32,6 +33,7 @@ func (b *Broker) callBefore(h *kafka.RequestHeader, req kwire.Message) error {
 		}
 		return err
 	}
+
 	followEdits(req, shown)
 	return nil
 }
@@ -43,7 +45,9 @@ func causesResend(err error) bool {
 	if !errors.As(err, &coded) {
 		return false
 	}
-	return coded.Code.Retriable() || coded.Code == kerror.UnknownProducerId || coded.Code == kerror.OutOfOrderSequenceNumber
+	return coded.Code.Retriable() ||
+		coded.Code == kerror.UnknownProducerId ||
+		coded.Code == kerror.OutOfOrderSequenceNumber
 }
 
 // A topicRef points to the fields that identify a topic in a request.

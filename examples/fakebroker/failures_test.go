@@ -21,6 +21,7 @@ func dial(t *testing.T, b *Broker) *kapi.Conn {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { b.Close() })
+
 	conn, err := kapi.Dial(t.Context(), b.Addr().String(), "test")
 	if err != nil {
 		t.Fatal(err)
@@ -60,13 +61,18 @@ func TestBeforeSeesTopicNames(t *testing.T) {
 		return kerror.PolicyViolation.Err()
 	}
 	conn := dial(t, b)
+
 	for id, want := range map[kwire.UUID]string{id: "orders", {15: 9}: ""} {
 		check := func(resp kwire.Message) {
 			if got := <-names; got != want {
 				t.Errorf("%s: Before saw the topic %q, want %q", resp.Info().Name, got, want)
 			}
 		}
-		check(do(t, conn, &kafka.ProduceRequest{Acks: 1, TopicData: []kafka.ProduceRequestTopicProduceData{{TopicId: id}}}))
+		check(do(t, conn, &kafka.ProduceRequest{
+			Acks:      1,
+			TopicData: []kafka.ProduceRequestTopicProduceData{{TopicId: id}},
+		}))
+
 		fetch, commit, offsets := kafka.NewFetchRequest(), kafka.NewOffsetCommitRequest(), kafka.NewOffsetFetchRequest()
 		kwire.Add(&fetch.Topics).TopicId = id
 		kwire.Add(&commit.Topics).TopicId = id
@@ -89,6 +95,7 @@ func TestFetchOfRecreatedTopic(t *testing.T) {
 		b.addTopic("orders", 1)
 		return nil
 	}
+
 	if err := kapi.Err(do(t, dial(t, b), req)); !errors.Is(err, kerror.UnknownTopicId.Err()) {
 		t.Errorf("got error %v, want UNKNOWN_TOPIC_ID", err)
 	}
@@ -101,6 +108,7 @@ func producing(t *testing.T, id kwire.UUID, from *records.Producer, partitions .
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	req := &kafka.ProduceRequest{Acks: -1}
 	topic := kwire.Add(&req.TopicData)
 	topic.TopicId = id
@@ -124,6 +132,7 @@ func TestBeforePartition(t *testing.T) {
 		return kerror.None
 	}
 	conn := dial(t, b)
+
 	fetch, list, commit := kafka.NewFetchRequest(), kafka.NewListOffsetsRequest(), kafka.NewOffsetCommitRequest()
 	kwire.Add(&fetch.Topics).TopicId, kwire.Add(&list.Topics).Name, kwire.Add(&commit.Topics).TopicId = orders.id, "orders", orders.id
 	for i := range int32(3) {
@@ -131,22 +140,29 @@ func TestBeforePartition(t *testing.T) {
 		kwire.Add(&list.Topics[0].Partitions).PartitionIndex = i
 		kwire.Add(&commit.Topics[0].Partitions).PartitionIndex = i
 	}
+
 	produced := do(t, conn, producing(t, orders.id, nil, 0, 1, 2)).Responses[0].PartitionResponses
 	fetched := do(t, conn, fetch).Responses[0].Partitions
 	listed := do(t, conn, list).Topics[0].Partitions
 	committed := do(t, conn, commit).Topics[0].Partitions
+
 	for i, want := range []kerror.Code{kerror.KafkaStorageError, kerror.None, kerror.UnknownTopicOrPartition} {
-		got := [...]kerror.Code{produced[i].ErrorCode, fetched[i].ErrorCode, listed[i].ErrorCode, committed[i].ErrorCode}
+		got := [...]kerror.Code{
+			produced[i].ErrorCode, fetched[i].ErrorCode, listed[i].ErrorCode, committed[i].ErrorCode,
+		}
 		if got != [...]kerror.Code{want, want, want, want} || (len(fetched[i].Records) > 0) != (want == kerror.None) {
 			t.Errorf("partition %d: got %v and %d bytes, want %v", i, got, len(fetched[i].Records), want)
 		}
 	}
+
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	_, isCommitted := b.commits[commitKey{"", orders.id, 1}]
 	if orders.partitions[0].End() != 0 || orders.partitions[1].End() != 1 || len(b.commits) != 1 || !isCommitted {
-		t.Errorf("the partitions end at %d and %d, and the commits are %v", orders.partitions[0].End(), orders.partitions[1].End(), b.commits)
+		t.Errorf("the partitions end at %d and %d, and the commits are %v",
+			orders.partitions[0].End(), orders.partitions[1].End(), b.commits)
 	}
+
 	apis := []kafka.Key{kafka.KeyProduce, kafka.KeyFetch, kafka.KeyListOffsets, kafka.KeyOffsetCommit}
 	if len(calls) != 2*len(apis) || !slices.Equal(slices.Compact(slices.Clone(calls)), apis) {
 		t.Errorf("got the calls %v, want two for each of %v", calls, apis)
@@ -160,6 +176,7 @@ func TestFailedBatchIsNotOvertaken(t *testing.T) {
 	injected := make(chan kerror.Code, 1)
 	b.BeforePartition = func(kafka.Key, string, int32) kerror.Code { return <-injected }
 	conn := dial(t, b)
+
 	for i, step := range []struct {
 		producer            int64
 		epoch               int16
@@ -195,7 +212,11 @@ func TestFailedBatchIsNotOvertaken(t *testing.T) {
 		{4, 0, 6, 0, ok, early}, // a late batch of the old epoch
 	} {
 		injected <- step.inject
-		req := producing(t, id, &records.Producer{ID: step.producer, Epoch: step.epoch, BaseSequence: step.sequence}, step.partition)
+		req := producing(t, id, &records.Producer{
+			ID:           step.producer,
+			Epoch:        step.epoch,
+			BaseSequence: step.sequence,
+		}, step.partition)
 		if got := do(t, conn, req).Responses[0].PartitionResponses[0].ErrorCode; got != step.want {
 			t.Errorf("step %d: got %v, want %v", i, got, step.want)
 		}
@@ -223,24 +244,28 @@ func TestBeforeHoldsBackOnlyIfProducersResend(t *testing.T) {
 				err, failure = failure, nil
 				return err
 			}
+
 			batch := func(sequence int32) *kafka.ProduceRequest {
 				return producing(t, id, &records.Producer{ID: 1, BaseSequence: sequence}, 0, 1)
 			}
 			if _, err := kapi.Call(dial(t, b), batch(0)); err == nil {
 				t.Fatal("the first Produce succeeded")
 			}
+
 			conn, err := kapi.Dial(t.Context(), b.Addr().String(), "test")
 			if err != nil {
 				t.Fatalf("Dial: %v", err)
 			}
 			defer conn.Close()
+
 			for i, step := range []struct {
 				sequence int32
 				want     kerror.Code
 			}{{1, test.want}, {0, kerror.None}, {1, kerror.None}} {
 				for _, p := range do(t, conn, batch(step.sequence)).Responses[0].PartitionResponses {
 					if p.ErrorCode != step.want {
-						t.Errorf("step %d: Produce to partition %d returned %v, want %v", i, p.Index, p.ErrorCode, step.want)
+						t.Errorf("step %d: Produce to partition %d returned %v, want %v",
+							i, p.Index, p.ErrorCode, step.want)
 					}
 				}
 			}
@@ -270,6 +295,7 @@ func TestProducerStartsOverAfterBeforeFails(t *testing.T) {
 				return nil
 			}
 			conn := dial(t, b)
+
 			first := records.Producer{ID: 1}
 			for i, step := range []struct {
 				from       records.Producer
@@ -286,7 +312,8 @@ func TestProducerStartsOverAfterBeforeFails(t *testing.T) {
 				step.from.BaseSequence = step.sequence
 				got := do(t, conn, producing(t, id, &step.from, 0)).Responses[0].PartitionResponses[0]
 				if got.ErrorCode != step.wantCode || got.BaseOffset != step.wantOffset {
-					t.Errorf("step %d: Produce returned %v and offset %d, want %v and %d", i, got.ErrorCode, got.BaseOffset, step.wantCode, step.wantOffset)
+					t.Errorf("step %d: Produce returned %v and offset %d, want %v and %d",
+						i, got.ErrorCode, got.BaseOffset, step.wantCode, step.wantOffset)
 				}
 			}
 		})
@@ -304,10 +331,17 @@ func TestHoldEndsAfterRebatching(t *testing.T) {
 		{0, 10, kerror.TopicAuthorizationFailed, kerror.TopicAuthorizationFailed},
 		{10, 10, kerror.NotLeaderOrFollower, kerror.NotLeaderOrFollower},
 	}
+
 	for name, steps := range map[string][]step{
-		"batch ends before the awaited records": {{0, 5, ok, ok}, {5, 5, ok, ok}, {15, 5, ok, early}, {10, 10, ok, ok}, {99, 1, ok, ok}},
-		"batch ends among them":                 {{0, 15, ok, ok}, {17, 3, ok, early}, {15, 5, ok, ok}, {99, 1, ok, ok}},
-		"batch ends after them":                 {{0, 25, ok, ok}, {99, 1, ok, ok}},
+		"batch ends before the awaited records": {
+			{0, 5, ok, ok}, {5, 5, ok, ok}, {15, 5, ok, early}, {10, 10, ok, ok}, {99, 1, ok, ok},
+		},
+		"batch ends among them": {
+			{0, 15, ok, ok}, {17, 3, ok, early}, {15, 5, ok, ok}, {99, 1, ok, ok},
+		},
+		"batch ends after them": {
+			{0, 25, ok, ok}, {99, 1, ok, ok},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := NewUnstarted()
@@ -315,6 +349,7 @@ func TestHoldEndsAfterRebatching(t *testing.T) {
 			injected := make(chan kerror.Code, 1)
 			b.Before = func(*kafka.RequestHeader, kwire.Message) error { return (<-injected).Err() }
 			conn := dial(t, b)
+
 			for _, step := range slices.Concat(failures, steps) {
 				from := &records.Producer{ID: 1, BaseSequence: step.first}
 				batch, err := records.Build(&records.BuilderOptions{Producer: from}, make([]records.Record, step.count)...)
@@ -323,6 +358,7 @@ func TestHoldEndsAfterRebatching(t *testing.T) {
 				}
 				req := producing(t, id, from, 0)
 				req.TopicData[0].PartitionData[0].Records = batch
+
 				injected <- step.inject
 				if got := do(t, conn, req).Responses[0].PartitionResponses[0].ErrorCode; got != step.want {
 					t.Errorf("Produce of %d records from %d: got %v, want %v", step.count, step.first, got, step.want)

@@ -30,10 +30,12 @@ func (b *Broker) listOffsets(h *kafka.RequestHeader, req *kafka.ListOffsetsReque
 				code = kerror.UnsupportedVersion
 			}
 			code = cmp.Or(b.failure(kafka.KeyListOffsets, t.Name, kwire.UUID{}, asked.PartitionIndex), code)
+
 			answer := &resp.Topics[i].Partitions[j]
 			if answer.ErrorCode = code; code != kerror.None {
 				continue
 			}
+
 			var err error
 			if answer.Offset, answer.Timestamp, err = findOffset(p, asked.Timestamp); err != nil {
 				return err
@@ -59,6 +61,7 @@ func findOffset(p *records.Log, target int64) (offset, timestamp int64, err erro
 	case kenum.OffsetSpecLatestTiered, kenum.OffsetSpecEarliestPendingUpload:
 		return offset, timestamp, nil // there is no tiered storage
 	}
+
 	for rec, err := range records.Iterate(p.From(0, math.MaxInt), nil) {
 		switch {
 		case err != nil:

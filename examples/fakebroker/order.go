@@ -50,6 +50,7 @@ func (b *Broker) await(p *records.Log, data []byte) {
 	if !isIdempotent {
 		return
 	}
+
 	b.failedIn[key.writer] = max(b.failedIn[key.writer], key.epoch)
 	awaited, isWaiting := b.awaited[key]
 	if !isWaiting {
@@ -75,6 +76,7 @@ func (b *Broker) admit(p *records.Log, data []byte) kerror.Code {
 	if len(b.awaited) == 0 {
 		return kerror.None
 	}
+
 	key, batch, _ := sequencesOf(p, data)
 	if epoch, hasFailed := b.failedIn[key.writer]; hasFailed && key.epoch > epoch {
 		if batch.start != 0 {
@@ -82,6 +84,7 @@ func (b *Broker) admit(p *records.Log, data []byte) kerror.Code {
 		}
 		delete(b.failedIn, key.writer)
 	}
+
 	awaited, isWaiting := b.awaited[key]
 	switch {
 	case !isWaiting:

@@ -33,6 +33,7 @@ func TestNameOfNewTopic(t *testing.T) {
 			if got := do(t, dial(t, NewUnstarted()), create).Topics[0].ErrorCode; got != test.want {
 				t.Errorf("CreateTopics returned %v, want %v", got, test.want)
 			}
+
 			metadata := kafka.NewMetadataRequest()
 			metadata.AllowAutoTopicCreation, kwire.Add(&metadata.Topics).Name = true, kwire.StringOf(test.topic)
 			if got := do(t, dial(t, NewUnstarted()), metadata).Topics[0].ErrorCode; got != test.want {
@@ -50,6 +51,7 @@ func TestAddedTopicWorksUnderAnyName(t *testing.T) {
 	if err := b.AddRecords("", 0, records.Record{Timestamp: 1}); err != nil {
 		t.Fatalf("AddRecords: %v", err)
 	}
+
 	batch, err := records.Build(nil, records.Record{Timestamp: 1})
 	if err != nil {
 		t.Fatalf("Build: %v", err)
@@ -60,6 +62,7 @@ func TestAddedTopicWorksUnderAnyName(t *testing.T) {
 	if data, err := c.Fetch(t.Context(), name, 0, 0); err != nil || len(data) != len(batch) {
 		t.Errorf("Fetch returned %d bytes, %v, want %d", len(data), err, len(batch))
 	}
+
 	if err := create(t, c, kafka.CreateTopicsRequestCreatableTopic{Name: name}); !errors.Is(err, kerror.TopicAlreadyExists.Err()) {
 		t.Errorf("CreateTopics returned %v, want TOPIC_ALREADY_EXISTS", err)
 	}
@@ -67,7 +70,11 @@ func TestAddedTopicWorksUnderAnyName(t *testing.T) {
 
 func TestDefaultRequestDescribesAllConfigs(t *testing.T) {
 	b := NewUnstarted()
-	b.addTopic("orders", 1).configs = []kafka.CreateTopicsRequestCreatableTopicConfig{{Name: "retention.ms"}, {Name: "cleanup.policy"}}
+	b.addTopic("orders", 1).configs = []kafka.CreateTopicsRequestCreatableTopicConfig{
+		{Name: "retention.ms"},
+		{Name: "cleanup.policy"},
+	}
+
 	req := kafka.NewDescribeConfigsRequest()
 	resource := kwire.Add(&req.Resources)
 	resource.ResourceType, resource.ResourceName = int8(kenum.ConfigResourceTypeTopic), "orders"

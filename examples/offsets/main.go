@@ -55,6 +55,7 @@ func run(ctx context.Context, out io.Writer, addr string) error {
 	if err := kapi.Err(metadata); err != nil {
 		return err
 	}
+
 	for _, p := range metadata.Topics[0].Partitions {
 		if err := printCommits(ctx, out, cluster, p.PartitionIndex); err != nil {
 			return err
@@ -79,6 +80,7 @@ func printCommits(ctx context.Context, out io.Writer, cluster *kapi.Cluster, par
 		if err != nil {
 			return err
 		}
+
 		key, err := groupcoordinator.DecodeKey(record.Key)
 		if err != nil {
 			return err
@@ -87,6 +89,7 @@ func printCommits(ctx context.Context, out io.Writer, cluster *kapi.Cluster, par
 		if err != nil {
 			return err
 		}
+
 		// Other records describe group members, or are legacy commits. A nil value is a tombstone.
 		if offset, ok := value.(*groupcoordinator.OffsetCommitValue); ok {
 			key := key.(*groupcoordinator.OffsetCommitKey)

@@ -25,6 +25,7 @@ func TestDeniedTopicIsAnError(t *testing.T) {
 		}
 		return nil
 	})
+
 	if err := broker.Start("127.0.0.1:0"); err != nil {
 		t.Fatal(err)
 	}

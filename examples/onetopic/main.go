@@ -34,6 +34,7 @@ func main() {
 		log.Fatal(err)
 	}
 	defer cluster.Close()
+
 	metadata, err := cluster.Metadata(ctx, "orders", "payments")
 	if err != nil {
 		log.Fatal(err)

@@ -20,11 +20,13 @@ func TestClientLeavesDuringSASL(t *testing.T) {
 			p := &Proxy{}
 			defer p.Close()
 			l := connect(t, p)
+
 			l.forwards(test.forwarded)
 			for _, frame := range test.early {
 				l.sendEarly(frame)
 			}
 			l.client.Close()
+
 			if got, err := kwire.ReadFrame(l.broker, nil, maxFrame); !errors.Is(err, io.EOF) {
 				t.Errorf("the broker reads %q, %v, want a closed connection", got, err)
 			}
@@ -36,10 +38,12 @@ func TestFramesSentDuringSASLArriveInOrder(t *testing.T) {
 	p := &Proxy{}
 	defer p.Close()
 	l := connect(t, p)
+
 	l.forwards(handshake[:1])
 	l.sendEarly(plain[0])
 	l.sendEarly(vendor[0])
 	l.forwards(handshake[1:])
+
 	for _, d := range []dialog{plain, vendor} {
 		if got, err := kwire.ReadFrame(l.broker, nil, maxFrame); err != nil || string(got) != d[0][1:] {
 			t.Fatalf("the broker reads %q, %v, want %q", got, err, d[0][1:])
@@ -53,6 +57,7 @@ func TestFramesSentDuringSASLArriveInOrder(t *testing.T) {
 // the client gets.
 func (l link) askForBroker(addr net.Addr) (port int, err error) {
 	l.forwards(dialog{">\x00\x03\x00\x00" + header + "\x00\x00\x00\x00"})
+
 	tcp := addr.(*net.TCPAddr)
 	resp := kafka.NewMetadataResponse()
 	resp.Brokers = []kafka.MetadataResponseBroker{{Host: tcp.IP.String(), Port: int32(tcp.Port)}}
@@ -60,6 +65,7 @@ func (l link) askForBroker(addr net.Addr) (port int, err error) {
 	if err != nil {
 		return 0, err
 	}
+
 	orPanic(kafka.DecodeResponse(content, resp, 0))
 	return int(resp.Brokers[0].Port), nil
 }
@@ -70,13 +76,16 @@ func TestResponseOpensNoPortAfterClose(t *testing.T) {
 	p := &Proxy{}
 	defer p.Close()
 	l := connect(t, p)
+
 	p.Close()
-	if port, err := l.askForBroker(l.broker.LocalAddr()); err != nil || port != l.client.RemoteAddr().(*net.TCPAddr).Port {
+	if port, err := l.askForBroker(l.broker.LocalAddr()); err != nil ||
+		port != l.client.RemoteAddr().(*net.TCPAddr).Port {
 		t.Errorf("a known broker has the port %d, %v, want that of %v", port, err, l.client.RemoteAddr())
 	}
 	if port, err := l.askForBroker(other.Addr()); !errors.Is(err, io.EOF) {
 		t.Errorf("a new broker has the port %d, %v, want a closed connection", port, err)
 	}
+
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if len(p.listeners) != 1 {
@@ -89,6 +98,7 @@ func TestListenAfterClose(t *testing.T) {
 	p := &Proxy{}
 	orPanic(p.Listen(b.Addr().String()))
 	p.Close()
+
 	if got := topicIDs(t, dialThrough(t, p, b)); len(got) != 1 {
 		t.Errorf("Metadata lists %v, want orders", got)
 	}
@@ -99,16 +109,19 @@ func TestListenAfterClose(t *testing.T) {
 
 func TestResponseToAcks0IsDropped(t *testing.T) {
 	const (
-		otherID  = "\x00\x00\x00\x02"
-		produce  = ">\x00\x00\x00\x03" + otherID + "\x00\x01c" + "\xff\xff" + "\x00\x00" + "\x00\x00\x03\xe8" + "\x00\x00\x00\x00"
+		otherID = "\x00\x00\x00\x02"
+		produce = ">\x00\x00\x00\x03" + otherID + "\x00\x01c" +
+			"\xff\xff" + "\x00\x00" + "\x00\x00\x03\xe8" + "\x00\x00\x00\x00"
 		response = otherID + "\x00\x00\x00\x00" + "\x00\x00\x00\x00"
 	)
 	heartbeat := dialog{">\x00\x0c\x00\x00" + header + "\x00\x01g\x00\x00\x00\x01\x00\x01m", "<" + id + "\x00\x00"}
+
 	for name, next := range map[string]dialog{"Heartbeat": heartbeat, "vendor API": vendor} {
 		t.Run("before the response to "+name, func(t *testing.T) {
 			p := &Proxy{}
 			defer p.Close()
 			l := connect(t, p)
+
 			l.forwards(dialog{produce, next[0]})
 			if err := kwire.WriteFrame(l.broker, []byte(response)); err != nil {
 				t.Fatal(err)
@@ -117,6 +130,7 @@ func TestResponseToAcks0IsDropped(t *testing.T) {
 			l.isInSync()
 		})
 	}
+
 	t.Run("once for each request", func(t *testing.T) {
 		s := &session{Proxy: &Proxy{}}
 		orPanic(s.request([]byte(produce[1:])))
@@ -136,6 +150,7 @@ func TestAcks0ExcusesOnlyIDsInItsRange(t *testing.T) {
 			orPanic(s.request(orPanic(kafka.AppendRequest(nil, sent, "client", &kafka.ProduceRequest{Acks: 0}, 9))[4:]))
 		}
 		orPanic(s.request(orPanic(kafka.AppendRequest(nil, 20, "client", kafka.NewHeartbeatRequest(), 0))[4:]))
+
 		_, err := s.response(orPanic(kafka.AppendResponse(nil, id, kafka.NewProduceResponse(), 9))[4:])
 		if err == nil || errors.Is(err, errDrop) != wantDrop {
 			t.Errorf("response with the ID %d: got error %v, want dropped=%v", id, err, wantDrop)

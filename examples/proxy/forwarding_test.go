@@ -34,7 +34,9 @@ var tokens = map[string]dialog{
 	"PLAIN, short user": {">\x00a\x00password", "<"},
 	"SCRAM":             {">n,,n=ann,r=a", "<r=ab,s=c2FsdA==,i=4096", ">c=biws,r=ab,p=cA==", "<v=dg=="},
 	"OAUTHBEARER":       {">n,,\x01auth=Bearer t\x01\x01", "<"},
-	"GSSAPI":            {">\x60\x82\x02\x40ticket", "<\x60\x68reply", ">", "<\x05\x04\x01\xffoffer", ">\x05\x04\x00\xffchoice"},
+	"GSSAPI": {
+		">\x60\x82\x02\x40ticket", "<\x60\x68reply", ">", "<\x05\x04\x01\xffoffer", ">\x05\x04\x00\xffchoice",
+	},
 }
 
 var unreadable = map[string]dialog{
@@ -60,12 +62,14 @@ func testForwarding(t *testing.T, p *Proxy, rewritesNames bool) {
 	run := func(name string, test func(l link)) {
 		t.Run(fmt.Sprintf("rewritesNames=%v/%s", rewritesNames, name), func(t *testing.T) { test(connect(t, p)) })
 	}
+
 	for name, d := range tokens {
 		run(name, func(l link) {
 			l.forwards(handshake, d)
 			l.isInSync()
 		})
 	}
+
 	for name, d := range unreadable {
 		run(name, func(l link) {
 			l.forwards(handshake, plain)
@@ -77,6 +81,7 @@ func testForwarding(t *testing.T, p *Proxy, rewritesNames bool) {
 			l.isInSync()
 		})
 	}
+
 	run("token sent before the handshake is answered", func(l link) {
 		l.forwards(handshake[:1])
 		l.sendEarly(plain[0])
@@ -85,18 +90,22 @@ func testForwarding(t *testing.T, p *Proxy, rewritesNames bool) {
 			l.t.Fatalf("the token arrives as %q, %v", got, err)
 		}
 	})
+
 	run("newer ApiVersions", func(l link) {
 		l.turns(">\x00\x12\x00\x63"+header, "\x00\x12\x7f\xff"+header)
 		l.forwards(dialog{"<" + id + "\x00\x23\x00\x00\x00\x01\x00\x12\x00\x00\x00\x03"})
 	})
+
 	if !rewritesNames {
 		return
 	}
+
 	run("token without a handshake", func(l link) { l.rejects(plain[0]) })
 	run("token after a failed handshake", func(l link) {
 		l.forwards(dialog{handshake[0], illegalSASLState})
 		l.rejects(plain[0])
 	})
+
 	run("token sent before the handshake fails", func(l link) {
 		l.forwards(handshake[:1])
 		l.sendEarly(plain[0])
@@ -107,10 +116,12 @@ func testForwarding(t *testing.T, p *Proxy, rewritesNames bool) {
 			l.t.Fatalf("the token arrives as %q, %v, want a closed connection", got, err)
 		}
 	})
+
 	run("request instead of a token", func(l link) {
 		l.forwards(handshake)
 		l.rejects(vendor[0])
 	})
+
 	for name, d := range tokens {
 		run("Metadata v99 after "+name, func(l link) {
 			l.forwards(handshake, d)
@@ -131,6 +142,7 @@ func connect(t *testing.T, p *Proxy) link {
 		t.Fatal(err)
 	}
 	defer listener.Close()
+
 	opened := func(c net.Conn, err error) net.Conn {
 		if err != nil {
 			t.Fatal(err)
@@ -139,6 +151,7 @@ func connect(t *testing.T, p *Proxy) link {
 		c.SetDeadline(time.Now().Add(time.Minute))
 		return c
 	}
+
 	addr, err := p.Listen(listener.Addr().String())
 	if err != nil {
 		t.Fatal(err)

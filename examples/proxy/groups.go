@@ -49,6 +49,7 @@ func (p *Proxy) groupOf(request kframe.Frame) (group string, isOtherProtocol boo
 	if err != nil || !found {
 		return "", false, err
 	}
+
 	if r.ProtocolType.Valid {
 		return r.GroupId, r.ProtocolType.Value != consumerProtocol, nil
 	}
@@ -62,6 +63,7 @@ func (p *Proxy) noteJoin(c call, response kframe.Frame) error {
 	if err != nil || !found || result.ErrorCode != kerror.None {
 		return err
 	}
+
 	if m := (member{c.group, result.MemberId}); c.isOtherProtocol {
 		p.otherMembers.add(m)
 	} else {

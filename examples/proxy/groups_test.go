@@ -22,6 +22,7 @@ func roundTrip(s *session, req, resp kwire.Message, version int16) {
 	_, size, err := kafka.DecodeRequestHeader(content)
 	orPanic(size, err)
 	orPanic(req, req.Decode(content[size:], version))
+
 	content = orPanic(s.response(orPanic(kafka.AppendResponse(nil, 7, resp, version))[4:]))
 	orPanic(kafka.DecodeResponse(content, resp, version))
 }
@@ -56,7 +57,8 @@ func testOtherProtocols(t *testing.T, p *Proxy, groupOnBroker string) {
 			kwire.Add(&joined.Members).Metadata = []byte(subscription)
 			roundTrip(s, join, joined, version)
 			if got := string(join.Protocols[0].Metadata); got != subscription || join.GroupId != groupOnBroker {
-				t.Errorf("JoinGroup: the broker gets %q for group %s, want %q for %s", got, join.GroupId, subscription, groupOnBroker)
+				t.Errorf("JoinGroup: the broker gets %q for group %s, want %q for %s",
+					got, join.GroupId, subscription, groupOnBroker)
 			}
 			if got := string(joined.Members[0].Metadata); got != subscription {
 				t.Errorf("JoinGroup: the leader gets %q, want %q", got, subscription)
@@ -65,7 +67,8 @@ func testOtherProtocols(t *testing.T, p *Proxy, groupOnBroker string) {
 			sync, synced := syncRequest("g", "m"), &kafka.SyncGroupResponse{Assignment: []byte(assignment)}
 			roundTrip(s, sync, synced, min(version, 5))
 			if got := string(sync.Assignments[0].Assignment); got != assignment || sync.GroupId != groupOnBroker {
-				t.Errorf("SyncGroup: the broker gets %q for group %s, want %q for %s", got, sync.GroupId, assignment, groupOnBroker)
+				t.Errorf("SyncGroup: the broker gets %q for group %s, want %q for %s",
+					got, sync.GroupId, assignment, groupOnBroker)
 			}
 			if got := string(synced.Assignment); got != assignment {
 				t.Errorf("SyncGroup: the member gets %q, want %q", got, assignment)
@@ -86,12 +89,15 @@ func testOtherMembers(t *testing.T, newProxy func() *Proxy) {
 	for name, meanwhile := range map[string]func(s *session){
 		"second member on the connection": func(s *session) { joinAs(s, "workers", "n", kerror.None) },
 		"new connection":                  func(s *session) { *s = session{Proxy: s.Proxy} },
-		"rejected consumer":               func(s *session) { joinAs(s, "consumer", "m", kerror.InconsistentGroupProtocol) },
+		"rejected consumer": func(s *session) {
+			joinAs(s, "consumer", "m", kerror.InconsistentGroupProtocol)
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := &session{Proxy: newProxy()}
 			joinAs(s, "workers", "m", kerror.None)
 			meanwhile(s)
+
 			sync, synced := syncRequest("g", "m"), &kafka.SyncGroupResponse{Assignment: []byte(assignment)}
 			roundTrip(s, sync, synced, 3)
 			if sent, got := string(sync.Assignments[0].Assignment), string(synced.Assignment); sent != assignment || got != assignment {
@@ -114,9 +120,11 @@ func TestOnlyRecentMembersAreRemembered(t *testing.T) {
 			t.Fatalf("after adding %v, the set lacks %v", nth(n), oldest)
 		}
 	}
+
 	if size := len(set.recent) + len(set.older); size > 2*maxMembers {
 		t.Errorf("the set has %d members, want at most %d", size, 2*maxMembers)
 	}
+
 	if set.remove(nth(maxMembers)); set.has(nth(maxMembers)) {
 		t.Error("the set has an old member after remove")
 	}
@@ -138,6 +146,7 @@ func TestConsumersAreRenamedBesideOtherProtocols(t *testing.T) {
 			for _, protocolType := range test.joins {
 				joinAs(s, protocolType, "m", test.result)
 			}
+
 			sync := syncRequest(test.group, test.member)
 			roundTrip(s, sync, kafka.NewSyncGroupResponse(), 3)
 			if got := string(sync.Assignments[0].Assignment); got != prefixedAssignment {

@@ -82,6 +82,7 @@ func (p *Proxy) Listen(broker string) (*net.TCPAddr, error) {
 func (p *Proxy) listen(broker string) (*net.TCPAddr, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	l, found := p.listeners[broker]
 	if !found {
 		if p.isClosed {
@@ -90,6 +91,7 @@ func (p *Proxy) listen(broker string) (*net.TCPAddr, error) {
 		if len(p.listeners) == maxBrokers {
 			return nil, fmt.Errorf("no listener for broker %s: there are already %d", broker, maxBrokers)
 		}
+
 		var err error
 		l, err = net.Listen("tcp", "127.0.0.1:0")
 		if err != nil {
@@ -138,9 +140,11 @@ func (p *Proxy) serve(client net.Conn, addr string) {
 		return
 	}
 	defer broker.Close()
+
 	s := &session{Proxy: p, closed: make(chan struct{})}
 	defer close(s.closed)
 	done := make(chan struct{}, 2)
+
 	requests := &clientReader{conn: client}
 	request := func(content []byte) ([]byte, error) {
 		if s.awaitsReply() {
@@ -149,6 +153,7 @@ func (p *Proxy) serve(client net.Conn, addr string) {
 		}
 		return s.request(content)
 	}
+
 	go s.pump(requests, broker, request, done)
 	go s.pump(broker, client, s.response, done)
 	<-done
@@ -168,11 +173,13 @@ func (p *Proxy) log(f kframe.Frame) {
 	if p.Log == nil {
 		return
 	}
+
 	if f.Message.Info().Kind == kwire.KindRequest {
 		_, m, err := kafka.DecodeRequest(f.Content)
 		p.Log(kreflect.Log(m), err)
 		return
 	}
+
 	m, err := kafka.NewResponse(kafka.Key(f.Message.Info().APIKey))
 	if err == nil {
 		_, err = kafka.DecodeResponse(f.Content, m, f.Version)

@@ -25,17 +25,20 @@ func TestProxyRenames(t *testing.T) {
 	}
 	defer b.Close()
 	b.AddTopic("p-orders", 1)
+
 	p := &Proxy{Prefix: "p-"}
 	defer p.Close()
 	addr, err := p.Listen(b.Addr().String())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	conn, err := kapi.Dial(t.Context(), addr.String(), "test")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer conn.Close()
+
 	resp, err := kapi.Call(conn, &kafka.MetadataRequest{})
 	if err != nil {
 		t.Fatal(err)
@@ -43,6 +46,7 @@ func TestProxyRenames(t *testing.T) {
 	if resp.FindTopic("orders") == nil || len(resp.Topics) != 1 || resp.Brokers[0].Port != int32(addr.Port) {
 		t.Errorf("got %+v, want the topic orders and the port of the proxy", resp)
 	}
+
 	again, err := p.Listen(b.Addr().String())
 	if err != nil || again.Port != addr.Port {
 		t.Errorf("Listen for the same broker again: got %v, %v, want the same address", again, err)
@@ -64,6 +68,7 @@ func TestTooManyBrokers(t *testing.T) {
 func exchange(t *testing.T, p *Proxy, req, resp kwire.Message, version int16) (toBroker kwire.Message, toClient []byte) {
 	t.Helper()
 	s := &session{Proxy: p}
+
 	frame, err := kafka.AppendRequest(nil, 7, "client", req, version)
 	if err != nil {
 		t.Fatal(err)
@@ -75,12 +80,14 @@ func exchange(t *testing.T, p *Proxy, req, resp kwire.Message, version int16) (t
 	if _, toBroker, err = kafka.DecodeRequest(content); err != nil {
 		t.Fatal(err)
 	}
+
 	if frame, err = kafka.AppendResponse(nil, 7, resp, version); err != nil {
 		t.Fatal(err)
 	}
 	if toClient, err = s.response(slices.Clone(frame[4:])); err != nil {
 		t.Fatal(err)
 	}
+
 	if _, err := s.response(frame[4:]); err == nil {
 		t.Error("no error for a second response to the same request")
 	}
@@ -98,16 +105,25 @@ func TestRename(t *testing.T) {
 	join.ProtocolType = "consumer"
 	join.Protocols = []kafka.JoinGroupRequestProtocol{{Metadata: sub}, {Metadata: []byte("x")}}
 	joined := kafka.NewJoinGroupResponse()
-	joined.Members = []kafka.JoinGroupResponseMember{{Metadata: bytes.ReplaceAll(sub, []byte("\x00\x01a"), []byte("\x00\x03p-a"))}}
+	joined.Members = []kafka.JoinGroupResponseMember{
+		{Metadata: bytes.ReplaceAll(sub, []byte("\x00\x01a"), []byte("\x00\x03p-a"))},
+	}
+
 	toBroker, toClient := exchange(t, p, join, joined, 9)
 	protocols := toBroker.(*kafka.JoinGroupRequest).Protocols
-	if got := string(protocols[0].Metadata); !strings.Contains(got, "\x00\x03p-a\x00\x03__b") || string(protocols[1].Metadata) != "x" {
+	if got := string(protocols[0].Metadata); !strings.Contains(got, "\x00\x03p-a\x00\x03__b") ||
+		string(protocols[1].Metadata) != "x" {
 		t.Errorf("the broker gets %q", protocols)
 	}
 	if !bytes.Contains(toClient, sub) {
 		t.Errorf("the client gets %q, want the subscription %q", toClient, sub)
 	}
-	acls := &kafka.DescribeAclsRequest{ResourceTypeFilter: 2, ResourceNameFilter: kwire.StringOf("a"), PatternTypeFilter: 1}
+
+	acls := &kafka.DescribeAclsRequest{
+		ResourceTypeFilter: 2,
+		ResourceNameFilter: kwire.StringOf("a"),
+		PatternTypeFilter:  1,
+	}
 	toBroker, _ = exchange(t, p, acls, kafka.NewDescribeAclsResponse(), 3)
 	if got := toBroker.(*kafka.DescribeAclsRequest).ResourceNameFilter; got.Value != "p-a" {
 		t.Errorf("the broker gets the filter %s", got)
@@ -124,6 +140,7 @@ func TestUnchangedFrames(t *testing.T) {
 	if _, toClient := exchange(t, &Proxy{Prefix: "p-"}, kafka.NewHeartbeatRequest(), resp, 4); !bytes.Equal(toClient, frame[4:]) {
 		t.Errorf("the client gets %x, want %x", toClient, frame[4:])
 	}
+
 	s := &session{Proxy: &Proxy{}}
 	if _, err := s.request(frame[4:8]); err == nil {
 		t.Error("no error for an incomplete request")
@@ -138,17 +155,20 @@ func TestVersions(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer b.Close()
+
 	p := &Proxy{}
 	defer p.Close()
 	addr, err := p.Listen(b.Addr().String())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	conn, err := net.Dial("tcp", addr.String())
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer conn.Close()
+
 	frame, err := kafka.AppendRequest(nil, 1, "client", kafka.NewApiVersionsRequest(), 4)
 	if err != nil {
 		t.Fatal(err)
@@ -157,6 +177,7 @@ func TestVersions(t *testing.T) {
 	if _, err := conn.Write(frame); err != nil {
 		t.Fatal(err)
 	}
+
 	content, err := kwire.ReadFrame(conn, nil, maxFrame)
 	if err != nil {
 		t.Fatal(err)
@@ -169,8 +190,12 @@ func TestVersions(t *testing.T) {
 
 func TestAdvertisedVersions(t *testing.T) {
 	offered := &kafka.ApiVersionsResponse{ApiKeys: []kafka.ApiVersionsResponseApiVersion{
-		{ApiKey: 0, MaxVersion: 9}, {ApiKey: 1, MaxVersion: 12}, {ApiKey: 17, MaxVersion: 99}, {ApiKey: 10001, MaxVersion: 2},
+		{ApiKey: 0, MaxVersion: 9},
+		{ApiKey: 1, MaxVersion: 12},
+		{ApiKey: 17, MaxVersion: 99},
+		{ApiKey: 10001, MaxVersion: 2},
 	}}
+
 	for prefix, want := range map[string]string{
 		"":   " 0:0-9 1:0-12 17:0-1 10001:0-2",
 		"p-": " 0:0-9 1:4-12 17:0-1",
@@ -180,6 +205,7 @@ func TestAdvertisedVersions(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		got := ""
 		for _, a := range resp.ApiKeys {
 			got += fmt.Sprintf(" %d:%d-%d", a.ApiKey, a.MinVersion, a.MaxVersion)
@@ -198,6 +224,7 @@ func TestRequestWaitsForReplyToToken(t *testing.T) {
 	if _, err := s.request([]byte("a token without a reply")); err != nil {
 		t.Fatal(err)
 	}
+
 	frame, err := kafka.AppendRequest(nil, 7, "client", kafka.NewMetadataRequest(), 12)
 	if err != nil {
 		t.Fatal(err)
@@ -217,6 +244,7 @@ func TestNoPortForControllers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, prefix := range []string{"", "p-", "_"} {
 		t.Run("prefix="+prefix, func(t *testing.T) {
 			p := &Proxy{Prefix: prefix}
@@ -234,11 +262,15 @@ func TestNoPortForControllers(t *testing.T) {
 func TestMaxVersionsHidesFeatures(t *testing.T) {
 	offered := kafka.NewApiVersionsResponse()
 	offered.ApiKeys = []kafka.ApiVersionsResponseApiVersion{
-		{ApiKey: 0, MaxVersion: 13}, {ApiKey: 1, MinVersion: 4, MaxVersion: 17}, {ApiKey: 26, MaxVersion: 5}, {ApiKey: 28, MaxVersion: 5},
+		{ApiKey: 0, MaxVersion: 13},
+		{ApiKey: 1, MinVersion: 4, MaxVersion: 17},
+		{ApiKey: 26, MaxVersion: 5},
+		{ApiKey: 28, MaxVersion: 5},
 	}
 	for _, name := range []string{"group.version", "transaction.version"} {
 		kwire.Add(&offered.FinalizedFeatures).Name = name
 	}
+
 	for _, test := range []struct {
 		key   kafka.Key
 		limit int16
@@ -259,6 +291,7 @@ func TestMaxVersionsHidesFeatures(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			var got []any
 			for _, a := range resp.ApiKeys {
 				got = append(got, a.MaxVersion)

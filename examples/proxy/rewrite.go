@@ -41,6 +41,7 @@ func (p *Proxy) apply(f kframe.Frame, steps ...func(kframe.Frame) ([]byte, error
 			return nil, err
 		}
 	}
+
 	p.log(f)
 	return f.Content, nil
 }
@@ -63,6 +64,7 @@ func (p *Proxy) dropShadowed(f kframe.Frame) ([]byte, error) {
 	if p.Prefix == "" {
 		return f.Content, nil
 	}
+
 	kept := map[string]string{} // the broker's name by the client's
 	hasPair := false
 	for name, err := range listedTopics.All(f) {
@@ -76,6 +78,7 @@ func (p *Proxy) dropShadowed(f kframe.Frame) ([]byte, error) {
 		}
 		hasPair = hasPair || isTaken
 	}
+
 	if !hasPair {
 		return f.Content, nil
 	}

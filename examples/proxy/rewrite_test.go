@@ -42,6 +42,7 @@ func topicIDs(t *testing.T, conn *kapi.Conn, names ...string) map[string]kwire.U
 	for _, name := range names {
 		kwire.Add(&req.Topics).Name = kwire.StringOf(name)
 	}
+
 	ids := map[string]kwire.UUID{}
 	for _, topic := range orPanic(kapi.DoContext(t.Context(), conn, req)).Topics {
 		if _, found := ids[topic.Name.Value]; found {
@@ -112,6 +113,7 @@ func TestListWithoutPairsIsReadAtMostOnce(t *testing.T) {
 		kwire.Add(&resp.Topics).Name = kwire.StringOf(fmt.Sprint("topic-", i))
 	}
 	f := orPanic(kapi.ResponseFrame(orPanic(kafka.AppendResponse(nil, 7, resp, 12))[4:], kafka.KeyMetadata, 12))
+
 	onePass := testing.AllocsPerRun(5, func() {
 		for range listedTopics.All(f) { // allocates the names
 		}
@@ -129,9 +131,11 @@ func TestDescribeQuorumLosesThePrefix(t *testing.T) {
 	kwire.Add(&resp.Topics).TopicName = "shop.carts"
 	listener := kwire.Add(&kwire.Add(&resp.Nodes).Listeners)
 	listener.Host, listener.Port = "controller", 9093
+
 	p := &Proxy{Prefix: "shop."}
 	defer p.Close()
 	_, got := exchange(t, p, kafka.NewDescribeQuorumRequest(), resp, 2)
+
 	resp.Topics[0].TopicName = "carts"
 	if want := orPanic(kafka.AppendResponse(nil, 7, resp, 2))[4:]; !slices.Equal(got, want) {
 		t.Errorf("the client gets %q, want %q", got, want)
@@ -141,32 +145,41 @@ func TestDescribeQuorumLosesThePrefix(t *testing.T) {
 func TestCapOnMetadataHidesTopicIDs(t *testing.T) {
 	offered := kafka.NewApiVersionsResponse()
 	offered.ApiKeys = []kafka.ApiVersionsResponseApiVersion{
-		{ApiKey: int16(kafka.KeyProduce), MaxVersion: 13}, {ApiKey: int16(kafka.KeyFetch), MaxVersion: 17},
-		{ApiKey: int16(kafka.KeyOffsetCommit), MaxVersion: 10}, {ApiKey: int16(kafka.KeyOffsetFetch), MaxVersion: 10},
-		{ApiKey: int16(kafka.KeyTxnOffsetCommit), MaxVersion: 6}, {ApiKey: int16(kafka.KeyMetadata), MaxVersion: 13},
+		{ApiKey: int16(kafka.KeyProduce), MaxVersion: 13},
+		{ApiKey: int16(kafka.KeyFetch), MaxVersion: 17},
+		{ApiKey: int16(kafka.KeyOffsetCommit), MaxVersion: 10},
+		{ApiKey: int16(kafka.KeyOffsetFetch), MaxVersion: 10},
+		{ApiKey: int16(kafka.KeyTxnOffsetCommit), MaxVersion: 6},
+		{ApiKey: int16(kafka.KeyMetadata), MaxVersion: 13},
 	}
 	kwire.Add(&offered.FinalizedFeatures).Name = "transaction.version"
+
 	// The proxy never advertises a version that the schemas mark as unstable.
 	txn := min(6, kapi.Ours()[kafka.KeyTxnOffsetCommit].Highest)
 	for name, test := range map[string]struct {
 		caps map[kafka.Key]int16
 		want []int16
 	}{
-		"no cap":             {nil, []int16{13, 17, 10, 10, txn, 13}},
-		"Metadata v10":       {map[kafka.Key]int16{kafka.KeyMetadata: 10}, []int16{13, 17, 10, 10, txn, 10}},
-		"Metadata v9":        {map[kafka.Key]int16{kafka.KeyMetadata: 9}, []int16{12, 12, 9, 9, 5, 9}},
-		"lower cap on Fetch": {map[kafka.Key]int16{kafka.KeyMetadata: 0, kafka.KeyFetch: 11}, []int16{12, 11, 9, 9, 5, 0}},
+		"no cap":       {nil, []int16{13, 17, 10, 10, txn, 13}},
+		"Metadata v10": {map[kafka.Key]int16{kafka.KeyMetadata: 10}, []int16{13, 17, 10, 10, txn, 10}},
+		"Metadata v9":  {map[kafka.Key]int16{kafka.KeyMetadata: 9}, []int16{12, 12, 9, 9, 5, 9}},
+		"lower cap on Fetch": {
+			map[kafka.Key]int16{kafka.KeyMetadata: 0, kafka.KeyFetch: 11},
+			[]int16{12, 11, 9, 9, 5, 0},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, content := exchange(t, &Proxy{MaxVersions: test.caps}, kafka.NewApiVersionsRequest(), offered, 3)
 			var resp kafka.ApiVersionsResponse
 			orPanic(kafka.DecodeResponse(content, &resp, 3))
+
 			var got []int16
 			for _, a := range resp.ApiKeys {
 				got = append(got, a.MaxVersion)
 			}
 			if !slices.Equal(got, test.want) || len(resp.FinalizedFeatures) != 1 {
-				t.Errorf("the client gets %v and %v, want %v and transaction.version", got, resp.FinalizedFeatures, test.want)
+				t.Errorf("the client gets %v and %v, want %v and transaction.version",
+					got, resp.FinalizedFeatures, test.want)
 			}
 		})
 	}
@@ -177,8 +190,10 @@ func TestCapOnMetadataHidesHeartbeatsThatNeedTopicIDs(t *testing.T) {
 	all := []kafka.Key{kafka.KeyHeartbeat, kafka.KeyConsumerGroupHeartbeat, kafka.KeyShareGroupHeartbeat}
 	offered := kafka.NewApiVersionsResponse()
 	for _, key := range all {
-		offered.ApiKeys = append(offered.ApiKeys, kafka.ApiVersionsResponseApiVersion{ApiKey: int16(key), MaxVersion: 1})
+		offered.ApiKeys = append(offered.ApiKeys,
+			kafka.ApiVersionsResponseApiVersion{ApiKey: int16(key), MaxVersion: 1})
 	}
+
 	for name, test := range map[string]struct {
 		caps map[kafka.Key]int16
 		want []kafka.Key
@@ -191,6 +206,7 @@ func TestCapOnMetadataHidesHeartbeatsThatNeedTopicIDs(t *testing.T) {
 			_, content := exchange(t, &Proxy{MaxVersions: test.caps}, kafka.NewApiVersionsRequest(), offered, 3)
 			var resp kafka.ApiVersionsResponse
 			orPanic(kafka.DecodeResponse(content, &resp, 3))
+
 			var got []kafka.Key
 			for _, a := range resp.ApiKeys {
 				got = append(got, kafka.Key(a.ApiKey))

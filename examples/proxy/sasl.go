@@ -26,6 +26,7 @@ func (s *session) isToken(content []byte) (bool, error) {
 	if s.tokenFollows == nil {
 		return false, nil
 	}
+
 	_, version, err := kwire.PeekRequest(content)
 	couldBeRequest := err == nil && uint16(version) < ' '
 	select {
@@ -49,6 +50,7 @@ func expectsToken(c call, reply []byte) bool {
 		// PLAIN and OAUTHBEARER end with an empty reply, and SCRAM with the server's signature.
 		return len(reply) > 0 && !bytes.HasPrefix(reply, []byte("v="))
 	}
+
 	var handshake kafka.SaslHandshakeResponse
 	_, err := kafka.DecodeResponse(reply, &handshake, 0)
 	return err == nil && handshake.ErrorCode == kerror.None
@@ -78,6 +80,7 @@ func (r *clientReader) watch(onLeave func()) (stop func()) {
 			onLeave()
 		}
 	}()
+
 	return func() {
 		r.conn.SetReadDeadline(time.Now()) // interrupts CopyN
 		<-done

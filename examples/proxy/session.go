@@ -67,6 +67,7 @@ func (s *session) pump(from io.Reader, to net.Conn, rewrite func([]byte) ([]byte
 			}
 			return
 		}
+
 		if err := kwire.WriteFrame(to, content); err != nil {
 			return
 		}
@@ -85,22 +86,30 @@ func (s *session) request(content []byte) ([]byte, error) {
 		}
 		return content, nil
 	}
+
 	key, version, err := kwire.PeekRequest(content)
 	if err != nil || len(content) < 8 {
 		return nil, io.ErrUnexpectedEOF
 	}
-	c := call{key: kafka.Key(key), version: version, correlationID: int32(binary.BigEndian.Uint32(content[4:]))}
+	c := call{
+		key:           kafka.Key(key),
+		version:       version,
+		correlationID: int32(binary.BigEndian.Uint32(content[4:])),
+	}
+
 	if c.key == kafka.KeyApiVersions && version > known[c.key].Highest {
 		// Have the broker reject the version, so that the client retries with an older one.
 		binary.BigEndian.PutUint16(content[2:], math.MaxInt16)
 		s.push(c)
 		return content, nil
 	}
+
 	f, err := kapi.RequestFrame(content)
 	c.isOpaque = err != nil || version < f.Message.Info().Lowest
 	if c.isOpaque && s.mustRead() {
 		return nil, fmt.Errorf("cannot rewrite %v v%d: %w", c.key, version, cmp.Or(err, kwire.ErrUnsupportedVersion))
 	}
+
 	hasResponse, err := expectsResponse(c.key, f)
 	if err != nil {
 		return nil, err
@@ -110,11 +119,13 @@ func (s *session) request(content []byte) ([]byte, error) {
 			return nil, err
 		}
 	}
+
 	if hasResponse {
 		s.push(c)
 	} else {
 		s.noteAcks0(c.correlationID)
 	}
+
 	switch {
 	case c.isOpaque:
 		return content, nil
@@ -144,6 +155,7 @@ func (s *session) response(content []byte) ([]byte, error) {
 	if s.answersAcks0(content) {
 		return nil, errDrop
 	}
+
 	c, found := s.pop()
 	if c.tokenFollows != nil {
 		c.tokenFollows <- expectsToken(c, content)
@@ -151,6 +163,7 @@ func (s *session) response(content []byte) ([]byte, error) {
 	if c.isOpaque {
 		return content, nil
 	}
+
 	id, err := kwire.PeekResponse(content)
 	if err != nil {
 		return nil, err
@@ -158,6 +171,7 @@ func (s *session) response(content []byte) ([]byte, error) {
 	if !found || id != c.correlationID {
 		return nil, fmt.Errorf("response has unexpected correlation ID %d", id)
 	}
+
 	f, err := kapi.ResponseFrame(content, c.key, c.version)
 	if err != nil {
 		return nil, err
@@ -165,6 +179,7 @@ func (s *session) response(content []byte) ([]byte, error) {
 	if err := s.noteJoin(c, f); err != nil {
 		return nil, err
 	}
+
 	if c.isOtherProtocol {
 		return s.apply(f)
 	}
@@ -187,6 +202,7 @@ func (s *session) answersAcks0(content []byte) bool {
 	id, err := kwire.PeekResponse(content)
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	isExpected := len(s.pending) > 0 && (s.pending[0].isToken || s.pending[0].correlationID == id)
 	isInRange := s.acks0.count > 0 && s.acks0.lowest <= id && id <= s.acks0.highest
 	if err != nil || isExpected || !isInRange {
@@ -201,6 +217,7 @@ func (s *session) push(c call) {
 		c.tokenFollows = make(chan bool, 1)
 		s.tokenFollows = c.tokenFollows
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.pending = append(s.pending, c)

@@ -24,6 +24,7 @@ func ForTenant(name string) (*Proxy, error) {
 	if strings.ContainsAny(name, "._") {
 		return nil, fmt.Errorf("invalid tenant name %q", name)
 	}
+
 	return &Proxy{
 		onRequest:       func(f kframe.Frame) ([]byte, error) { return addPrefix(f, name+".") },
 		onResponse:      func(f kframe.Frame) ([]byte, error) { return removePrefix(f, name+".") },
@@ -64,6 +65,7 @@ func addPrefix(request kframe.Frame, prefix string) ([]byte, error) {
 	if err := checkSubscriptions(request); err != nil {
 		return nil, err
 	}
+
 	key := kafka.Key(request.Message.Info().APIKey)
 	_, isNonTopic, err := nonTopicConfigs.First(request)
 	add := func(name *string) { *name = prefix + *name }
@@ -77,6 +79,7 @@ func addPrefix(request kframe.Frame, prefix string) ([]byte, error) {
 	case key == kafka.KeyFindCoordinator && request.Version < 4:
 		return join(coordinatorKey.Replace(nil, request, add))
 	}
+
 	if request.Content, err = join(names.Replace(nil, request, add)); err != nil {
 		return nil, err
 	}
@@ -104,6 +107,7 @@ func removePrefix(response kframe.Frame, prefix string) (content []byte, err err
 			return nil, err
 		}
 	}
+
 	if response.Content, err = join(starTopics.Filter(nil, response, func(*string) bool { return false })); err != nil {
 		return nil, err
 	}
@@ -125,6 +129,7 @@ func confineCursor(response kframe.Frame, prefix string) ([]byte, error) {
 	default:
 		resp.NextCursor = nil
 	}
+
 	frame, err := kafka.AppendResponse(nil, header.CorrelationId, &resp, response.Version)
 	if err != nil {
 		return nil, err

@@ -61,6 +61,7 @@ func checkAllowed(request kframe.Frame) error {
 	if highest, found := allowed[key]; !found || request.Version > highest {
 		return fmt.Errorf("%v v%d is not allowed", key, request.Version)
 	}
+
 	_, hasPattern, err := topicPatterns.First(request)
 	if hasPattern {
 		return fmt.Errorf("%v with a regular expression is not allowed", key)
@@ -82,6 +83,7 @@ func checkSubscriptions(request kframe.Frame) error {
 		if len(data) < 2 {
 			continue // it names no topic
 		}
+
 		version := min(int16(binary.BigEndian.Uint16(data)), s.Info().Highest)
 		if version > 0 && s.Decode(data[2:], 0) == nil {
 			continue // it ends after the user data, as those of kafka-go do

@@ -20,6 +20,7 @@ func TestTenantsDoNotShareStar(t *testing.T) {
 	b := brokerWith(t, "*", "red.*")
 	direct := topicIDs(t, dialThrough(t, &Proxy{}, b))
 	red, blue := dialThrough(t, must(ForTenant("red")), b), dialThrough(t, must(ForTenant("blue")), b)
+
 	if got := topicIDs(t, blue); len(got) != 0 {
 		t.Errorf("blue lists %v, want no topic", got)
 	}
@@ -36,6 +37,7 @@ func TestTenantRenamesStarInEveryAPI(t *testing.T) {
 		for version := versions.Lowest; version <= min(highest, versions.Highest); version++ {
 			_, req, err := kafka.DecodeRequest(must(tenantRequest(fill(must(kafka.NewRequest(key)), version, "*"), version)))
 			checkNames(t, must(req, err), version, "red.*")
+
 			own, shared := fill(must(kafka.NewResponse(key)), version, "red.*"), fill(must(kafka.NewResponse(key)), version, "*")
 			tenantResponse(own, version)
 			checkNames(t, own, version, "*")

@@ -50,11 +50,15 @@ func TestTenantPrefixesCannotOverlap(t *testing.T) {
 func TestTenantSeesOnlyAllowedVersions(t *testing.T) {
 	b := must(fakebroker.New())
 	defer b.Close()
-	kapi.Handle(&b.Server, func(*kafka.RequestHeader, *kafka.DeleteAclsRequest, *kafka.DeleteAclsResponse) error { return nil })
+	kapi.Handle(&b.Server, func(*kafka.RequestHeader, *kafka.DeleteAclsRequest, *kafka.DeleteAclsResponse) error {
+		return nil
+	})
+
 	p := must(ForTenant("red"))
 	defer p.Close()
 	conn := must(kapi.Dial(t.Context(), must(p.Listen(b.Addr().String())).String(), "test"))
 	defer conn.Close()
+
 	versions := conn.Versions()
 	if _, found := versions[kafka.KeyDeleteAcls]; found || versions[kafka.KeyFetch].Highest != 12 {
 		t.Errorf("Versions() = %v, want Fetch up to v12 and no DeleteAcls", versions)
@@ -87,6 +91,7 @@ func walk(m kwire.Message, version int16, grow bool, visit func(parent string, f
 			if !f.Versions.Contains(version) {
 				continue
 			}
+
 			v := v.FieldByName(f.GoName)
 			if grow && f.Array {
 				v.Set(reflect.MakeSlice(v.Type(), 1, 1))
@@ -96,6 +101,7 @@ func walk(m kwire.Message, version int16, grow bool, visit func(parent string, f
 			if (f.Array && v.Len() == 0) || (v.Kind() == reflect.Pointer && v.IsNil()) {
 				continue
 			}
+
 			if f.Array {
 				v = v.Index(0)
 			}
@@ -106,6 +112,7 @@ func walk(m kwire.Message, version int16, grow bool, visit func(parent string, f
 			}
 		}
 	}
+
 	fields("", must(kreflect.Of(m)).Body, reflect.ValueOf(m).Elem())
 }
 
@@ -122,6 +129,7 @@ func fill(m kwire.Message, version int16, name string) kwire.Message {
 			v.SetInt(2)
 		}
 	})
+
 	if heartbeat, isHeartbeat := m.(*kafka.ConsumerGroupHeartbeatRequest); isHeartbeat {
 		heartbeat.SubscribedTopicRegex = kwire.NullString{}
 	}
@@ -136,6 +144,7 @@ func checkNames(t *testing.T, m kwire.Message, version int16, want string) {
 		isHarmless := slices.ContainsFunc(harmless, func(entry string) bool {
 			return entry == f.GoName || entry == api+"."+f.GoName || entry == parent+"."+f.GoName
 		})
+
 		got := v.Interface()
 		isUnsetPattern := f.GoName == "SubscribedTopicRegex" && got == kwire.NullString{}
 		if isName && !isHarmless && !isUnsetPattern && got != want && got != kwire.StringOf(want) {
@@ -162,6 +171,7 @@ func TestTenantFailsClosed(t *testing.T) {
 				own := fill(must(kafka.NewResponse(key)), version, "red."+name)
 				tenantResponse(own, version)
 				checkNames(t, own, version, name)
+
 				foreign := fill(must(kafka.NewResponse(key)), version, "white."+name)
 				tenantResponse(foreign, version)
 				checkNames(t, foreign, version, "removed")
@@ -178,8 +188,12 @@ func TestTenantRejects(t *testing.T) {
 		&kafka.DeleteShareGroupStateRequest{GroupId: "g"},
 		&kafka.ListTransactionsRequest{TransactionalIdPattern: kwire.StringOf(".*")},
 		&kafka.DescribeConfigsRequest{Resources: []kafka.DescribeConfigsRequestResource{{ResourceType: broker}}},
-		&kafka.AlterConfigsRequest{Resources: []kafka.AlterConfigsRequestResource{{ResourceType: topic}, {ResourceType: group}}},
-		&kafka.IncrementalAlterConfigsRequest{Resources: []kafka.IncrementalAlterConfigsRequestAlterConfigsResource{{ResourceType: broker}}},
+		&kafka.AlterConfigsRequest{Resources: []kafka.AlterConfigsRequestResource{
+			{ResourceType: topic}, {ResourceType: group},
+		}},
+		&kafka.IncrementalAlterConfigsRequest{Resources: []kafka.IncrementalAlterConfigsRequestAlterConfigsResource{
+			{ResourceType: broker},
+		}},
 	} {
 		if _, err := tenantRequest(m, m.Info().HighestStable()); err == nil {
 			t.Errorf("%v reaches the broker", kreflect.Log(m))
@@ -204,22 +218,29 @@ func TestTenantHeartbeat(t *testing.T) {
 			if got := conn.Versions()[kafka.KeyConsumerGroupHeartbeat]; got.Highest != 1 {
 				t.Fatalf("the proxy advertises ConsumerGroupHeartbeat %v, want up to version 1", got)
 			}
+
 			req := kafka.NewConsumerGroupHeartbeatRequest()
 			req.GroupId, req.MemberId = "g", "m"
 			req.SubscribedTopicNames, req.SubscribedTopicRegex = []string{"orders"}, test.pattern
 			_, err := kapi.DoContext(t.Context(), conn, req)
+
 			if !test.isAllowed {
 				if err == nil || len(seen) > 0 {
-					t.Errorf("DoContext returned %v and the broker got %d heartbeats, want an error and none", err, len(seen))
+					t.Errorf("DoContext returned %v and the broker got %d heartbeats, want an error and none",
+						err, len(seen))
 				}
 				return
 			}
+
 			if err != nil {
 				t.Fatalf("DoContext: %v", err)
 			}
 			got := <-seen
-			if got.GroupId != "red.g" || !slices.Equal(got.SubscribedTopicNames, []string{"red.orders"}) || got.SubscribedTopicRegex != test.pattern {
-				t.Errorf("the broker got %v, want group red.g, topic red.orders and pattern %v", kreflect.Log(got), test.pattern)
+			if got.GroupId != "red.g" ||
+				!slices.Equal(got.SubscribedTopicNames, []string{"red.orders"}) ||
+				got.SubscribedTopicRegex != test.pattern {
+				t.Errorf("the broker got %v, want group red.g, topic red.orders and pattern %v",
+					kreflect.Log(got), test.pattern)
 			}
 		})
 	}
@@ -228,10 +249,13 @@ func TestTenantHeartbeat(t *testing.T) {
 // brokerWithHeartbeats starts a broker that passes each ConsumerGroupHeartbeat request to seen.
 func brokerWithHeartbeats(t *testing.T, seen chan<- *kafka.ConsumerGroupHeartbeatRequest) *fakebroker.Broker {
 	b := fakebroker.NewUnstarted()
-	kapi.Handle(&b.Server, func(_ *kafka.RequestHeader, req *kafka.ConsumerGroupHeartbeatRequest, _ *kafka.ConsumerGroupHeartbeatResponse) error {
+	kapi.Handle(&b.Server, func(
+		_ *kafka.RequestHeader, req *kafka.ConsumerGroupHeartbeatRequest, _ *kafka.ConsumerGroupHeartbeatResponse,
+	) error {
 		seen <- req
 		return nil
 	})
+
 	if err := b.Start("127.0.0.1:0"); err != nil {
 		t.Fatalf("Start: %v", err)
 	}
@@ -241,7 +265,11 @@ func brokerWithHeartbeats(t *testing.T, seen chan<- *kafka.ConsumerGroupHeartbea
 
 func TestTenantCursor(t *testing.T) {
 	type cursor = kafka.DescribeTopicPartitionsResponseCursor
-	for name, want := range map[string]*cursor{"blue.x": {}, "red.x": {TopicName: "x", PartitionIndex: 3}, "white.x": nil} {
+	for name, want := range map[string]*cursor{
+		"blue.x":  {},
+		"red.x":   {TopicName: "x", PartitionIndex: 3},
+		"white.x": nil,
+	} {
 		resp := &kafka.DescribeTopicPartitionsResponse{NextCursor: &cursor{TopicName: name, PartitionIndex: 3}}
 		tenantResponse(resp, 0)
 		if !reflect.DeepEqual(resp.NextCursor, want) {

@@ -54,6 +54,7 @@ func (p *Proxy) advertise(a *api) bool {
 	if limit, found := p.MaxVersions[a.ApiKey]; found {
 		a.MaxVersion = min(a.MaxVersion, limit)
 	}
+
 	metadata, isCapped := p.MaxVersions[kafka.KeyMetadata]
 	hidesTopicIDs := isCapped && metadata < 10
 	if hidesTopicIDs && needsTopicIDs[a.ApiKey] {
@@ -62,6 +63,7 @@ func (p *Proxy) advertise(a *api) bool {
 	if limit, found := withoutTopicIDs[a.ApiKey]; found && hidesTopicIDs {
 		a.MaxVersion = min(a.MaxVersion, limit)
 	}
+
 	ours, found := known[a.ApiKey]
 	if !found {
 		return !p.mustRead() && a.MinVersion <= a.MaxVersion

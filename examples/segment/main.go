@@ -16,12 +16,14 @@ func main() {
 	if len(os.Args) != 2 {
 		log.Fatal("usage: segment BROKER")
 	}
+
 	ctx := context.Background()
 	cluster, err := kapi.Connect(ctx, os.Args[1], "my-client")
 	if err != nil {
 		log.Fatal(err)
 	}
 	defer cluster.Close()
+
 	segment, err := cluster.Fetch(ctx, "orders", 0, 0)
 	if err != nil {
 		log.Fatal(err)
@@ -32,6 +34,7 @@ func main() {
 		}
 		fmt.Printf("%d %s %s\n", record.Offset, record.Key, record.Value)
 	}
+
 	if err := os.WriteFile("00000000000000000000.log", segment, 0o644); err != nil {
 		log.Fatal(err)
 	}

@@ -67,6 +67,7 @@ func call[Resp kwire.Message](t *testing.T, conn net.Conn, req interface {
 }, version int16, trailing ...byte) Resp {
 	t.Helper()
 	send(t, conn, req, version, trailing...)
+
 	resp := req.NewResponse()
 	frame, err := kwire.ReadFrame(conn, nil, 64<<20)
 	check(t, "receiving "+resp.Info().Name, err)
@@ -85,6 +86,7 @@ func produceRequest(t *testing.T, acks int16, codec records.Codec, topics ...str
 	batch, err := records.Build(&records.BuilderOptions{ForProduce: true, Codec: codec},
 		records.Record{Timestamp: 100, Value: make([]byte, batchSize-61-9)})
 	check(t, "building a batch", err)
+
 	req := kafka.NewProduceRequest()
 	req.Acks = acks
 	for _, name := range topics {
@@ -100,6 +102,7 @@ func TestProducersGetDistinctIDs(t *testing.T) {
 		if call(t, conn, kafka.NewApiVersionsRequest(), 0).FindApiKey(int16(kafka.KeyInitProducerId)) == nil {
 			t.Error("ApiVersions lacks InitProducerId")
 		}
+
 		req := kafka.NewInitProducerIdRequest()
 		req.TransactionalId = kwire.NullString{}
 		first, second := call(t, conn, req, 1), call(t, conn, req, 4)
@@ -161,6 +164,7 @@ func TestProduceWithoutAcks(t *testing.T) {
 			}
 		})
 	})
+
 	corrupt := produceRequest(t, 0, records.None, "a")
 	corrupt.TopicData[0].PartitionData[0].Records[batchSize-2]++
 	for name, req := range map[string]*kafka.ProduceRequest{
@@ -194,7 +198,8 @@ func TestZstdNeedsProduceV7(t *testing.T) {
 			forBoth(t, func(t *testing.T, conn net.Conn) {
 				got := call(t, conn, produceRequest(t, 1, c.codec, "a"), c.version).Responses[0].PartitionResponses[0]
 				if got.ErrorCode != c.want || got.BaseOffset != c.wantOffset {
-					t.Errorf("Produce returned %v at offset %d, want %v at %d", got.ErrorCode, got.BaseOffset, c.want, c.wantOffset)
+					t.Errorf("Produce returned %v at offset %d, want %v at %d",
+						got.ErrorCode, got.BaseOffset, c.want, c.wantOffset)
 				}
 			})
 		})
@@ -220,6 +225,7 @@ func TestOnlyTheFirstBatchExceedsFetchLimits(t *testing.T) {
 				for range 3 {
 					call(t, conn, produceRequest(t, 1, records.None, "b", "c"), 9)
 				}
+
 				req := kafka.NewFetchRequest()
 				req.MaxBytes = c.maxBytes
 				for _, name := range []string{"a", "b", "c"} {
@@ -228,10 +234,12 @@ func TestOnlyTheFirstBatchExceedsFetchLimits(t *testing.T) {
 					kwire.Add(&topic.Partitions).PartitionMaxBytes = c.partitionMaxBytes
 				}
 				resp := call(t, conn, req, 12)
+
 				for i, batches := range c.wantBatches {
 					got := resp.Responses[i].Partitions[0].Records
 					if got == nil || len(got) != batches*batchSize {
-						t.Errorf("Fetch returned %d bytes (null: %t) of %s, want %d", len(got), got == nil, req.Topics[i].Topic, batches*batchSize)
+						t.Errorf("Fetch returned %d bytes (null: %t) of %s, want %d",
+							len(got), got == nil, req.Topics[i].Topic, batches*batchSize)
 					}
 				}
 			})
@@ -249,13 +257,15 @@ func TestListOffsetsSearchesByTime(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			forBoth(t, func(t *testing.T, conn net.Conn) {
 				call(t, conn, produceRequest(t, 1, records.None, "a"), 9)
+
 				req := kafka.NewListOffsetsRequest()
 				topic := kwire.Add(&req.Topics)
 				topic.Name = "a"
 				kwire.Add(&topic.Partitions).Timestamp = c.target
 				got := call(t, conn, req, 6).Topics[0].Partitions[0]
 				if got.Offset != c.wantOffset || got.Timestamp != c.wantTimestamp {
-					t.Errorf("ListOffsets returned offset %d at %d, want %d at %d", got.Offset, got.Timestamp, c.wantOffset, c.wantTimestamp)
+					t.Errorf("ListOffsets returned offset %d at %d, want %d at %d",
+						got.Offset, got.Timestamp, c.wantOffset, c.wantTimestamp)
 				}
 			})
 		})
@@ -268,10 +278,12 @@ func TestFetchIsCapped(t *testing.T) {
 	check(t, "building a batch", err)
 	produce := produceRequest(t, 1, records.None, "a")
 	produce.TopicData[0].PartitionData[0].Records = batch
+
 	forBoth(t, func(t *testing.T, conn net.Conn) {
 		for range 58 {
 			call(t, conn, produce, 9)
 		}
+
 		req := kafka.NewFetchRequest()
 		topic := kwire.Add(&req.Topics)
 		topic.Topic = "a"
@@ -288,6 +300,7 @@ func TestUnknownTopicID(t *testing.T) {
 	produce.TopicData[0].TopicId, kwire.Add(&fetch.Topics).TopicId = id, id
 	kwire.Add(&fetch.Topics[0].Partitions)
 	metadata := &kafka.MetadataRequest{Topics: []kafka.MetadataRequestTopic{{TopicId: id}}}
+
 	forBoth(t, func(t *testing.T, conn net.Conn) {
 		for api, got := range map[string]kerror.Code{
 			"Produce":  call(t, conn, produce, 13).Responses[0].PartitionResponses[0].ErrorCode,

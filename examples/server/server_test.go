@@ -35,11 +35,13 @@ func TestNewerClient(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer conn.Close()
+
 	// Size, key 18, version 99, correlation ID 7, no client ID, no tagged fields, and
 	// any two bytes as the body.
 	if _, err := conn.Write([]byte{0, 0, 0, 13, 0, 18, 0, 99, 0, 0, 0, 7, 255, 255, 0, 1, 2}); err != nil {
 		t.Fatal(err)
 	}
+
 	frame, err := kwire.ReadFrame(conn, nil, 1<<20)
 	if err != nil {
 		t.Fatal(err)
@@ -49,6 +51,7 @@ func TestNewerClient(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if header.CorrelationId != 7 || resp.ErrorCode != kerror.UnsupportedVersion || len(resp.ApiKeys) == 0 {
 		t.Errorf("got %+v, %+v", header, resp)
 	}
@@ -63,9 +66,11 @@ func TestErrors(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
+
 	if _, err := c.Metadata("missing"); !errors.Is(err, kerror.UnknownTopicOrPartition.Err()) {
 		t.Errorf("metadata of an unknown topic: %v", err)
 	}
+
 	m, err := c.Metadata("t")
 	if err != nil {
 		t.Fatal(err)
@@ -74,10 +79,12 @@ func TestErrors(t *testing.T) {
 	if _, err := c.Fetch(topic, 1); !errors.Is(err, kerror.OffsetOutOfRange.Err()) {
 		t.Errorf("fetching from an offset that does not exist yet: %v", err)
 	}
+
 	unknown := client.Topic{Name: "missing", ID: kwire.UUID{1}}
 	if _, err := c.Produce(unknown, records.None, records.Record{Value: []byte("v")}); !errors.Is(err, kerror.UnknownTopicId.Err()) {
 		t.Errorf("producing to an unknown topic: %v", err)
 	}
+
 	// A batch whose last record is before its first.
 	backwards, err := records.Build(nil, records.Record{Value: []byte("v")})
 	if err != nil {
@@ -85,11 +92,13 @@ func TestErrors(t *testing.T) {
 	}
 	copy(backwards[23:], "\xff\xff\xff\x9c")
 	binary.BigEndian.PutUint32(backwards[17:], crc32.Checksum(backwards[21:], crc32.MakeTable(crc32.Castagnoli)))
+
 	for _, data := range [][]byte{[]byte("no batch"), backwards} {
 		req := kafka.NewProduceRequest()
 		req.Acks = 1
 		req.TopicData = []kafka.ProduceRequestTopicProduceData{{Name: "t", TopicId: topic.ID,
 			PartitionData: []kafka.ProduceRequestPartitionProduceData{{Records: data}}}}
+
 		resp := kafka.NewProduceResponse()
 		if err := c.Do(req, resp); err != nil {
 			t.Fatal(err)
@@ -120,6 +129,7 @@ func TestAdvertisesReachableAddress(t *testing.T) {
 		t.Fatalf("Dial: %v", err)
 	}
 	defer conn.Close()
+
 	resp, err := kapi.DoContext(t.Context(), conn, kafka.NewMetadataRequest())
 	if err != nil {
 		t.Fatalf("DoContext: %v", err)

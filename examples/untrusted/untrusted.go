@@ -24,6 +24,7 @@ func PrintValues(to io.Writer, from io.Reader) error {
 	if !ok {
 		return fmt.Errorf("%s is not a produce request", body.Info().Name)
 	}
+
 	for _, topic := range req.TopicData {
 		for _, partition := range topic.PartitionData {
 			for rec, err := range records.Iterate(partition.Records, &records.Options{MaxDecompressedSize: 16 << 20}) {

@@ -21,6 +21,7 @@ func produceFrame(t *testing.T, codec records.Codec, value []byte) io.Reader {
 	if err != nil {
 		t.Fatalf("Build: %v", err)
 	}
+
 	req := kafka.NewProduceRequest()
 	topic := kwire.Add(&req.TopicData)
 	kwire.Add(&topic.PartitionData).Records = batch

@@ -99,6 +99,7 @@ func (c *Cluster) Restart(b *Broker) error {
 		}
 		defer release()
 	}
+
 	if err := b.run(); err != nil {
 		return err
 	}
@@ -143,6 +144,7 @@ func StartWith(n int, advertised func(addr string) string, settings string) (*Cl
 		defer release()
 		addrs = append(addrs, addr)
 	}
+
 	if advertised == nil {
 		advertised = func(addr string) string { return addr }
 	}
@@ -151,6 +153,7 @@ func StartWith(n int, advertised func(addr string) string, settings string) (*Cl
 		voters = append(voters, fmt.Sprintf("%d@%s", i+1, addrs[i*listeners+2]))
 		outside = append(outside, advertised(addrs[i*listeners]))
 	}
+
 	brokers, failures := make([]*Broker, n), make([]error, n)
 	var all sync.WaitGroup
 	for i := range n {
@@ -162,6 +165,7 @@ func StartWith(n int, advertised func(addr string) string, settings string) (*Cl
 		})
 	}
 	all.Wait()
+
 	c := &Cluster{}
 	for _, b := range brokers {
 		if b != nil {
@@ -195,9 +199,11 @@ func start(config func(data string) string, addrs []string, n int) (*Broker, err
 	if err != nil {
 		return nil, err
 	}
+
 	b := &Broker{Addr: addrs[0], Internal: addrs[1], Data: filepath.Join(dir, "data"), addrs: addrs}
 	b.stop = func() { os.RemoveAll(dir) }
 	b.properties, b.log = filepath.Join(dir, "server.properties"), filepath.Join(dir, "log")
+
 	err = os.WriteFile(b.properties, []byte(config(b.Data)), 0o644)
 	if err == nil {
 		err = b.run()
@@ -224,6 +230,7 @@ func (b *Broker) run() error {
 		f.Close()
 		return err
 	}
+
 	cmd.Stdout, cmd.Stderr = f, f
 	in, err := cmd.StdinPipe()
 	if err == nil {
@@ -233,6 +240,7 @@ func (b *Broker) run() error {
 		f.Close()
 		return err
 	}
+
 	b.exit = func() {
 		in.Close()
 		kill := time.AfterFunc(Patience, func() { cmd.Process.Kill() })
@@ -260,6 +268,7 @@ func (b *Broker) ready(n int) error {
 			return err
 		}
 		defer c.Close()
+
 		resp, err := kapi.Do(c, kafka.NewMetadataRequest())
 		if err != nil {
 			return err
@@ -301,6 +310,7 @@ func Tool(ctx context.Context, in io.Reader, class string, args ...string) (stri
 	if err != nil {
 		return "", err
 	}
+
 	var out, warnings strings.Builder
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = in, &out, &warnings
 	if err := cmd.Run(); err != nil {

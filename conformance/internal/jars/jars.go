@@ -56,6 +56,7 @@ func Fetch(dir, artifact, version string) (string, error) {
 		}
 		return path, nil
 	}
+
 	dir, err := filepath.Abs(dir)
 	if err != nil {
 		return "", err
@@ -64,6 +65,7 @@ func Fetch(dir, artifact, version string) (string, error) {
 	if _, err := os.Stat(path); err == nil {
 		return path, nil
 	}
+
 	if home, err := os.UserHomeDir(); err == nil {
 		// Looking here is fast. Maven would need seconds to find the same file.
 		local := filepath.Join(home, ".m2", "repository", strings.ReplaceAll(group, ".", "/"), artifact, version, name)
@@ -71,6 +73,7 @@ func Fetch(dir, artifact, version string) (string, error) {
 			return local, nil
 		}
 	}
+
 	if _, err := exec.LookPath("mvn"); err != nil {
 		return "", fmt.Errorf("downloading %s needs Maven (mvn) and Java: install them, "+
 			"or set KGEN_KAFKA_JARS to a directory with Kafka's jars", name)
@@ -90,6 +93,7 @@ func copyJar(coordinates, path string) error {
 		return err
 	}
 	defer os.RemoveAll(partial)
+
 	out, err := Maven("dependency:copy", "-Dartifact="+coordinates,
 		"-DoutputDirectory="+partial, "-Dmdep.useBaseVersion=true")
 	if err != nil {

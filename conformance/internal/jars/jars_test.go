@@ -14,10 +14,12 @@ func TestFetchFromDirectory(t *testing.T) {
 	if err := os.WriteFile(path, nil, 0o644); err != nil {
 		t.Fatal(err)
 	}
+
 	if got, err := Fetch("elsewhere", "kafka-clients", "1.2.3"); err != nil || got != path {
 		t.Errorf("got %q, %v, want %q", got, err, path)
 	}
-	if _, err := Fetch("elsewhere", "kafka-raft", "1.2.3"); err == nil || !strings.Contains(err.Error(), "KGEN_KAFKA_JARS") {
+	if _, err := Fetch("elsewhere", "kafka-raft", "1.2.3"); err == nil ||
+		!strings.Contains(err.Error(), "KGEN_KAFKA_JARS") {
 		t.Errorf("missing jar: got error %v, want one that names KGEN_KAFKA_JARS", err)
 	}
 }
@@ -29,6 +31,7 @@ func TestFetchFromLocalRepository(t *testing.T) {
 	t.Setenv("USERPROFILE", home)
 	t.Setenv("KGEN_KAFKA_JARS", "")
 	t.Setenv("PATH", t.TempDir())
+
 	want := filepath.Join(home, ".m2/repository/org/apache/kafka/kafka-raft/1.2.3/kafka-raft-1.2.3.jar")
 	if err := os.MkdirAll(filepath.Dir(want), 0o755); err != nil {
 		t.Fatal(err)
@@ -36,6 +39,7 @@ func TestFetchFromLocalRepository(t *testing.T) {
 	if err := os.WriteFile(want, nil, 0o644); err != nil {
 		t.Fatal(err)
 	}
+
 	if got, err := Fetch(t.TempDir(), "kafka-raft", "1.2.3"); err != nil || got != want {
 		t.Errorf("got %q, %v, want %q", got, err, want)
 	}

@@ -19,6 +19,7 @@ func Maven(args ...string) ([]byte, error) {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return nil, err
 	}
+
 	unlock, err := lockedfile.MutexAt(filepath.Join(dir, "maven.lock")).Lock()
 	if err != nil {
 		return nil, err

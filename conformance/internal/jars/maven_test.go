@@ -19,6 +19,7 @@ func TestMavenRunsOneAtATime(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "mvn"), []byte(failsOnOverlap), 0o755); err != nil {
 		t.Fatal(err)
 	}
+
 	var all sync.WaitGroup
 	for range 4 {
 		all.Go(func() {

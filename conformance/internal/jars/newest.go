@@ -44,6 +44,7 @@ func Newest(line string) (string, error) {
 		}
 		dir = fetched
 	}
+
 	paths, err := filepath.Glob(filepath.Join(dir, FileName("kafka-clients", "*")))
 	if err != nil {
 		return "", err
@@ -55,6 +56,7 @@ func Newest(line string) (string, error) {
 			versions = append(versions, version)
 		}
 	}
+
 	if len(versions) == 0 {
 		return "", fmt.Errorf("kafka-clients %s: %w", line, ErrNotPublished)
 	}
@@ -66,6 +68,7 @@ func fetchNewest(dir, line string) error {
 	if _, err := exec.LookPath("mvn"); err != nil {
 		return fmt.Errorf("finding the newest release needs Maven (mvn) and Java: %w", err)
 	}
+
 	versions := "[0,)"
 	if line != "" {
 		versions = fmt.Sprintf("[%s,%s.99999]", line, line)
@@ -74,6 +77,7 @@ func fetchNewest(dir, line string) error {
 	if err := os.WriteFile(project, fmt.Appendf(nil, newestProject, versions), 0o644); err != nil {
 		return err
 	}
+
 	out, err := Maven("-U", "-f", project, "dependency:copy-dependencies",
 		"-DincludeArtifactIds=kafka-clients", "-DoutputDirectory="+dir)
 	switch {

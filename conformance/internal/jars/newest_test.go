@@ -17,6 +17,7 @@ func TestNewest(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	t.Setenv("KGEN_KAFKA_JARS", dir)
 	for line, want := range map[string]string{"": "4.10.0", "4.3": "4.3.10", "4.10": "4.10.0"} {
 		if got, err := Newest(line); got != want || err != nil {

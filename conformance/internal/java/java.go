@@ -35,6 +35,7 @@ func findSourceDir() string {
 	if exists(filepath.Join(here, "java.go")) {
 		return here
 	}
+
 	cache, err := os.UserCacheDir()
 	if err != nil {
 		cache = os.TempDir()
@@ -45,6 +46,7 @@ func findSourceDir() string {
 		sum.Write(text)
 		return nil
 	})
+
 	dir := filepath.Join(cache, "kgen", fmt.Sprintf("java-%x", sum.Sum(nil)[:8]))
 	if err := once(dir, func(dir string) error { return os.CopyFS(dir, programs) }); err != nil {
 		return here // using it then fails with an error that names the directory
@@ -86,10 +88,12 @@ func Generator(ctx context.Context, heap string, args ...string) (*exec.Cmd, err
 	if err != nil {
 		return nil, err
 	}
-	jars, err := filepath.Abs(filepath.Join(sourceDir(), "target", fmt.Sprintf("generator-%x", sha256.Sum256(project))[:24]))
+	jars, err := filepath.Abs(filepath.Join(sourceDir(), "target",
+		fmt.Sprintf("generator-%x", sha256.Sum256(project))[:24]))
 	if err != nil {
 		return nil, err
 	}
+
 	if err := once(jars, func(dir string) error { return fetch(dir, "generator.xml") }); err != nil {
 		return nil, err
 	}
@@ -104,6 +108,7 @@ func command(ctx context.Context, jars, heap, class string, args []string) (*exe
 				program, err)
 		}
 	}
+
 	path := jars
 	if source := filepath.Join(sourceDir(), class+".java"); exists(source) {
 		classes, err := compiled(jars, source)
@@ -112,6 +117,7 @@ func command(ctx context.Context, jars, heap, class string, args []string) (*exe
 		}
 		path = classes + string(os.PathListSeparator) + path
 	}
+
 	args = append([]string{"-Xmx" + heap, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:CICompilerCount=1",
 		"-XX:ActiveProcessorCount=2",
 		"-Xlog:disable", "-Xlog:all=warning:stderr", // by default, JVM warnings go to standard output
@@ -126,6 +132,7 @@ func Output(ctx context.Context, heap, class string, args ...string) ([]byte, er
 	if err != nil {
 		return nil, err
 	}
+
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()
@@ -155,6 +162,7 @@ var Version = sync.OnceValues(func() (string, error) {
 	if v := os.Getenv("KGEN_KAFKA_VERSION"); v != "" {
 		return v, nil
 	}
+
 	text, err := os.ReadFile(filepath.Join(sourceDir(), "pom.xml"))
 	if err != nil {
 		return "", err
@@ -173,6 +181,7 @@ func Jars() (string, error) {
 	if dir := os.Getenv("KGEN_KAFKA_JARS"); dir != "" {
 		return dir, nil
 	}
+
 	version, err := Version()
 	if err != nil {
 		return "", err
@@ -190,6 +199,7 @@ func fetch(dir, project string, options ...string) error {
 		return fmt.Errorf("mvn is missing: install Maven, such as the package maven, or set KGEN_KAFKA_JARS to a directory with Kafka's jars: %w",
 			err)
 	}
+
 	out, err := jars.Maven(append([]string{"-f", filepath.Join(sourceDir(), project),
 		"dependency:copy-dependencies", "-DincludeScope=runtime", "-DoutputDirectory=" + dir}, options...)...)
 	if err != nil {
@@ -215,6 +225,7 @@ func compiled(jars, source string) (string, error) {
 		}
 		sum.Write(text)
 	}
+
 	name := strings.TrimSuffix(filepath.Base(source), ".java")
 	classes, err := filepath.Abs(filepath.Join(sourceDir(), "target", fmt.Sprintf("%s-%x", name, sum.Sum(nil)[:8])))
 	if err != nil {
@@ -237,6 +248,7 @@ func once(dir string, fill func(dir string) error) error {
 	if exists(dir) {
 		return nil
 	}
+
 	if err := os.MkdirAll(filepath.Dir(dir), 0o755); err != nil {
 		return err
 	}
@@ -248,6 +260,7 @@ func once(dir string, fill func(dir string) error) error {
 	if exists(dir) {
 		return nil // filled by the previous holder of the lock
 	}
+
 	partial, err := os.MkdirTemp(filepath.Dir(dir), "partial-")
 	if err != nil {
 		return err

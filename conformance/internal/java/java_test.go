@@ -12,6 +12,7 @@ func TestOutsideModule(t *testing.T) {
 	if err != nil || len(want) == 0 {
 		t.Fatal("no programs", err)
 	}
+
 	t.Setenv("HOME", t.TempDir())
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Chdir(t.TempDir())

@@ -38,6 +38,7 @@ func ReadPartitions(ctx context.Context, partitions map[string][]byte) ([]Partit
 	if err != nil {
 		return nil, err
 	}
+
 	var stdin, stderr bytes.Buffer
 	for name, data := range partitions {
 		fmt.Fprintf(&stdin, "%s\t%s\n", name, base64.StdEncoding.EncodeToString(data))
@@ -47,6 +48,7 @@ func ReadPartitions(ctx context.Context, partitions map[string][]byte) ([]Partit
 	if err != nil {
 		return nil, fmt.Errorf("RecordTool: %w\n%s", err, &stderr)
 	}
+
 	all, err := ParsePartitions(out)
 	if err == nil && len(all) != len(partitions) {
 		err = fmt.Errorf("RecordTool returned the content of %d of %d partitions", len(all), len(partitions))

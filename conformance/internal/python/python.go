@@ -26,6 +26,7 @@ func Install(t *testing.T, requirements string) Packages {
 	if err != nil {
 		t.Skipf("NO python3 with pip: the clients in %s were not tested", requirements)
 	}
+
 	list, err := os.ReadFile(requirements)
 	if err != nil {
 		t.Fatal(err)
@@ -38,11 +39,13 @@ func Install(t *testing.T, requirements string) Packages {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		t.Fatal(err)
 	}
+
 	unlock, err := lockedfile.MutexAt(dir + ".lock").Lock() // other tests may install the same packages
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer unlock()
+
 	marker := filepath.Join(dir, "installed")
 	if _, err := os.Stat(marker); err != nil {
 		Packages("").Run(t, "-m", "pip", "install", "--upgrade", "--target", dir, "-r", requirements)

@@ -35,10 +35,12 @@ func Start(t *testing.T, cmd *exec.Cmd) *Kafka {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	cmd.Stderr = t.Output()
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() {
 		in.Close() // stops the program after it has written its output
 		go io.Copy(io.Discard, out)
@@ -75,13 +77,16 @@ func (c Counts) Sum() int {
 // messages for which wanted returns true are compared. Exchange stores Kafka's
 // readings in file, and returns the numbers of values written by Kafka and by
 // the program.
-func (k *Kafka) Exchange(program string, seed uint64, file string, wanted func(message string) bool) (byKafka, byGo Counts) {
+func (k *Kafka) Exchange(
+	program string, seed uint64, file string, wanted func(message string) bool,
+) (byKafka, byGo Counts) {
 	k.t.Helper()
 	f, err := os.Create(file)
 	if err != nil {
 		k.t.Fatal(err)
 	}
 	defer f.Close()
+
 	byKafka = k.copy(f, wanted)
 	if questions := k.run(program, "write", strconv.FormatUint(seed, 10)); questions != nil {
 		// Write in the background: the Java program blocks if its output is not
@@ -134,6 +139,7 @@ func (k *Kafka) copy(w io.Writer, wanted func(message string) bool) Counts {
 		if !wanted(r.Message) || strings.Contains(r.Refuses, tooMany) {
 			continue
 		}
+
 		counts[fmt.Sprintf("%s v%d", r.Message, r.Version)]++
 		readsAll := r.Refuses == "" && r.Left <= 0
 		writesSame := r.RefusesAgain == "" && r.Again == r.Sent
@@ -142,6 +148,7 @@ func (k *Kafka) copy(w io.Writer, wanted func(message string) bool) Counts {
 				r.Message, r.Version, r.Sent, r.Refuses+r.RefusesAgain, r.Left, r.Again)
 			continue
 		}
+
 		if _, err := fmt.Fprintf(w, "%s\n", raw); err != nil {
 			k.t.Fatal(err)
 		}

@@ -30,16 +30,19 @@ usage: go run github.com/kgen-go/kgen/examples/fakebroker/cmd [-listen ADDRESS] 
 
 func main() {
 	log.SetFlags(0)
-	listen := flag.String("listen", "localhost:9092", "`address` on which clients reach the broker; port 0 picks a free port")
+	listen := flag.String("listen", "localhost:9092",
+		"`address` on which clients reach the broker; port 0 picks a free port")
 	flag.Usage = func() {
 		fmt.Fprintln(flag.CommandLine.Output(), usage)
 		flag.PrintDefaults()
 	}
 	flag.Parse()
+
 	broker, err := start(os.Stdout, *listen, flag.Args())
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	interrupted := make(chan os.Signal, 1)
 	signal.Notify(interrupted, os.Interrupt)
 	<-interrupted
@@ -54,12 +57,14 @@ func start(out io.Writer, listen string, topics []string) (*fakebroker.Broker, e
 	if len(topics) == 0 {
 		topics = []string{"orders"}
 	}
+
 	b := fakebroker.NewUnstarted()
 	b.Log = func(err error) { log.Print(err) }
 	for i, topic := range topics {
 		if topic == "" || slices.Contains(topics[:i], topic) {
 			return nil, fmt.Errorf("topic %q: each topic needs a name of its own", topic)
 		}
+
 		b.AddTopic(topic, 1)
 		now := time.Now().UnixMilli()
 		err := b.AddRecords(topic, 0,
@@ -70,6 +75,7 @@ func start(out io.Writer, listen string, topics []string) (*fakebroker.Broker, e
 			return nil, err
 		}
 	}
+
 	if err := b.Start(listen); err != nil {
 		return nil, fmt.Errorf("%w\nchoose another address with -listen, such as localhost:0 for a free port", err)
 	}

@@ -19,14 +19,18 @@ func TestStart(t *testing.T) {
 	if want := "broker on " + b.Addr().String() + ", topics: orders, payments\n"; out.String() != want {
 		t.Errorf("printed %q, want %q", out.String(), want)
 	}
+
 	c, err := kapi.Connect(t.Context(), b.Addr().String(), "test")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer c.Close()
+
 	for _, topic := range []string{"orders", "payments"} {
 		var got []string
-		for rec, err := range records.Scan(0, func(offset int64) ([]byte, error) { return c.Fetch(t.Context(), topic, 0, offset) }) {
+		for rec, err := range records.Scan(0, func(offset int64) ([]byte, error) {
+			return c.Fetch(t.Context(), topic, 0, offset)
+		}) {
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -36,12 +40,15 @@ func TestStart(t *testing.T) {
 			t.Errorf("%s has the records %q, want %s", topic, got, want)
 		}
 	}
+
 	for _, topics := range [][]string{{""}, {"orders", "orders"}} {
 		if _, err := start(io.Discard, "127.0.0.1:0", topics); err == nil {
 			t.Errorf("no error for topics %q", topics)
 		}
 	}
-	if _, err := start(io.Discard, b.Addr().String(), nil); err == nil || !strings.Contains(err.Error(), "choose another address with -listen") {
+
+	if _, err := start(io.Discard, b.Addr().String(), nil); err == nil ||
+		!strings.Contains(err.Error(), "choose another address with -listen") {
 		t.Errorf("starting a second broker on the same port: %v", err)
 	}
 }

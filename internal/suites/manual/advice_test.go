@@ -36,6 +36,7 @@ func TestPortingGuideQuotesDefaults(t *testing.T) {
 	if err := metadata.Decode(make([]byte, 4), 0); err != nil {
 		t.Fatal(err)
 	}
+
 	contains(t, "porting-server.md", collapseSpace(readPage(t, docs+"porting-server.md")),
 		fmt.Sprintf("`RebalanceTimeoutMs` is %d", join.RebalanceTimeoutMs),
 		fmt.Sprintf("`AllowAutoTopicCreation` is %t", metadata.AllowAutoTopicCreation),
@@ -64,6 +65,7 @@ func TestConvertToStandalone(t *testing.T) {
 		t.Skip("NO sh: the recipe was not tested")
 	}
 	t.Parallel()
+
 	r := newReader(t, newFixtures(t), "standalone.md")
 	r.prepare("")
 	archive, err := txtar.ParseFile("testdata/convert.txtar")
@@ -72,7 +74,8 @@ func TestConvertToStandalone(t *testing.T) {
 
 	r.run(blockWith(t, r.page, "init internal/tmp"))
 	r.run(`sed s,github.com/kgen-go/kgen,example.com/app/internal/kgen, app.go >edited && mv edited app.go`)
-	r.check(os.WriteFile(filepath.Join(r.module, "wire", "doc.go"), []byte("package wire\n\n"+blockWith(t, r.page, "_run -standalone")), 0o644))
+	r.check(os.WriteFile(filepath.Join(r.module, "wire", "doc.go"),
+		[]byte("package wire\n\n"+blockWith(t, r.page, "_run -standalone")), 0o644))
 	r.run("export GOPROXY=off\n" + blockWith(t, r.page, "-droptool"))
 
 	r.run("go vet ./...\n" + launcher + " -check ./...\ncat go.mod")

@@ -30,6 +30,7 @@ func parseBlocks(page string) []block {
 		trimmed := strings.TrimSpace(line)
 		inside := next.line > 0
 		match := annotation.FindStringSubmatch(trimmed)
+
 		switch {
 		case inside && trimmed == "```":
 			blocks = append(blocks, next)
@@ -73,6 +74,7 @@ func (b block) missingFrom(source string) string {
 	if b.language == "jsonc" {
 		separator = schemaOmission
 	}
+
 	rest := collapseSpace(source)
 	for _, part := range separator.Split(b.text, -1) {
 		part = collapseSpace(part)

@@ -32,6 +32,7 @@ func newFixtures(t *testing.T) *fixtures {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	f := &fixtures{root: dir, broker: filepath.Join(t.TempDir(), "broker.exe")}
 	f.buildKgen = sync.OnceValue(func() error { return f.build("bin/kgen", "./cmd/kgen") })
 	f.buildBroker = sync.OnceValue(func() error { return f.build(f.broker, "./examples/fakebroker/cmd") })
@@ -56,6 +57,7 @@ func (f *fixtures) publishWorkingTree(t *testing.T) {
 	gitrepo.Git(t, repository, "tag", testVersion)
 	m := newMachine(t, repository)
 	m.serve(repository, testVersion)
+
 	install := blockWith(t, "setup.md", "go install")
 	f.env = withPath(m.env, filepath.Join(m.home, "bin"))
 	f.installKgen = sync.OnceValue(func() error {
@@ -83,6 +85,7 @@ func (f *fixtures) startBroker(t *testing.T) string {
 	if err := f.buildBroker(); err != nil {
 		t.Fatal(err)
 	}
+
 	cmd := exec.CommandContext(t.Context(), f.broker, "-listen", "127.0.0.1:0")
 	cmd.Stderr = os.Stderr
 	out, err := cmd.StdoutPipe()
@@ -93,6 +96,7 @@ func (f *fixtures) startBroker(t *testing.T) string {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { cmd.Wait() })
+
 	banner, err := bufio.NewReader(out).ReadString('\n')
 	addr := regexp.MustCompile(`127\.0\.0\.1:\d+`).FindString(banner)
 	if addr == "" {

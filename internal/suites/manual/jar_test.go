@@ -26,6 +26,7 @@ func writeJar(t *testing.T, path string, edits *strings.Replacer) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, e := range entries {
 		text, err := fs.ReadFile(schemas.FS(), "kafka/"+e.Name())
 		if err != nil {
@@ -39,6 +40,7 @@ func writeJar(t *testing.T, path string, edits *strings.Replacer) {
 			t.Fatal(err)
 		}
 	}
+
 	if err := w.Close(); err != nil {
 		t.Fatal(err)
 	}

@@ -30,6 +30,7 @@ func newMachine(t *testing.T, host string) *machine {
 	}
 	settings := strings.Split(string(out), "\n")
 	downloads, proxy, buildCache := filepath.Join(settings[0], "cache", "download"), settings[1], settings[2]
+
 	home := t.TempDir()
 	proxies := gitrepo.FileURL(downloads) + "," + proxy // most of kgen's dependencies are there already
 	return &machine{t: t, home: home, proxies: proxies, env: append(os.Environ(),

@@ -76,10 +76,13 @@ func TestStandaloneProxy(t *testing.T) {
 		t.Skip("NO sh: the standalone proxy was not tested")
 	}
 	t.Parallel()
+
 	r := newReader(t, newFixtures(t), "proxy.md")
 	overlay := filepath.Join(filepath.Dir(r.module), "overlay")
 	writeNewPorts(r, overlay)
-	setup := strings.Replace(blockWith(t, r.page, "-copy kframe"), "-copy kframe", "-copy kframe -overlay '"+overlay+"'", 1)
+	setup := strings.Replace(blockWith(t, r.page, "-copy kframe"),
+		"-copy kframe", "-copy kframe -overlay '"+overlay+"'", 1)
+
 	r.prepare(setup)
 	r.apply(block{language: "sh", text: setup})
 	copyAddresses(r)

@@ -33,7 +33,8 @@ func Example_readme() {
 
 func TestReadmeOpensWithDirective(t *testing.T) { checkFirstScreen(t, readPage(t, readme)) }
 
-// checkFirstScreen checks that a README starts with the directive that its init command writes, and names make and make test.
+// checkFirstScreen checks that a README starts with the directive that its init command writes,
+// and names make and make test.
 func checkFirstScreen(t *testing.T, text string) {
 	t.Helper()
 	const screenLines = 30

@@ -52,6 +52,7 @@ func TestRelease(t *testing.T) {
 		t.Skip("NO make or no Unix: make release was not tested")
 	}
 	t.Parallel()
+
 	m := newMachine(t, t.TempDir())
 	m.env = append(m.env, "GOARCH=") // go install rejects GOBIN when it cross-compiles
 	repository := filepath.Join(m.home, "kgen")
@@ -129,6 +130,7 @@ func release(t *testing.T, m *machine, version string) {
 	if got := m.run("kgen", listRefs); got != refs {
 		t.Errorf("make release changed the references from\n%sto\n%s", refs, got)
 	}
+
 	commands := regexp.MustCompile(`(?m)^\tgit (add|commit|tag) .*\n`).FindAllString(out, -1)
 	m.run("kgen", "git config user.name test && git config user.email test@example.com\n"+strings.Join(commands, ""))
 	m.expect("kgen", "git describe --tags --dirty", version+"\n")
@@ -136,7 +138,8 @@ func release(t *testing.T, m *machine, version string) {
 	m.expect("kgen", "cat CHANGELOG.md", "## Unreleased\n\n## "+version[1:]+" (20")
 	m.expect("kgen", "grep -m1 '^| [0-9]' docs/upgrade-steps.md", " | "+version+" | 20")
 	m.expect("kgen", "cat internal/suites/compat/releases_test.go", "\t\""+version+"\",\n}")
-	notes := regexp.MustCompile(`awk -v version(.*\n)+?.*grep -q .*`).FindString(readPage(t, root+"/.github/workflows/release.yml"))
+	notes := regexp.MustCompile(`awk -v version(.*\n)+?.*grep -q .*`).
+		FindString(readPage(t, root+"/.github/workflows/release.yml"))
 	m.run("kgen", "GITHUB_REF_NAME="+version+"\n"+notes+"\nrm notes.md")
 }
 
@@ -146,6 +149,7 @@ func checkReleasedText(t *testing.T, repository string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, page := range append(paths, repository+"/README.md") {
 		text := readPage(t, page)
 		if found := needsClone.FindString(collapseSpace(text)); found != "" {
@@ -163,6 +167,7 @@ func followQuickStart(t *testing.T, m *machine, repository string) {
 	section, _, _ = strings.Cut(section, "\n## ")
 	script := testedCode(parseBlocks(section))
 	contains(t, "the quick start", script, "go get -tool", "go generate ./...", "-check ./...")
+
 	m.run(".", script+"go build ./...")
 	m.expect("app", "go tool kgen version", testVersion)
 	if goMod := m.run("app", "cat go.mod"); strings.Contains(goMod, "replace") {

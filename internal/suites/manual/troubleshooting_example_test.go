@@ -48,12 +48,14 @@ func Example_offsetOutOfRange() {
 	}
 	defer broker.Close()
 	broker.AddTopic("orders", 4)
+
 	ctx := context.Background()
 	cluster, err := kapi.Connect(ctx, broker.Addr().String(), "example")
 	if err != nil {
 		log.Fatal(err)
 	}
 	defer cluster.Close()
+
 	_, err = cluster.Fetch(ctx, "orders", 3, 100)
 	fmt.Println(err)
 

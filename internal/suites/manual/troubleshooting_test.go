@@ -19,6 +19,7 @@ func TestTroubleshootingQuotesRealMessages(t *testing.T) {
 	if len(quotes) == 0 {
 		t.Fatal("troubleshooting.md quotes no message")
 	}
+
 	literals := productStrings(t)
 	for _, quote := range quotes {
 		parts := strings.Split(quote[1], "...")
@@ -56,6 +57,7 @@ func stringLiterals(source string) string {
 		literals strings.Builder
 	)
 	s.Init(token.NewFileSet().AddFile("", -1, len(source)), []byte(source), nil, 0)
+
 	for {
 		_, kind, text := s.Scan()
 		if kind == token.EOF {

@@ -20,11 +20,13 @@ func TestWorkflowsAreValid(t *testing.T) {
 	if _, err := exec.LookPath("actionlint"); err != nil {
 		t.Skip("NO actionlint: the workflows in ci.md were not checked")
 	}
+
 	workflows := map[string]string{"check": blockWith(t, "ci.md", "name: Check generated code"), "upgrade": workflow(t)}
 	if !isPublished(t, root) {
 		workflows["private clone"] = workflows["check"] + blockWith(t, "ci.md", "secrets.")
 		workflows["upgrade after a release"] = blockIn(t, root+"/internal/tools/release/published/bot.md", "name: Upgrade kgen")
 	}
+
 	for name, text := range workflows {
 		t.Run(name, func(t *testing.T) {
 			cmd := exec.Command("actionlint", "-")
@@ -69,7 +71,8 @@ func checkWorkflowOpensOnePullRequest(t *testing.T, bot *machine, commit string)
 	}
 }
 
-// checkWorkflowKeepsVendoring runs the step that moves the pin in the modules of TestHostedClone, with each kind of vendor directory.
+// checkWorkflowKeepsVendoring runs the step that moves the pin in the modules of TestHostedClone,
+// with each kind of vendor directory.
 func checkWorkflowKeepsVendoring(t *testing.T, bot *machine, commit string) {
 	for _, c := range []struct {
 		name, module, setup, vendor string
@@ -83,10 +86,12 @@ func checkWorkflowKeepsVendoring(t *testing.T, bot *machine, commit string) {
 	} {
 		bot.checkOut(c.module, c.name)
 		bot.run(c.name, "export GOPRIVATE=git.example.com\n"+c.setup)
+
 		variables, scripts := parseWorkflow(workflow(t))
 		if _, err := bot.try(c.name, scripts[0], slices.Concat(variables, c.env)...); err != nil {
 			t.Fatal(err)
 		}
+
 		list := bot.run(c.name, "cat "+c.vendor+"/modules.txt")
 		if !strings.Contains(list, commit) || strings.HasPrefix(list, "## workspace") != c.isWorkspace {
 			t.Errorf("%s: want the same kind of vendor directory with commit %s, got:\n%s", c.name, commit, list)
@@ -94,7 +99,8 @@ func checkWorkflowKeepsVendoring(t *testing.T, bot *machine, commit string) {
 	}
 }
 
-// checkWorkflowReportsVet runs the workflow on the standalone module of TestHostedClone, with code that the upgrade breaks.
+// checkWorkflowReportsVet runs the workflow on the standalone module of TestHostedClone,
+// with code that the upgrade breaks.
 func checkWorkflowReportsVet(t *testing.T, bot *machine) {
 	bot.checkOut("standalone", "broken")
 	bot.run("broken", `printf 'package wire\n\nvar _ = HeartbeatRequest{"", 0, "", HeartbeatRequest{}.GroupInstanceId, nil}\n' >wire/use.go`)
@@ -141,6 +147,7 @@ func (m *machine) runWorkflow(dir string, env ...string) (created string, err er
 			return "", err
 		}
 	}
+
 	arguments, _ := os.ReadFile(filepath.Join(temp, "created")) // missing if nothing was created
 	return string(arguments), nil
 }
