@@ -113,3 +113,19 @@ func TestFailures(t *testing.T) {
 		t.Error("no error for the response to another request")
 	}
 }
+
+// From version 3, a member's error is in its own result, and the top-level code is NONE.
+func TestLeaveGroupReportsUnknownMember(t *testing.T) {
+	legacy, current := kafka.NewLeaveGroupResponse(), kafka.NewLeaveGroupResponse()
+	legacy.ErrorCode = kerror.UnknownMemberId
+	kwire.Add(&current.Members).ErrorCode = kerror.UnknownMemberId
+
+	for version, resp := range map[int16]*kafka.LeaveGroupResponse{2: legacy, 3: current, 5: current} {
+		c, _ := answering(t, 1, resp)
+		c.Pin(kafka.KeyLeaveGroup, version)
+
+		if err := c.LeaveGroup("billing", "nobody"); !errors.Is(err, kerror.UnknownMemberId.Err()) {
+			t.Errorf("v%d: LeaveGroup() = %v, want UNKNOWN_MEMBER_ID", version, err)
+		}
+	}
+}

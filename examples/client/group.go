@@ -140,7 +140,14 @@ func (c *Client) LeaveGroup(group, member string) error {
 	if err := c.Do(req, resp); err != nil {
 		return err
 	}
-	return resp.ErrorCode.Err()
+
+	if err := resp.ErrorCode.Err(); err != nil {
+		return err
+	}
+	if len(resp.Members) > 0 { // from version 3 on
+		return resp.Members[0].ErrorCode.Err()
+	}
+	return nil
 }
 
 // InitProducerID registers a transactional producer and returns its ID and epoch.
