@@ -44,6 +44,10 @@ func lag(ctx context.Context, w io.Writer, c *kapi.Cluster) error {
 	for _, g := range committed.Groups {
 		for _, t := range g.Topics {
 			for _, p := range t.Partitions {
+				if p.CommittedOffset < 0 {
+					continue // -1 means that there is no commit
+				}
+
 				left := "?"
 				if end, found := ends[partition{t.Name, p.PartitionIndex}]; found {
 					left = fmt.Sprint(end - p.CommittedOffset)
