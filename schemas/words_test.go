@@ -52,6 +52,7 @@ func TestWords(t *testing.T) {
 			if len(strings.Join(m.Comments, " ")) < 40 {
 				t.Errorf("%s:%s: %s has no comment that describes its purpose", m.Path, m.Pos, m.Name)
 			}
+
 			for _, s := range append(slices.Clone(m.Structs), m.Body) {
 				for _, f := range s.Fields {
 					fields++
@@ -62,6 +63,7 @@ func TestWords(t *testing.T) {
 			}
 		}
 	}
+
 	if fields < 2000 {
 		t.Errorf("checked only %d fields", fields)
 	}
@@ -85,6 +87,7 @@ func checkAbout(name, about string) string {
 	case !strings.HasSuffix(about, "."):
 		return "does not end with a full stop"
 	}
+
 	known := words(name)
 	for _, w := range words(about) {
 		if !slices.Contains(emptyWords, w) && !slices.ContainsFunc(known, func(k string) bool { return sameWord(k, w) }) {
@@ -104,6 +107,7 @@ func words(text string) []string {
 		}
 		word = word[:0]
 	}
+
 	previous := ' '
 	for _, r := range text {
 		switch {

@@ -29,10 +29,12 @@ func TestParseAccept(t *testing.T) {
 			t.Errorf("%q differs (-want +got):\n%s", test.names, diff)
 		}
 	}
+
 	// tag-unique is a rule that can never be accepted.
 	for _, word := range []string{"some", "tag-unique"} {
 		_, err := ParseAccept([]string{word})
-		if err == nil || !strings.Contains(err.Error(), "(all, none and releases)") || !strings.Contains(err.Error(), "unknown-key") {
+		if err == nil || !strings.Contains(err.Error(), "(all, none and releases)") ||
+			!strings.Contains(err.Error(), "unknown-key") {
 			t.Errorf("%q: got error %v, want a list of levels and rules", word, err)
 		}
 	}
@@ -54,15 +56,18 @@ func TestAccept(t *testing.T) {
 		{"none json-extra-bracket", "json-syntax flexible-versions-missing unknown-key"},
 		{"releases unknown-key", "json-syntax"},
 	}
+
 	for _, test := range tests {
 		accept, err := ParseAccept(strings.Fields(test.names))
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		_, diagnostics := BuildSound(files, earlier, Options{Accept: accept})
 		if len(diagnostics) != 4 {
 			t.Errorf("with %s: got diagnostics %v, want 4", test.names, diagnostics)
 		}
+
 		var errors []string
 		for _, d := range diagnostics {
 			if !d.Warning {

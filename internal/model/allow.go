@@ -42,12 +42,14 @@ func (c *checker) allow(files []*schema.File, diagnostics []schema.Diagnostic) [
 			case a.reason == "":
 				problem = fmt.Sprintf("missing reason after %s: explain why it is allowed here", a.rule)
 			case !rule.Warning && rule.Accepted == Never:
-				problem = fmt.Sprintf("%s cannot be allowed, because a schema that violates it has no defined meaning", a.rule)
+				problem = fmt.Sprintf("%s cannot be allowed, because a schema that violates it has no defined meaning",
+					a.rule)
 			case i < 0:
 				problem = fmt.Sprintf("%s reports nothing here; remove the comment", a.rule)
 			default:
 				diagnostics = slices.Delete(diagnostics, i, i+1)
 			}
+
 			if problem != "" {
 				diagnostics = append(diagnostics, schema.Diagnostic{
 					Path:    a.path,
@@ -83,6 +85,7 @@ func allowances(file *schema.File) []allowance {
 			}
 		}
 	}
+
 	var walk func(v *schema.Value) (last schema.Pos)
 	walk = func(v *schema.Value) schema.Pos {
 		last := v.Pos
@@ -96,6 +99,7 @@ func allowances(file *schema.File) []allowance {
 		add(v.Comments, v.Pos, last)
 		return last
 	}
+
 	walk(file.Root)
 	return found
 }

@@ -41,7 +41,8 @@ func TestAllowDoesNotHideMissingKey(t *testing.T) {
 
 			isWanted := func(d schema.Diagnostic) bool { return !d.Warning && strings.Contains(d.Message, want) }
 			if !slices.ContainsFunc(diagnostics, isWanted) {
-				t.Errorf("%s, allowed above the %s: got %v, want an error with %q", misspelled, place, diagnostics, want)
+				t.Errorf("%s, allowed above the %s: got %v, want an error with %q",
+					misspelled, place, diagnostics, want)
 			}
 		}
 	}

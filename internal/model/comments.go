@@ -40,6 +40,7 @@ func memberComments(v *schema.Value) [][]schema.Comment {
 func paragraphs(groups [][]schema.Comment) []string {
 	var lines []string
 	var separate bool // add an empty line before the next line
+
 	add := func(line string) {
 		if line == "" {
 			separate = len(lines) > 0
@@ -50,6 +51,7 @@ func paragraphs(groups [][]schema.Comment) []string {
 		}
 		lines, separate = append(lines, line), false
 	}
+
 	for _, group := range groups {
 		next := 0 // the line after the last comment of the group
 		for _, c := range group {

@@ -39,6 +39,7 @@ func TestFieldComments(t *testing.T) {
     // kgen:allow field-never-valid Java reads it
     { "name": "E", "type": "int8", "versions": "1+" }
   ] }`).Messages[0]
+
 	want := map[string][]string{
 		"A": {"One.", "Two.", "", "Three.", "", "Four."},
 		"B": {"Framed.", "Over", "two lines.", "", "Within.", "", "Behind.", "", "At the end."},
@@ -46,6 +47,7 @@ func TestFieldComments(t *testing.T) {
 		"D": {"Of the inner field."},
 		"E": {"Kept for Java."},
 	}
+
 	got := map[string][]string{}
 	for _, f := range append(m.Body.Fields, m.Structs[0].Fields...) {
 		got[f.Name] = f.Comments

@@ -15,15 +15,18 @@ func FuzzBuild(f *testing.F) {
 			f.Add(file.Data)
 		}
 	}
+
 	f.Fuzz(func(t *testing.T, text []byte) {
 		file, _ := schema.Parse("X.json", "X.json", text)
 		if file == nil {
 			return
 		}
+
 		for _, level := range []Level{AcceptNone, AcceptReleases, AcceptAll} {
 			set, diagnostics := Build([]*schema.File{file}, Options{Accept: Accept{Level: level}})
 			for _, diagnostic := range diagnostics {
-				if !diagnostic.Pos.IsValid() || diagnostic.Path != "X.json" || diagnostic.Message == "" || diagnostic.Rule == "" {
+				if !diagnostic.Pos.IsValid() || diagnostic.Path != "X.json" ||
+					diagnostic.Message == "" || diagnostic.Rule == "" {
 					t.Fatalf("diagnostic is %+v", diagnostic)
 				}
 			}
@@ -44,6 +47,7 @@ func checkWhole(t *testing.T, set *Set) {
 		if m.Valid.Open() || m.Body == nil || m.Body.Name != m.Name || m.Body.Versions != m.Valid {
 			t.Fatalf("message is %+v", m)
 		}
+
 		headers := 0
 		if m.Type == Request || m.Type == Response {
 			headers = int(m.Valid.High) + 1
@@ -51,6 +55,7 @@ func checkWhole(t *testing.T, set *Set) {
 		if len(m.HeaderVersions) != headers {
 			t.Fatalf("%s has %d header versions for versions %v", m.Name, len(m.HeaderVersions), m.Valid)
 		}
+
 		listed, uses := map[*Struct]bool{m.Body: true}, map[*Struct]int{}
 		for _, s := range m.Structs {
 			if listed[s] || (s.Versions.Empty() && !s.Common) || !m.Valid.ContainsAll(s.Versions) {
@@ -58,6 +63,7 @@ func checkWhole(t *testing.T, set *Set) {
 			}
 			listed[s] = true
 		}
+
 		for s := range listed {
 			for _, f := range s.Fields {
 				checkField(t, m, s, f)
@@ -69,6 +75,7 @@ func checkWhole(t *testing.T, set *Set) {
 				}
 			}
 		}
+
 		for _, s := range m.Structs {
 			if s.Uses == 0 || s.Uses != uses[s] {
 				t.Fatalf("struct %s is used by %d fields, but Uses is %d", s.Name, uses[s], s.Uses)
@@ -86,6 +93,7 @@ func checkField(t *testing.T, m *Message, s *Struct, f *Field) {
 		}
 		element = *f.Type.Elem
 	}
+
 	switch {
 	case (element.Kind == StructKind) != (element.Struct != nil),
 		!s.Versions.ContainsAll(f.Versions),

@@ -62,6 +62,7 @@ func TestHeaderVersion(t *testing.T) {
 			`"apiKey": 7, "type": "metadata", "validVersions": "0", "flexibleVersions": "0+"`,
 			[]int16{-1, -1, -1}},
 	}
+
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			name := "LampRequest"
@@ -72,10 +73,12 @@ func TestHeaderVersion(t *testing.T) {
 				name = "ControlledShutdownRequest"
 			}
 			m := build(t, fmt.Sprintf(`{ "name": %q, %s }`, name, test.schema)).Messages[0]
+
 			var got []int16
 			for v := int16(-1); v <= m.Valid.High+1; v++ {
 				got = append(got, m.HeaderVersion(v))
 			}
+
 			if diff := cmp.Diff(test.want, got); diff != "" {
 				t.Errorf("header versions differ (-want +got):\n%s", diff)
 			}

@@ -20,11 +20,13 @@ func TestKafkaSchemas(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var sources []string
 	for _, set := range embedded {
 		sources = append(sources, schema.EmbeddedPrefix+set.Name())
 	}
 	checkSources(t, sources)
+
 	if root := os.Getenv("KGEN_SCHEMAS"); root != "" {
 		checkSources(t, kafkaSources(t, root))
 	}
@@ -42,6 +44,7 @@ func checkSources(t *testing.T, sources []string) {
 			t.Error(err)
 			continue
 		}
+
 		set, more := Build(files, Options{})
 		diagnostics = append(diagnostics, more...)
 		if schema.HasErrors(diagnostics) {
@@ -51,9 +54,11 @@ func checkSources(t *testing.T, sources []string) {
 		if len(diagnostics) > 5 {
 			t.Errorf("%s has %d warnings, want at most 5: %v", source, len(diagnostics), diagnostics)
 		}
+
 		checkWhole(t, set)
 		messages += len(set.Messages)
 	}
+
 	if messages == 0 {
 		t.Errorf("found no schemas in %v", sources)
 	}
@@ -67,6 +72,7 @@ func kafkaSources(t *testing.T, root string) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	files, err := filepath.Glob(filepath.Join(root, "*", "*.json"))
 	if err != nil {
 		t.Fatal(err)

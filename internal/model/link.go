@@ -8,6 +8,7 @@ func (m *messageSpec) link() {
 	for _, s := range m.common {
 		m.collect(s)
 	}
+
 	common := map[string]*structSpec{}
 	for _, s := range m.common {
 		if common[s.name.value] == nil {
@@ -23,7 +24,9 @@ func (m *messageSpec) link() {
 			f.target = f.inline
 		}
 	}
+
 	m.countUses()
+
 	m.body.effective = anyVersion
 	// The outer struct always comes first in the list, so its versions are known.
 	for _, s := range m.structs {
@@ -36,6 +39,7 @@ func (m *messageSpec) link() {
 			s.effective = outer.Intersect(s.versions.Versions)
 		}
 	}
+
 	m.findUsedVersions()
 }
 
@@ -47,6 +51,7 @@ func (m *messageSpec) findUsedVersions() {
 	for _, s := range m.common {
 		s.usedVersions = None
 	}
+
 	for changed := true; changed; { // a new version of a struct can add versions to the structs in it
 		changed = false
 		for _, f := range m.fields {

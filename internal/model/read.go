@@ -60,6 +60,7 @@ func readMessage(file *schema.File) *messageSpec {
 		deprecated: absent,
 	}
 	m.body = &structSpec{message: m}
+
 	for _, member := range root.Members {
 		switch member.Key {
 		case "name":
@@ -89,6 +90,7 @@ func readMessage(file *schema.File) *messageSpec {
 			m.unknown = append(m.unknown, member)
 		}
 	}
+
 	m.body.objectSpec = objectSpec{level: "message", name: m.name, pos: m.pos}
 	m.body.versions = m.valid
 	m.link()
@@ -115,6 +117,7 @@ func (m *messageSpec) readHeaders(member *schema.Member) {
 		m.wrongKind(member, v, `an object such as { "0": "1", "1+": "2" }`)
 		return
 	}
+
 	m.headers = []headerSpec{}
 	m.headersPos = member.KeyPos
 	for _, entry := range v.Members {
@@ -133,12 +136,14 @@ func (m *messageSpec) readCommon(member *schema.Member) {
 			m.wrongKind(member, v, "a list of structs")
 			continue
 		}
+
 		s := &structSpec{
 			objectSpec: objectSpec{level: "struct", pos: v.Pos},
 			message:    m,
 			versions:   absent,
 			common:     true,
 		}
+
 		for _, member := range v.Members {
 			switch member.Key {
 			case "name":
@@ -178,6 +183,7 @@ func readField(parent *structSpec, node *schema.Value) *fieldSpec {
 		flexible:   absent,
 		node:       node,
 	}
+
 	for _, member := range node.Members {
 		switch member.Key {
 		case "name":
@@ -218,6 +224,7 @@ func readField(parent *structSpec, node *schema.Value) *fieldSpec {
 			f.unknown = append(f.unknown, member)
 		}
 	}
+
 	// An empty list of fields does not turn another type into a struct. checkEmptyFields reports it.
 	notStruct := f.typ.known && f.typ.kind != StructKind
 	if notStruct && f.inline != nil && len(f.inline.fields) == 0 {
@@ -338,6 +345,7 @@ func parseType(s string) (t fieldType, problem string) {
 			return t, ""
 		}
 	}
+
 	if kind, ok := kindsByName[s]; ok {
 		t.kind, t.known = kind, true
 		return t, ""

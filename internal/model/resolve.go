@@ -21,11 +21,13 @@ func (m *messageSpec) resolve() *Message {
 	for _, l := range m.listeners {
 		message.Listeners = append(message.Listeners, l.value)
 	}
+
 	message.Body = &Struct{Name: message.Name, Versions: message.Valid, Pos: message.Pos}
 	if m.reserved() {
 		message.Flexible = None // even if the schema has flexibleVersions
 		return message
 	}
+
 	// Create all structs first, because fields point to them.
 	structs := map[*structSpec]*Struct{m.body: message.Body}
 	for _, s := range m.structs {
@@ -41,6 +43,7 @@ func (m *messageSpec) resolve() *Message {
 		}
 		message.Structs = append(message.Structs, structs[s])
 	}
+
 	for _, s := range m.structs {
 		resolved := structs[s]
 		if resolved == nil {
@@ -78,6 +81,7 @@ func (f *fieldSpec) resolve(structs map[*structSpec]*Struct) *Field {
 	if f.defaultValue.given {
 		field.Default, _ = parseDefault(f.typ, f.defaultValue.value) // rule default-value has checked it
 	}
+
 	field.Type = Type{Kind: f.typ.kind, Struct: structs[f.target]}
 	if f.typ.array {
 		element := field.Type

@@ -78,7 +78,8 @@ func checkCommonUnique(c *checker, m *messageSpec) {
 func checkCommonRedeclared(c *checker, m *messageSpec) {
 	for _, f := range m.fields {
 		if f.target != nil && f.inline != nil && f.target != f.inline {
-			c.reportAlso(f.fieldsPos, c.here("declared", f.target.name.pos), "%s declares %s, which is already a common struct", f, f.target)
+			c.reportAlso(f.fieldsPos, c.here("declared", f.target.name.pos),
+				"%s declares %s, which is already a common struct", f, f.target)
 		}
 	}
 }
@@ -92,7 +93,9 @@ func checkInlineUnique(c *checker, m *messageSpec) {
 			continue
 		}
 		if other := first[f.typ.structName]; other != nil {
-			c.reportAlso(f.typeText.pos, c.here("first declared", other.name.pos), "%s declares struct %s a second time; to use it in several fields, declare it under commonStructs", f, f.typ.structName)
+			c.reportAlso(f.typeText.pos, c.here("first declared", other.name.pos),
+				"%s declares struct %s a second time; to use it in several fields, declare it under commonStructs",
+				f, f.typ.structName)
 			continue
 		}
 		first[f.typ.structName] = f.inline
@@ -107,11 +110,13 @@ func checkStructResolves(c *checker, f *fieldSpec) {
 		return
 	}
 	if f.target == nil {
-		c.report(f.typeText.pos, "%s: %s", f, f.withTypeHint("unknown struct "+f.typ.structName, "declare its fields here or under commonStructs"))
+		c.report(f.typeText.pos, "%s: %s",
+			f, f.withTypeHint("unknown struct "+f.typ.structName, "declare its fields here or under commonStructs"))
 		return
 	}
 	if f.parent.common && f.target == f.inline {
-		c.report(f.fieldsPos, "%s: struct %s cannot be declared inside a common struct; declare it under commonStructs", f, f.typ.structName)
+		c.report(f.fieldsPos, "%s: struct %s cannot be declared inside a common struct; declare it under commonStructs",
+			f, f.typ.structName)
 	}
 }
 
@@ -125,6 +130,7 @@ func checkCommonUsed(c *checker, s *structSpec) {
 	if !s.common || s.uses > 0 {
 		return
 	}
+
 	misspelled := slices.ContainsFunc(s.message.fields, func(f *fieldSpec) bool {
 		if f.target != nil {
 			return false
@@ -148,7 +154,8 @@ func checkCommonCovers(c *checker, f *fieldSpec) {
 		return
 	}
 	if used := f.onWire(); !s.versions.ContainsAll(used) {
-		c.reportAlso(s.versions.pos, c.here("used", f.namePos()), "%s has versions %s, but %s uses it in versions %s", s, s.versions, f, used)
+		c.reportAlso(s.versions.pos, c.here("used", f.namePos()),
+			"%s has versions %s, but %s uses it in versions %s", s, s.versions, f, used)
 	}
 }
 
@@ -174,6 +181,7 @@ func checkCycles(c *checker, m *messageSpec) {
 		}
 		state[s] = done
 	}
+
 	for _, s := range m.structs {
 		if state[s] == 0 {
 			visit(s)
@@ -190,6 +198,7 @@ func checkExpansion(c *checker, m *messageSpec) {
 	if m.valid.Empty() || m.valid.Open() {
 		return
 	}
+
 	limit := len(m.fields) + maxExpansion/int(m.valid.High-m.valid.Low+1)
 	sizes := map[*structSpec]int{nil: 0}
 	var size func(s *structSpec) int
@@ -205,6 +214,7 @@ func checkExpansion(c *checker, m *messageSpec) {
 		sizes[s] = n
 		return n
 	}
+
 	if size(m.body) > limit {
 		c.report(m.namePos(), "%s: common structs expand to more than %d fields over all versions", m, maxExpansion)
 	}

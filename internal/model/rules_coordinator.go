@@ -37,12 +37,14 @@ func checkCoordinatorKey(c *checker, m *messageSpec) {
 	if !m.is(CoordinatorKey) {
 		return
 	}
+
 	reportMissingKey(c, m)
 	if m.valid.ok() && m.valid.Versions != (Versions{0, 0}) {
 		c.report(m.valid.pos, "%s is a coordinator-key, so its validVersions must be \"0\", not %q", m, m.valid.text)
 	}
 	if !m.flexible.Empty() {
-		c.report(m.flexible.pos, "%s is a coordinator-key, so its flexibleVersions must be \"none\", not %q", m, m.flexible.text)
+		c.report(m.flexible.pos, "%s is a coordinator-key, so its flexibleVersions must be \"none\", not %q",
+			m, m.flexible.text)
 	}
 }
 

@@ -4,10 +4,14 @@ import "math/big"
 
 // checkNestedEmptyArrays reports arrays of structs that can occupy no bytes, inside another array.
 // Each such array may claim one element per remaining byte of the input without consuming any.
+//
+// For example, a message has Rows, each row has Cells, and the only field of a cell is in
+// versions 1+. In version 0, each of 1,000 rows takes four bytes and can claim thousands of cells.
 func checkNestedEmptyArrays(c *checker, m *messageSpec) {
 	if m.valid.Empty() || m.valid.Open() || !m.flexible.okOrBlank() {
 		return
 	}
+
 	// In flexible versions, every struct ends with a count of tagged fields.
 	classic := m.valid.Versions
 	if !m.flexible.Empty() {
@@ -16,11 +20,13 @@ func checkNestedEmptyArrays(c *checker, m *messageSpec) {
 	if classic.Empty() {
 		return
 	}
+
 	shape := newShape(m, classic)
 	for _, f := range m.fields {
 		if !f.typ.array || f.target == nil {
 			continue
 		}
+
 		affected := shape.bits(f.onWire())
 		affected.And(affected, shape.repeated(f.parent)).AndNot(affected, shape.occupied(f.target))
 		if affected.Sign() != 0 {
@@ -50,6 +56,7 @@ func newShape(m *messageSpec, versions Versions) *shape {
 func (s *shape) bits(v Versions) *big.Int {
 	set := new(big.Int)
 	if v = v.Intersect(s.versions); !v.Empty() {
+		// Bits Low to High are 2^(High+1) - 2^Low.
 		set.SetBit(set, int(v.High)+1, 1).Sub(set, new(big.Int).SetBit(new(big.Int), int(v.Low), 1))
 	}
 	return set
@@ -61,17 +68,20 @@ func (s *shape) occupied(st *structSpec) *big.Int {
 		return set
 	}
 	s.occupiedIn[st] = s.bits(s.versions) // ends a cycle, which rule struct-cycle reports
+
 	set := new(big.Int)
 	for _, f := range st.fields {
 		field := s.bits(f.onWire())
 		if !f.declaredVersions().ok() {
 			field = s.bits(s.versions) // another rule reports the field
 		} else if f.target != nil && !f.typ.array {
+			// A nested struct takes bytes only for its null marker or for its own fields.
 			withMarker := s.bits(f.nullable.Versions)
 			field.And(field, withMarker.Or(withMarker, s.occupied(f.target)))
 		}
 		set.Or(set, field)
 	}
+
 	s.occupiedIn[st] = set
 	return set
 }
@@ -83,6 +93,7 @@ func (s *shape) repeated(st *structSpec) *big.Int {
 	}
 	set := new(big.Int)
 	s.repeatedIn[st] = set // ends a cycle
+
 	for _, f := range s.users[st] {
 		field := s.bits(f.onWire())
 		if !f.typ.array {

@@ -89,7 +89,8 @@ func checkFieldFlexibleType(c *checker, f *fieldSpec) {
 		return
 	}
 	if kind := f.typ.kindOrArray(); kind != String && kind != Bytes {
-		c.report(f.flexible.pos, "%s has type %s, but only string and bytes can have flexibleVersions", f, f.typeText.value)
+		c.report(f.flexible.pos, "%s has type %s, but only string and bytes can have flexibleVersions",
+			f, f.typeText.value)
 	}
 }
 
@@ -121,7 +122,11 @@ func checkArrayElement(c *checker, f *fieldSpec) {
 // entityKinds maps each entityType to the type that its fields must have. The
 // entityType "unknown" is also valid, for any type.
 var entityKinds = map[string]Kind{
-	"transactionalId": String, "producerId": Int64, "groupId": String, "topicName": String, "brokerId": Int32,
+	"transactionalId": String,
+	"producerId":      Int64,
+	"groupId":         String,
+	"topicName":       String,
+	"brokerId":        Int32,
 }
 
 func isEntityWord(s string) bool {
@@ -138,7 +143,8 @@ func checkEntityType(c *checker, f *fieldSpec) {
 		return // rule struct-resolves reports it
 	}
 	if f.typ.kind != want {
-		c.report(f.entityType.pos, "%s: entityType %s is for type %s, not %s", f, f.entityType.value, want, f.typeText.value)
+		c.report(f.entityType.pos, "%s: entityType %s is for type %s, not %s",
+			f, f.entityType.value, want, f.typeText.value)
 	}
 }
 
@@ -147,7 +153,8 @@ func checkEntityType(c *checker, f *fieldSpec) {
 func checkFieldFlexibleWithin(c *checker, f *fieldSpec) {
 	m := f.parent.message
 	if m.flexible.okOrBlank() && !m.flexible.ContainsAll(f.flexible.Versions) {
-		c.report(f.flexible.pos, "%s: flexibleVersions %s must be within those of the message, %s", f, f.flexible, m.flexible)
+		c.report(f.flexible.pos, "%s: flexibleVersions %s must be within those of the message, %s",
+			f, f.flexible, m.flexible)
 	}
 }
 

@@ -66,6 +66,7 @@ func checkHeaderEntries(c *checker, m *messageSpec) {
 	if len(m.headers) == 0 {
 		c.report(m.headersPos, "%s: headerVersions are empty", m)
 	}
+
 	for _, h := range m.headers {
 		switch r := h.bodies; {
 		case r.problem != nil:
@@ -107,11 +108,13 @@ func checkHeaderCover(c *checker, m *messageSpec) {
 		case i > 0 && r.Low > entries[i-1].bodies.High+1:
 			c.report(r.pos, "%s: headerVersions have no entry for version %d", m, entries[i-1].bodies.High+1)
 		}
+
 		if last && !h.bodies.Open() {
 			c.report(h.bodies.pos, "%s: headerVersions end with %s; the last range must be open-ended", m, h.bodies)
 		}
 		if m.valid.ok() && h.bodies.Low > m.valid.High {
-			c.report(h.bodies.pos, "%s: headerVersions %s start after the highest version, %d", m, h.bodies, m.valid.High)
+			c.report(h.bodies.pos, "%s: headerVersions %s start after the highest version, %d",
+				m, h.bodies, m.valid.High)
 		}
 	}
 }
@@ -131,7 +134,8 @@ func checkAPIVersionsHeader(c *checker, m *messageSpec) {
 	}
 	for _, h := range m.sortedHeaders() {
 		if h.header.value != 0 {
-			c.report(h.pos, "%s has the API key of ApiVersions, so its header version must be 0, not %d", m, h.header.value)
+			c.report(h.pos, "%s has the API key of ApiVersions, so its header version must be 0, not %d",
+				m, h.header.value)
 		}
 	}
 }
@@ -166,6 +170,7 @@ func headerInfos(messages []*messageSpec) map[MessageType]headerInfo {
 		Request:  {name: "RequestHeader", valid: Versions{0, 2}, flexible: Versions{2, MaxVersion}},
 		Response: {name: "ResponseHeader", valid: Versions{0, 1}, flexible: Versions{1, MaxVersion}},
 	}
+
 	for _, m := range messages {
 		if !m.is(Header) || m.valid.Empty() || m.flexible.problem != nil {
 			continue
@@ -187,12 +192,15 @@ func checkHeadersExist(c *checker, messages []*messageSpec) {
 		for _, h := range m.sortedHeaders() {
 			version := int16(h.header.value)
 			if !header.valid.Contains(version) {
-				c.reportAlso(h.pos, header.declared(), "%s: unknown version %d of %s; it has versions %s", m, version, header.name, header.valid)
+				c.reportAlso(h.pos, header.declared(),
+					"%s: unknown version %d of %s; it has versions %s", m, version, header.name, header.valid)
 				continue
 			}
+
 			flexible := h.bodies.Intersect(m.flexible.Versions).Intersect(m.body.effective)
 			if !flexible.Empty() && !header.flexible.Contains(version) && !m.isAPIVersionsResponse() {
-				c.report(h.pos, "%s: version %d is flexible, but version %d of %s is not", m, flexible.Low, version, header.name)
+				c.report(h.pos, "%s: version %d is flexible, but version %d of %s is not",
+					m, flexible.Low, version, header.name)
 			}
 		}
 	}
@@ -209,20 +217,24 @@ func checkImpliedHeaders(c *checker, messages []*messageSpec) {
 		version int16
 	}
 	reported := map[missing]bool{}
+
 	for _, m := range messages {
 		header := headers[MessageType(m.typeWord.value)]
 		if header.message == nil || m.headersPos.IsValid() || m.flexible.problem != nil {
 			continue
 		}
+
 		for version := int(m.valid.Low); version <= int(m.valid.High); version++ {
 			needed := m.impliedHeader(int16(version))
 			id := missing{header.name, needed}
 			if header.valid.Contains(needed) || reported[id] {
 				continue
 			}
+
 			reported[id] = true
 			c.file = header.message.file
-			c.reportAlso(header.message.valid.pos, positionIn(m, "needed", m.namePos()), "%s has no version %d, which version %d of %s needs", header.message, needed, version, m)
+			c.reportAlso(header.message.valid.pos, positionIn(m, "needed", m.namePos()),
+				"%s has no version %d, which version %d of %s needs", header.message, needed, version, m)
 		}
 	}
 }
@@ -233,6 +245,7 @@ func (m *messageSpec) resolveHeaders() []int16 {
 	if !m.is(Request, Response) {
 		return nil
 	}
+
 	versions := make([]int16, m.valid.High+1)
 	if entries := m.sortedHeaders(); entries != nil {
 		for _, h := range entries {
@@ -242,6 +255,7 @@ func (m *messageSpec) resolveHeaders() []int16 {
 		}
 		return versions
 	}
+
 	for v := range versions {
 		versions[v] = m.impliedHeader(int16(v))
 	}
@@ -259,6 +273,7 @@ func (m *messageSpec) impliedHeader(version int16) int16 {
 	if m.flexible.Contains(version) {
 		header++
 	}
+
 	switch {
 	case m.isAPIVersionsResponse():
 		return 0

@@ -47,6 +47,7 @@ func checkKeyUnique(c *checker, messages []*messageSpec, t MessageType) {
 		if !m.is(t) || !m.apiKey.given {
 			continue
 		}
+
 		other := first[m.apiKey.value]
 		if other == nil {
 			first[m.apiKey.value] = m
@@ -55,6 +56,7 @@ func checkKeyUnique(c *checker, messages []*messageSpec, t MessageType) {
 		if other.name.value == m.name.value {
 			continue
 		}
+
 		// If only one of them has a partner with a different key, that one is
 		// probably wrong.
 		wrong := m
@@ -76,7 +78,12 @@ var partners = map[MessageType]MessageType{
 // baseName returns the part of the name that both messages of a pair have in
 // common.
 func (m *messageSpec) baseName() string {
-	endings := map[MessageType]string{Request: "Request", Response: "Response", CoordinatorKey: "Key", CoordinatorValue: "Value"}
+	endings := map[MessageType]string{
+		Request:          "Request",
+		Response:         "Response",
+		CoordinatorKey:   "Key",
+		CoordinatorValue: "Value",
+	}
 	return strings.TrimSuffix(m.name.value, endings[m.likelyType()])
 }
 
@@ -113,12 +120,14 @@ func checkPartner(c *checker, messages []*messageSpec, t, other MessageType) {
 			users[m.apiKey.value]++
 		}
 	}
+
 	for _, m := range messages {
 		// An unmatched message has a valid key that no message of type other has.
 		unmatched := m.hasValidKey() && users[m.apiKey.value] == 0
 		if !m.is(t) || !unmatched {
 			continue
 		}
+
 		c.file = m.file
 		switch p := partner(messages, m); {
 		case p == nil && !c.options.Partial:
@@ -126,7 +135,8 @@ func checkPartner(c *checker, messages []*messageSpec, t, other MessageType) {
 		case p == nil: // a partial set may omit the partner
 		case !p.hasValidKey() || users[p.apiKey.value] > 1: // the rules about keys report it
 		case t == Response || t == CoordinatorValue:
-			c.reportAlso(m.apiKey.pos, positionIn(p, "declared", p.apiKey.pos), "%s has apiKey %d, but %s has %d", m, m.apiKey.value, p, p.apiKey.value)
+			c.reportAlso(m.apiKey.pos, positionIn(p, "declared", p.apiKey.pos),
+				"%s has apiKey %d, but %s has %d", m, m.apiKey.value, p, p.apiKey.value)
 		}
 	}
 }

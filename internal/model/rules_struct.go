@@ -29,7 +29,8 @@ func checkTagUnique(c *checker, s *structSpec) {
 			continue
 		}
 		if other := first[f.tag.value]; other != nil {
-			c.reportAlso(f.tag.pos, c.here("first used", other.tag.pos), "%s: tag %d is already used by %s", f, f.tag.value, other)
+			c.reportAlso(f.tag.pos, c.here("first used", other.tag.pos),
+				"%s: tag %d is already used by %s", f, f.tag.value, other)
 			continue
 		}
 		first[f.tag.value] = f
@@ -46,6 +47,7 @@ func checkTagContiguous(c *checker, s *structSpec) {
 			used[f.tag.value] = true
 		}
 	}
+
 	for _, f := range s.fields {
 		if f.tag.value > 0 && !used[f.tag.value-1] {
 			c.report(f.tag.pos, "%s: missing tag %d before tag %d of %s", s, f.tag.value-1, f.tag.value, f)
@@ -77,7 +79,8 @@ func checkFieldUniqueCapital(c *checker, s *structSpec) {
 		if other == nil {
 			first[name] = f
 		} else if other.name.value != f.name.value {
-			c.reportAlso(f.name.pos, c.here("first used", other.name.pos), "%s and %s would have the same name in Go, %s", f, other, name)
+			c.reportAlso(f.name.pos, c.here("first used", other.name.pos),
+				"%s and %s would have the same name in Go, %s", f, other, name)
 		}
 	}
 }

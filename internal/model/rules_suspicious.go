@@ -50,7 +50,8 @@ func suspiciousRules() []Rule {
 
 func checkFlexibleNeverValid(c *checker, m *messageSpec) {
 	if !m.valid.Empty() && m.flexible.Low > m.valid.High { // the Low of none is 0
-		c.report(m.flexible.pos, "%s: flexibleVersions %s start after validVersions %s, so no version is flexible", m, m.flexible, m.valid)
+		c.report(m.flexible.pos, "%s: flexibleVersions %s start after validVersions %s, so no version is flexible",
+			m, m.flexible, m.valid)
 	}
 }
 
@@ -72,7 +73,8 @@ func checkFieldOutsideStruct(c *checker, f *fieldSpec) {
 		return
 	}
 	if valid := f.parent.message.valid; !valid.Intersect(declared.Versions).Empty() {
-		c.report(declared.pos, "%s has versions %s, but %s has versions %s, so the field is never encoded", f, declared, f.parent, f.parent.effective)
+		c.report(declared.pos, "%s has versions %s, but %s has versions %s, so the field is never encoded",
+			f, declared, f.parent, f.parent.effective)
 	}
 }
 
@@ -83,7 +85,8 @@ func checkNullableNever(c *checker, f *fieldSpec) {
 		return
 	}
 	if declared.Intersect(f.nullable.Versions).Empty() {
-		c.report(f.nullable.pos, "%s: nullableVersions %s are outside its versions %s, so it is never null", f, f.nullable, declared)
+		c.report(f.nullable.pos, "%s: nullableVersions %s are outside its versions %s, so it is never null",
+			f, f.nullable, declared)
 	}
 }
 
@@ -100,6 +103,7 @@ func checkFileNames(c *checker, messages []*messageSpec) {
 	for _, m := range messages {
 		count[m.name.value]++
 	}
+
 	for _, m := range messages {
 		name, isFile := strings.CutSuffix(m.file.Name, ".json")
 		if !isFile || name == m.name.value {
@@ -109,6 +113,7 @@ func checkFileNames(c *checker, messages []*messageSpec) {
 		if !validName || count[m.name.value] > 1 {
 			continue
 		}
+
 		if m.is(Request, Response) || !shortens(name, m.name.value) {
 			c.file = m.file
 			c.report(m.name.pos, "the file of %s is called %q, not \"%s.json\"", m, m.file.Name, m.name.value)
@@ -140,11 +145,13 @@ func eachPair(messages []*messageSpec, check func(request, response *messageSpec
 	hasRange := func(m *messageSpec) bool {
 		return m.apiKey.given && !m.valid.Empty() && !m.valid.Open()
 	}
+
 	for _, m := range messages {
 		if m.is(Request) && hasRange(m) {
 			requests[m.apiKey.value] = m
 		}
 	}
+
 	for _, m := range messages {
 		if !m.is(Response) || !hasRange(m) {
 			continue
@@ -160,12 +167,14 @@ func checkPairValid(c *checker, messages []*messageSpec) {
 		if request.valid.Versions == response.valid.Versions {
 			return
 		}
+
 		m, other := request, response // report the message with the higher version
 		if response.valid.High > request.valid.High {
 			m, other = response, request
 		}
 		c.file = m.file
-		c.reportAlso(m.valid.pos, positionIn(other, "declared", other.valid.pos), "%s has validVersions %s, but %s has %s", m, m.valid, other, other.valid)
+		c.reportAlso(m.valid.pos, positionIn(other, "declared", other.valid.pos),
+			"%s has validVersions %s, but %s has %s", m, m.valid, other, other.valid)
 	})
 }
 
@@ -174,6 +183,7 @@ func checkPairFlexible(c *checker, messages []*messageSpec) {
 		if !request.flexible.okOrBlank() || !response.flexible.okOrBlank() {
 			return
 		}
+
 		start := func(m *messageSpec) int16 { // the first flexible version
 			if m.flexible.Empty() {
 				return MaxVersion // higher than any valid version
@@ -183,11 +193,13 @@ func checkPairFlexible(c *checker, messages []*messageSpec) {
 		if start(request) == start(response) {
 			return
 		}
+
 		m, other := request, response // report the message that becomes flexible later
 		if start(response) > start(request) {
 			m, other = response, request
 		}
 		c.file = m.file
-		c.reportAlso(m.flexible.pos, positionIn(other, "declared", other.flexible.pos), "%s has flexibleVersions %s, but %s has %s", m, m.flexible, other, other.flexible)
+		c.reportAlso(m.flexible.pos, positionIn(other, "declared", other.flexible.pos),
+			"%s has flexibleVersions %s, but %s has %s", m, m.flexible, other, other.flexible)
 	})
 }

@@ -26,14 +26,20 @@ func TestFileNames(t *testing.T) {
 		{"QuorumSate.json", `"data"`, "QuorumStateData", true},
 		{"Copy.json", `"data"`, "QuorumStateData", true},
 	}
+
 	for _, test := range tests {
-		text := fmt.Sprintf(`{"type": %s, "name": %q, "validVersions": "0", "flexibleVersions": "none", "fields": []}`, test.kind, test.message)
+		text := fmt.Sprintf(`{"type": %s, "name": %q, "validVersions": "0", "flexibleVersions": "none", "fields": []}`,
+			test.kind, test.message)
 		file, diagnostics := schema.Parse(test.file, test.file, []byte(text))
 		if len(diagnostics) > 0 {
 			t.Fatal(diagnostics)
 		}
+
 		_, diagnostics = Build([]*schema.File{file}, Options{Partial: true})
-		warns := slices.ContainsFunc(diagnostics, func(d schema.Diagnostic) bool { return d.Rule == "file-name" && d.Warning })
+
+		warns := slices.ContainsFunc(diagnostics, func(d schema.Diagnostic) bool {
+			return d.Rule == "file-name" && d.Warning
+		})
 		if warns != test.warns || schema.HasErrors(diagnostics) {
 			t.Errorf("%s in %s: %v", test.message, test.file, diagnostics)
 		}

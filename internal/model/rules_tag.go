@@ -97,7 +97,8 @@ func checkTaggedWithin(c *checker, f *fieldSpec) {
 // version.
 func checkTaggedNullable(c *checker, f *fieldSpec) {
 	if both := f.nullable.Intersect(f.tagged.Versions); !both.Empty() && both != f.tagged.Versions {
-		c.report(f.nullable.pos, "%s must be nullable in all taggedVersions %s or in none of them, not only in %s", f, f.tagged, both)
+		c.report(f.nullable.pos, "%s must be nullable in all taggedVersions %s or in none of them, not only in %s",
+			f, f.tagged, both)
 	}
 }
 
@@ -116,7 +117,8 @@ func checkTaggedFlexible(c *checker, f *fieldSpec) {
 		return
 	}
 	if !m.flexible.ContainsAll(f.tagged.Versions) {
-		c.report(f.tagged.pos, "%s: taggedVersions %s must be within the flexibleVersions of the message, %s", f, f.tagged, m.flexible)
+		c.report(f.tagged.pos, "%s: taggedVersions %s must be within the flexibleVersions of the message, %s",
+			f, f.tagged, m.flexible)
 	}
 }
 

@@ -33,6 +33,7 @@ func faultySets(t testing.TB) map[string][]txtar.File {
 	if err != nil || len(archives) == 0 {
 		t.Fatalf("found no archives in testdata/rules (%v)", err)
 	}
+
 	sets := map[string][]txtar.File{}
 	for _, name := range archives {
 		text, err := os.ReadFile(name)
@@ -72,6 +73,7 @@ func TestRules(t *testing.T) {
 			if (set == nil) != schema.HasErrors(diagnostics) {
 				t.Errorf("set is %v with diagnostics %v", set, diagnostics)
 			}
+
 			for _, file := range files {
 				for number, line := range strings.Split(string(file.Data), "\n") {
 					rest := line
@@ -86,6 +88,7 @@ func TestRules(t *testing.T) {
 					}
 				}
 			}
+
 			for _, d := range diagnostics {
 				if d.Rule != "file-name" { // the file names describe the test cases
 					t.Errorf("unexpected diagnostic: %v", d)
@@ -97,7 +100,8 @@ func TestRules(t *testing.T) {
 
 // dropExpected removes the diagnostic that matches an expectation. group returns
 // the groups of the expectation.
-func dropExpected(t *testing.T, diagnostics []schema.Diagnostic, file string, number int, line string, group func(int) string) []schema.Diagnostic {
+func dropExpected(t *testing.T, diagnostics []schema.Diagnostic, file string, number int,
+	line string, group func(int) string) []schema.Diagnostic {
 	t.Helper()
 	message := regexp.MustCompile(group(2))
 	for i, d := range diagnostics {
@@ -125,6 +129,7 @@ func TestRuleTable(t *testing.T) {
 			tested[d.Rule], warns[d.Rule] = true, d.Warning
 		}
 	}
+
 	ids := map[string]bool{}
 	word := regexp.MustCompile(`^[a-z]+(-[a-z]+)*$`)
 	for _, rule := range Rules() {
@@ -138,8 +143,11 @@ func TestRuleTable(t *testing.T) {
 		if rule.Example() == "" {
 			t.Errorf("rule %s has no example", rule.ID)
 		}
+
 		functions := 0
-		for _, has := range []bool{rule.message != nil, rule.object != nil, rule.structure != nil, rule.field != nil, rule.set != nil} {
+		for _, has := range []bool{
+			rule.message != nil, rule.object != nil, rule.structure != nil, rule.field != nil, rule.set != nil,
+		} {
 			if has {
 				functions++
 			}
@@ -154,6 +162,7 @@ func TestRuleTable(t *testing.T) {
 			t.Errorf("rule %s: Warning is %v, but its diagnostics differ", rule.ID, rule.Warning)
 		}
 	}
+
 	for id := range examples {
 		if !ids[id] {
 			t.Errorf("there is an example for the unknown rule %s", id)
@@ -171,7 +180,9 @@ func TestUnknownKeysAsWarnings(t *testing.T) {
 }`)}, {Name: "LampResponse.json", Data: []byte(`{
   "apiKey": 911, "type": "response", "name": "LampResponse", "validVersions": "0-2", "flexibleVersions": "1+", "fields": []
 }`)}})
+
 	set, diagnostics := Build(files, Options{Accept: Accept{Level: AcceptAll}})
+
 	want := []string{
 		`LampRequest.json:2:61: warning: message LampRequest: unknown listener "edgeGateway"; want zkBroker, broker or controller [unknown-listener]`,
 		`LampRequest.json:3:53: warning: message LampRequest: unknown key "stewards" [unknown-key]`,
@@ -185,9 +196,11 @@ func TestUnknownKeysAsWarnings(t *testing.T) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("diagnostics differ (-want +got):\n%s", diff)
 	}
+
 	if set == nil || set.Messages[0].Name != "LampRequest" || set.Messages[0].Body.Fields[0].EntityType != "lampId" {
 		t.Error("want a set that contains the unknown values")
 	}
+
 	if set, diagnostics := Build(files, Options{}); set != nil || len(diagnostics) != 4 || !schema.HasErrors(diagnostics) {
 		t.Errorf("without the option got set %v, diagnostics %v", set, diagnostics)
 	}

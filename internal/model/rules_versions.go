@@ -42,6 +42,7 @@ func checkStructVersions(c *checker, s *structSpec) {
 	if s.versions.given || s.owner != nil { // rule field-versions checks the owner
 		return
 	}
+
 	key := "versions"
 	object := &s.objectSpec
 	if s == s.message.body {
@@ -79,14 +80,17 @@ func checkStructOverlap(c *checker, s *structSpec) {
 	if !s.effective.Empty() {
 		return
 	}
+
 	if s.owner != nil {
 		outer := s.owner.parent
 		if !outer.effective.Empty() { // otherwise only the outer struct is reported
-			c.report(s.versions.pos, "%s has versions %s, but %s has versions %s, so the struct is never encoded", s.owner, s.versions, outer, outer.effective)
+			c.report(s.versions.pos, "%s has versions %s, but %s has versions %s, so the struct is never encoded",
+				s.owner, s.versions, outer, outer.effective)
 		}
 		return
 	}
-	c.report(s.versions.pos, "%s has versions %s, but the message has versions %s, so the struct is never encoded", s, s.versions, s.message.body.effective)
+	c.report(s.versions.pos, "%s has versions %s, but the message has versions %s, so the struct is never encoded",
+		s, s.versions, s.message.body.effective)
 }
 
 // checkFieldOverlap only warns, because Kafka accepts such fields. One of its
@@ -97,6 +101,8 @@ func checkFieldOverlap(c *checker, f *fieldSpec) {
 		return
 	}
 	if valid := f.parent.message.valid; valid.ok() && valid.Intersect(f.declaredVersions().Versions).Empty() {
-		c.report(f.declaredVersions().pos, "%s has versions %s, but the message has validVersions %s, so the field is never encoded", f, f.declaredVersions(), valid)
+		c.report(f.declaredVersions().pos,
+			"%s has versions %s, but the message has validVersions %s, so the field is never encoded",
+			f, f.declaredVersions(), valid)
 	}
 }

@@ -61,11 +61,13 @@ func editDistance(a, b string) int {
 	if len(a) > len(b)+2 || len(b) > len(a)+2 {
 		return 3
 	}
+
 	var previous []int           // distances from a[:i-1] to each b[:j]
 	row := make([]int, len(b)+1) // distances from a[:i] to each b[:j]
 	for j := range row {
 		row[j] = j
 	}
+
 	for i := range len(a) {
 		next := make([]int, len(b)+1)
 		next[0] = i + 1

@@ -9,17 +9,32 @@ import (
 func TestNearest(t *testing.T) {
 	words := []string{"nullableVersions", "taggedVersions", "versions", "name", "tag", "string", "bytes"}
 	tests := map[string]string{
-		"nullableVersion": "nullableVersions", "NullableVersions": "nullableVersions", "taggedversion": "taggedVersions",
-		"version": "versions", "verisons": "versions", "nam": "name", "Tag": "tag", "strng": "string", "byte": "bytes",
-		"NULLABLEVERSIONS": "nullableVersions", "strg": "string", "tg": "tag",
+		"nullableVersion":  "nullableVersions",
+		"NullableVersions": "nullableVersions",
+		"taggedversion":    "taggedVersions",
+		"version":          "versions",
+		"verisons":         "versions",
+		"nam":              "name",
+		"Tag":              "tag",
+		"strng":            "string",
+		"byte":             "bytes",
+		"NULLABLEVERSIONS": "nullableVersions",
+		"strg":             "string",
+		"tg":               "tag",
 		// Too different or too short.
-		"colour": "", "age": "", "nnames": "", "sting2x": "", "": "", "taggedVersionsss+": "",
+		"colour":            "",
+		"age":               "",
+		"nnames":            "",
+		"sting2x":           "",
+		"":                  "",
+		"taggedVersionsss+": "",
 	}
 	for word, want := range tests {
 		if got := Nearest(word, words); got != want {
 			t.Errorf("Nearest(%q) = %q, want %q", word, got, want)
 		}
 	}
+
 	// int123 needs two edits, but int16 and int8 need only one.
 	if got := Nearest("int1", []string{"int123", "int16", "int32", "int8"}); got != "int16" {
 		t.Errorf("Nearest(int1) = %q, want int16", got)
@@ -67,7 +82,12 @@ func TestIsCapital(t *testing.T) {
 }
 
 func TestEnumerate(t *testing.T) {
-	for want, words := range map[string][]string{"": nil, "a": {"a"}, "a and b": {"a", "b"}, "a, b and c": {"a", "b", "c"}} {
+	for want, words := range map[string][]string{
+		"":           nil,
+		"a":          {"a"},
+		"a and b":    {"a", "b"},
+		"a, b and c": {"a", "b", "c"},
+	} {
 		if got := phrase.And(words); got != want {
 			t.Errorf("phrase.And(%q) = %q, want %q", words, got, want)
 		}

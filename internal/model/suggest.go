@@ -11,9 +11,20 @@ import (
 // foreignTypes maps type names of other languages to those of schemas. Numbers that
 // schemas lack map to "", because the type with the nearest name has another range.
 var foreignTypes = map[string]string{
-	"boolean": "bool", "byte": "int8", "short": "int16", "int": "int32", "integer": "int32", "long": "int64",
-	"double": "float64", "float": "float64", "bytestring": "bytes", "bytearray": "bytes",
-	"uint": "", "uint8": "", "uint64": "", "float32": "",
+	"boolean":    "bool",
+	"byte":       "int8",
+	"short":      "int16",
+	"int":        "int32",
+	"integer":    "int32",
+	"long":       "int64",
+	"double":     "float64",
+	"float":      "float64",
+	"bytestring": "bytes",
+	"bytearray":  "bytes",
+	"uint":       "",
+	"uint8":      "",
+	"uint64":     "",
+	"float32":    "",
 }
 
 const arrayNames = `array|arraylist|list|slice|vec|vector|set|collection|sequence|repeated`
@@ -44,27 +55,32 @@ func (f *fieldSpec) withTypeHint(problem, fallback string) string {
 
 // suggestType returns the valid type that the author of f probably meant. If the text
 // does not determine one, it returns advice on how to write the type, or nothing.
+// For example, it suggests "[]int64" for "List<Long>", and advises nullableVersions for "string?".
 func (f *fieldSpec) suggestType() (suggestion, advice string) {
 	word, array := cutArray(f.typeText.value)
 	brackets := ""
 	if array {
 		brackets = "[]"
 	}
+
 	hasFields := f.inline != nil && len(f.inline.fields) > 0
 	example := "int32"
 	if hasFields {
 		example = f.unusedStructName()
 	}
+
 	var common []string
 	for _, s := range f.parent.message.common {
 		common = append(common, s.name.value)
 	}
+
 	_, nested := cutArray(word)
 	_, isBasic := kindsByName[strings.ToLower(word)]
 	_, isForeign := foreignTypes[strings.ToLower(word)]
 	sameName := slices.IndexFunc(common, func(name string) bool { return strings.EqualFold(name, word) })
 	isReserved := isBasic || isForeign || structKeyword.MatchString(word)
 	namesNewStruct := isName(word) && f.canDeclare(capitalize(word))
+
 	switch {
 	case sameName >= 0 && !isBasic && !hasFields:
 		return brackets + common[sameName], ""
@@ -82,6 +98,7 @@ func (f *fieldSpec) suggestType() (suggestion, advice string) {
 		}
 		return "", `with "fields", the type names a new struct, such as ` + brackets + example
 	}
+
 	switch suggestion = nearestType(word, array, common); {
 	case suggestion == "[]records":
 		return "", "arrays of records are not supported"
@@ -111,11 +128,13 @@ func nearestType(word string, array bool, common []string) string {
 	if array && (lower == "byte" || lower == "uint8") {
 		return "bytes"
 	}
+
 	name, found := foreignTypes[lower]
 	if !found {
 		// Basic types come first, because only the brackets may be wrong.
 		name = Nearest(word, slices.Concat(sortedKeys(kindsByName), common))
 	}
+
 	if singular, found := strings.CutSuffix(lower, "s"); found && strings.EqualFold(singular, name) && name != "bytes" {
 		array = true // as in "strings"
 	}

@@ -23,15 +23,19 @@ func TestSuggestedTypesAreValid(t *testing.T) {
 			"commonStructs": [{"name": "Place", "versions": "0+"%[3]s}]}`, typ, more, fields)})
 	}
 	proposal := regexp.MustCompile(`(?:did you mean|such as) ([\w\[\]]+)\??$`)
+
 	for _, test := range []struct {
 		types      []string
 		more, want string
 	}{
-		{[]string{"Lock[]", "lock[]", "[]lock", "[Lock]", "List<Lock>", "list[Lock]", "array of Lock", "repeated Lock"}, fields, "did you mean []Lock?"},
+		{[]string{"Lock[]", "lock[]", "[]lock", "[Lock]", "List<Lock>", "list[Lock]", "array of Lock", "repeated Lock"},
+			fields, "did you mean []Lock?"},
 		{[]string{"lock"}, fields, "did you mean Lock?"},
 		{[]string{"lock"}, `, "fields": []`, "did you mean Lock?"},
-		{[]string{"array", "list", "set", "[]array", "[4]Lock", "Lock["}, fields, "arrays are written []T, such as []LocksData"},
-		{[]string{"object", "struct", "record", "int", "lock_info", "place", "locks", "note", "é"}, fields, "a new struct, such as LocksData"},
+		{[]string{"array", "list", "set", "[]array", "[4]Lock", "Lock["},
+			fields, "arrays are written []T, such as []LocksData"},
+		{[]string{"object", "struct", "record", "int", "lock_info", "place", "locks", "note", "é"},
+			fields, "a new struct, such as LocksData"},
 		{[]string{"[]object", "List<struct>", "int32[]", "Place[]"}, fields, "a new struct, such as []LocksData"},
 		{[]string{"map", "Map<string, Lock>", "map[string]Lock"}, fields, "has a field with mapKey"},
 		{[]string{"*Lock", "Lock?", "Optional<Lock>"}, fields, "set nullableVersions"},

@@ -76,10 +76,12 @@ func ParseVersions(text string) (Versions, error) {
 	if s == "" || s == "none" {
 		return None, nil
 	}
+
 	lowText, highText, isRange := strings.Cut(s, "-")
 	if open, found := strings.CutSuffix(s, "+"); found {
 		lowText, highText, isRange = open, strconv.Itoa(MaxVersion), true
 	}
+
 	low, err := parseVersion(lowText)
 	if err != nil {
 		return None, versionsError(text, err)
@@ -87,6 +89,7 @@ func ParseVersions(text string) (Versions, error) {
 	if !isRange {
 		return Versions{low, low}, nil
 	}
+
 	high, err := parseVersion(highText)
 	if err != nil {
 		return None, versionsError(text, err)

@@ -20,6 +20,7 @@ func TestParseVersions(t *testing.T) {
 			t.Errorf("ParseVersions(%q) = %v, %v, want %v", test.text, got, err, test.want)
 		}
 	}
+
 	for _, text := range []string{
 		"None", "-", "+", "-1", "+1", "1-", "1 - 2", "1 +", "1+2", "1-2+", "1-2-3", "0x1", "1.0", "a", "１",
 	} {
@@ -27,6 +28,7 @@ func TestParseVersions(t *testing.T) {
 			t.Errorf("ParseVersions(%q) = %v, %v, want an error", text, got, err)
 		}
 	}
+
 	for _, text := range []string{"32768", "0-32768", "40000+", "99999999999999999999"} {
 		if _, err := ParseVersions(text); err == nil || err.Error() != `invalid versions "`+text+`": the highest possible version is 32767` {
 			t.Errorf("ParseVersions(%q) = error %v", text, err)
@@ -65,6 +67,7 @@ func TestVersionsSets(t *testing.T) {
 			t.Errorf("%v.ContainsAll(%v) = %v", a, b, got)
 		}
 	}
+
 	v := Versions{2, 4}
 	for version, want := range map[int16]bool{-1: false, 1: false, 2: true, 3: true, 4: true, 5: false} {
 		if v.Contains(version) != want {

@@ -42,6 +42,7 @@ func TestLoadTarEntries(t *testing.T) {
 			t.Errorf("%s: files %v, error %v, want message %s", dir, paths(files), err, want)
 		}
 	}
+
 	checkError(t, "a.tar!odd", "extract the archive first")
 	checkError(t, "a.tar!pipe", "not a regular file")
 }
@@ -51,6 +52,7 @@ func TestLoadWindowsZip(t *testing.T) {
 	t.Chdir(t.TempDir())
 	writeZip(t, "backslash.zip", entry{`p\`, ""}, entry{`p\A.json`, aSchema})
 	writeZip(t, "cp437.zip", entry{"p/A.json", aSchema}, entry{"docs/r\x82sum\x82/a.txt", "text"})
+
 	checkLoad(t, "backslash.zip", "backslash.zip!p/A.json")
 	checkLoad(t, "backslash.zip!p/*.json", "backslash.zip!p/A.json")
 	checkLoad(t, "cp437.zip", "cp437.zip!p/A.json")

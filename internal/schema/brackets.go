@@ -45,6 +45,7 @@ func (p *parser) list(v *Value, closing byte, element func() (*Value, *syntaxErr
 		if last != nil {
 			p.attachTrailing(last, lastLine)
 		}
+
 		c := p.peek()
 		switch {
 		case p.errorCount >= maxErrors:
@@ -77,6 +78,7 @@ func (p *parser) list(v *Value, closing byte, element func() (*Value, *syntaxErr
 			}
 			p.report(err)
 		}
+
 		value, err := element()
 		if err != nil {
 			return err
@@ -121,6 +123,7 @@ func (p *parser) member(object *Value) (*Member, *syntaxError) {
 	if err != nil {
 		return nil, err
 	}
+
 	if err := p.skipSpace(); err != nil {
 		return nil, err
 	}
@@ -131,6 +134,7 @@ func (p *parser) member(object *Value) (*Member, *syntaxError) {
 	if err := p.skipSpace(); err != nil {
 		return nil, err
 	}
+
 	start := p.offset
 	if c := p.peek(); c == ',' || c == '}' {
 		p.report(p.errorf("want a value, found %s", p.found()))
@@ -141,6 +145,7 @@ func (p *parser) member(object *Value) (*Member, *syntaxError) {
 	if err != nil {
 		return nil, err
 	}
+
 	text := p.text[start:p.offset]
 	id := objectKey{object, m.Key}
 	if first, duplicate := p.keys[id]; duplicate {
@@ -161,6 +166,7 @@ func (p *parser) key() (string, *syntaxError) {
 	if p.peek() == '"' {
 		return p.stringLiteral()
 	}
+
 	err := p.errorf("want a key in double quotes, found %s", p.found())
 	bare := bareKey.FindSubmatch(p.text[p.offset:])
 	if bare == nil || p.errorLine == p.line { // perhaps a word within a string

@@ -52,6 +52,7 @@ func (p *parser) lineComment() {
 	if n := bytes.IndexAny(p.text[start:], "\r\n"); n >= 0 {
 		end = start + n
 	}
+
 	p.checkUTF8(end)
 	c.Lines = []string{trimBlanks(string(p.text[start:end]))}
 	p.offset = end
@@ -67,15 +68,18 @@ func (p *parser) blockComment() *syntaxError {
 		return p.errorf("missing \"*/\" at the end of this comment")
 	}
 	end := start + length
+
 	for lineAt := start; ; {
 		lineEnd := end
 		if n := bytes.IndexAny(p.text[lineAt:end], "\r\n"); n >= 0 {
 			lineEnd = lineAt + n
 		}
 		p.checkUTF8(lineEnd)
+
 		// Stars at the start and end of a line are decoration.
 		line := trimBlanks(string(p.text[lineAt:lineEnd]))
 		c.Lines = append(c.Lines, trimBlanks(strings.Trim(line, "*")))
+
 		p.offset = lineEnd
 		if lineEnd == end {
 			break
@@ -83,6 +87,7 @@ func (p *parser) blockComment() *syntaxError {
 		p.newline()
 		lineAt = p.offset
 	}
+
 	p.offset = end + len("*/")
 	p.comments = append(p.comments, c)
 	return nil
@@ -121,6 +126,7 @@ func (p *parser) attachTrailing(v *Value, line int) {
 	if p.line == line && !p.atEnd() {
 		return
 	}
+
 	n := 0
 	for n < len(p.comments) && p.comments[n].Pos.Line == line {
 		n++

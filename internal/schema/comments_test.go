@@ -31,17 +31,23 @@ func TestComments(t *testing.T) {
 } // after root
 /**/
 `)
+
 	root := file.Root
 	a, b, c := root.Members[0], root.Members[1], root.Members[2]
 	items := b.Value.Items
 	line := func(lineNumber, col int, lines ...string) Comment {
 		return Comment{Pos{lineNumber, col}, lines}
 	}
+
 	tests := []struct {
 		name      string
 		got, want []Comment
 	}{
-		{"before root", root.Comments, []Comment{line(1, 1, "license"), line(2, 1, "more"), line(4, 1, "", "block, line two", "", "")}},
+		{"before root", root.Comments, []Comment{
+			line(1, 1, "license"),
+			line(2, 1, "more"),
+			line(4, 1, "", "block, line two", "", ""),
+		}},
 		{"before a", a.Comments, []Comment{line(9, 3, "before a")}},
 		{"before a's value", a.Value.Comments, []Comment{line(10, 8, "before the value")}},
 		{"after a", a.Value.Trailing, []Comment{line(10, 34, "after a")}},
@@ -57,6 +63,7 @@ func TestComments(t *testing.T) {
 		{"after root", root.Trailing, []Comment{line(22, 3, "after root")}},
 		{"end of file", file.EndComments, []Comment{line(23, 1, "")}},
 	}
+
 	for _, test := range tests {
 		if diff := cmp.Diff(test.want, test.got); diff != "" {
 			t.Errorf("comments %s differ (-want +got):\n%s", test.name, diff)
@@ -66,7 +73,11 @@ func TestComments(t *testing.T) {
 
 func TestCommentLineEnds(t *testing.T) {
 	file := mustParse(t, "//one\r\n//\n/* two\r\n\nthree\rfour */\r{}")
-	want := []Comment{{Pos{1, 1}, []string{"one"}}, {Pos{2, 1}, []string{""}}, {Pos{3, 1}, []string{"two", "", "three", "four"}}}
+	want := []Comment{
+		{Pos{1, 1}, []string{"one"}},
+		{Pos{2, 1}, []string{""}},
+		{Pos{3, 1}, []string{"two", "", "three", "four"}},
+	}
 	if diff := cmp.Diff(want, file.Root.Comments); diff != "" {
 		t.Errorf("comments differ (-want +got):\n%s", diff)
 	}

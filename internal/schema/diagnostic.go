@@ -39,10 +39,12 @@ func (d Diagnostic) String() string {
 		pos = Pos{1, 1}
 	}
 	fmt.Fprintf(&b, "%s:%s: ", d.Path, pos)
+
 	if d.Warning {
 		b.WriteString("warning: ")
 	}
 	b.WriteString(d.Message)
+
 	if a := d.Also; a != nil {
 		if a.Path == d.Path {
 			fmt.Fprintf(&b, " (%s at %s)", a.Note, a.Pos)
@@ -50,6 +52,7 @@ func (d Diagnostic) String() string {
 			fmt.Fprintf(&b, " (%s at %s:%s)", a.Note, a.Path, a.Pos)
 		}
 	}
+
 	fmt.Fprintf(&b, " [%s]", d.Rule)
 	return printable.Line(b.String())
 }

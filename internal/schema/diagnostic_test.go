@@ -11,15 +11,39 @@ func TestDiagnosticString(t *testing.T) {
 		diagnostic Diagnostic
 		want       string
 	}{
-		{Diagnostic{Path: "a/X.json", Pos: Pos{3, 14}, Message: "field A is odd", Rule: "odd"}, "a/X.json:3:14: field A is odd [odd]"},
+		{
+			Diagnostic{Path: "a/X.json", Pos: Pos{3, 14}, Message: "field A is odd", Rule: "odd"},
+			"a/X.json:3:14: field A is odd [odd]",
+		},
 		{Diagnostic{Path: "X.json", Message: "odd", Rule: "odd"}, "X.json:1:1: odd [odd]"},
-		{Diagnostic{Path: "X.json", Pos: Pos{3, 1}, Message: "odd", Rule: "r", Warning: true}, "X.json:3:1: warning: odd [r]"},
-		{Diagnostic{Path: "X.json", Pos: Pos{3, 1}, Message: "twice", Rule: "r", Also: &Related{"X.json", Pos{1, 2}, "first used"}},
-			"X.json:3:1: twice (first used at 1:2) [r]"},
-		{Diagnostic{Path: "X.json", Pos: Pos{3, 1}, Message: "twice", Rule: "r", Also: &Related{"Y.json", Pos{1, 2}, "first used"}},
-			"X.json:3:1: twice (first used at Y.json:1:2) [r]"},
-		{Diagnostic{Path: "a\n.json", Pos: Pos{3, 1}, Message: "field é\x1b[2J\u202e\xff is odd", Rule: "r"},
-			`a\n.json:3:1: field é\x1b[2J\u202e\xff is odd [r]`},
+		{
+			Diagnostic{Path: "X.json", Pos: Pos{3, 1}, Message: "odd", Rule: "r", Warning: true},
+			"X.json:3:1: warning: odd [r]",
+		},
+		{
+			Diagnostic{
+				Path:    "X.json",
+				Pos:     Pos{3, 1},
+				Message: "twice",
+				Rule:    "r",
+				Also:    &Related{"X.json", Pos{1, 2}, "first used"},
+			},
+			"X.json:3:1: twice (first used at 1:2) [r]",
+		},
+		{
+			Diagnostic{
+				Path:    "X.json",
+				Pos:     Pos{3, 1},
+				Message: "twice",
+				Rule:    "r",
+				Also:    &Related{"Y.json", Pos{1, 2}, "first used"},
+			},
+			"X.json:3:1: twice (first used at Y.json:1:2) [r]",
+		},
+		{
+			Diagnostic{Path: "a\n.json", Pos: Pos{3, 1}, Message: "field é\x1b[2J\u202e\xff is odd", Rule: "r"},
+			`a\n.json:3:1: field é\x1b[2J\u202e\xff is odd [r]`,
+		},
 	}
 	for _, test := range tests {
 		if got := test.diagnostic.String(); got != test.want {
@@ -52,6 +76,7 @@ func TestSortDiagnostics(t *testing.T) {
 		{Path: "C", Pos: Pos{1, 2}, Message: "x"},
 		{Path: "C", Pos: Pos{1, 2}, Message: "x", Rule: "r"},
 	}
+
 	if !HasErrors(list) || HasErrors(want[1:2]) || HasErrors(nil) {
 		t.Error("HasErrors must be true for the list, and false for a single warning and for no diagnostics")
 	}

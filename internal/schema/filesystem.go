@@ -69,6 +69,7 @@ func (n *node) add(name string, mode fs.FileMode, open func() (io.ReadCloser, er
 	if name == "" || strings.Count(name, "/") > maxSearchDepth {
 		return nil, nil
 	}
+
 	dirs, base := path.Split(name)
 	if mode.IsDir() {
 		dirs = name
@@ -80,6 +81,7 @@ func (n *node) add(name string, mode fs.FileMode, open func() (io.ReadCloser, er
 		}
 		n = child
 	}
+
 	if mode.IsDir() {
 		return n, nil
 	}
@@ -140,6 +142,7 @@ func (n *node) follow() (*node, error) {
 		return nil, err
 	}
 	defer content.Close()
+
 	target, err := io.ReadAll(io.LimitReader(content, maxLinkSize))
 	if err != nil {
 		return nil, err
@@ -163,6 +166,7 @@ func (n *node) ReadDir(name string) ([]fs.DirEntry, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	children, err := dir.entries()
 	var entries []fs.DirEntry
 	for _, name := range slices.Sorted(maps.Keys(children)) {
@@ -180,6 +184,7 @@ func (n *node) Open(name string) (fs.File, error) {
 	if !found.mode.IsRegular() {
 		return nil, errNotRegular
 	}
+
 	content, err := found.open()
 	if err != nil {
 		return nil, err

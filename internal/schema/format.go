@@ -8,8 +8,9 @@ import (
 // formatWidth is the line length up to which short members share a line.
 const formatWidth = 110
 
-// Format returns the schema as text with even indentation. It keeps the
-// comments within the object, but not those before it, such as the license.
+// Format returns the schema as text with even indentation. It keeps the comments within
+// the object, except those between a key and its value. It drops those before and after
+// the object, such as the license.
 func (f *File) Format() string {
 	w := &formatter{}
 	w.value(f.Root, "")
@@ -53,6 +54,7 @@ func (w *formatter) members(v *Value, indent string) {
 		if short {
 			text += flat(m.Value)
 		}
+
 		w.comments(m.Comments, indent)
 		fits := line > 0 && line+len(text) < formatWidth
 		if short && fits && len(m.Comments) == 0 {
@@ -62,6 +64,7 @@ func (w *formatter) members(v *Value, indent string) {
 			w.WriteString("\n" + indent + text)
 			line = len(indent) + len(text)
 		}
+
 		if !short {
 			w.value(m.Value, indent)
 			line = 0

@@ -39,6 +39,7 @@ func TestFormat(t *testing.T) {
   // end of an object
   }
 }`)
+
 	const want = `{
   "type": "data", "name": "A \"test\"", "empty": [],
   "after": [
@@ -74,7 +75,10 @@ func TestFormat(t *testing.T) {
 
 // TestFormatWidth: a line must be filled up to the width, but not beyond.
 func TestFormatWidth(t *testing.T) {
-	for length, end := range map[int]string{86: `, "b": 1, "c": 2` + "\n}\n", 87: `, "b": 1,` + "\n" + `  "c": 2` + "\n}\n"} {
+	for length, end := range map[int]string{
+		86: `, "b": 1, "c": 2` + "\n}\n",
+		87: `, "b": 1,` + "\n" + `  "c": 2` + "\n}\n",
+	} {
 		text := strings.Repeat("x", length)
 		if got, want := formatted(t, `{"a": "`+text+`", "b": 1, "c": 2}`), "{\n  \"a\": \""+text+`"`+end; got != want {
 			t.Errorf("found\n%s\nwant\n%s", got, want)

@@ -34,11 +34,13 @@ func FuzzParse(f *testing.F) {
 	for _, seed := range fuzzSeeds {
 		f.Add([]byte(seed))
 	}
+
 	f.Fuzz(func(t *testing.T, text []byte) {
 		file, diagnostics := Parse("X.json", "X.json", text)
 		if converted, err := charset.UTF8(text); err == nil {
 			text = converted
 		}
+
 		offsets := lineOffsets(text)
 		for _, diagnostic := range diagnostics {
 			checkPos(t, text, offsets, diagnostic.Pos)
@@ -46,6 +48,7 @@ func FuzzParse(f *testing.F) {
 				checkPos(t, text, offsets, diagnostic.Also.Pos)
 			}
 		}
+
 		wrong := slices.ContainsFunc(diagnostics, func(f Diagnostic) bool { return f.Rule == RuleSyntax })
 		if (file == nil) != wrong {
 			t.Fatalf("file %v with diagnostics %v", file, diagnostics)
@@ -89,6 +92,7 @@ func checkTree(t *testing.T, text []byte, offsets []int, v *Value) {
 	if bytes.IndexByte([]byte(starts[v.Kind]), first) < 0 {
 		t.Fatalf("value of kind %d at %s starts with %q", v.Kind, v.Pos, first)
 	}
+
 	for _, list := range [][]Comment{v.Comments, v.Trailing, v.EndComments} {
 		checkComments(t, text, offsets, list)
 	}
@@ -134,6 +138,7 @@ func compareWithJSON(t *testing.T, text []byte, file *File, diagnostics []Diagno
 			}
 		}
 	}
+
 	if file == nil && diagnostics[0].Rule == RuleSyntax && json.Valid(text) && utf8.Valid(text) {
 		object := bytes.HasPrefix(bytes.TrimLeft(text, " \t\r\n"), []byte("{"))
 		deep := bytes.Count(text, []byte("{"))+bytes.Count(text, []byte("[")) > maxDepth

@@ -13,6 +13,7 @@ func (p *parser) stringLiteral() (string, *syntaxError) {
 	p.offset++
 	start := p.offset
 	var unescaped []byte // the string up to start, if it had escape sequences
+
 	for {
 		if p.atEnd() {
 			return "", errorAt(opening, "this string has no closing '\"'")
@@ -53,6 +54,7 @@ func (p *parser) escape() rune {
 	at := p.pos()
 	p.offset++
 	c := p.peek()
+
 	if c == 'u' {
 		p.offset++
 		return p.unicodeEscape(at)
@@ -61,11 +63,12 @@ func (p *parser) escape() rune {
 		p.offset++
 		return rune("\"\\/\b\f\n\r\t"[i])
 	}
+
 	p.report(errorAt(at, "unknown escape sequence in a string: JSON has \\\" \\\\ \\/ \\b \\f \\n \\r \\t and \\u with four hex digits"))
 	return utf8.RuneError
 }
 
-// unicodeEscape parses the digits of a \u sequence that started at pos. If they
+// unicodeEscape parses the digits of a \u sequence that begins at start. If they
 // are the first half of a surrogate pair, it parses the second half too.
 func (p *parser) unicodeEscape(start Pos) rune {
 	high, ok := p.hexDigits()
@@ -76,6 +79,7 @@ func (p *parser) unicodeEscape(start Pos) rune {
 	if !utf16.IsSurrogate(high) {
 		return high
 	}
+
 	if p.peek() == '\\' {
 		p.offset++
 		if p.peek() == 'u' {
@@ -132,11 +136,13 @@ func (p *parser) jsonNumber() *syntaxError {
 	if p.peek() == '-' {
 		p.offset++
 	}
+
 	whole := p.offset
 	wellFormed := p.digits()
 	if p.offset-whole > 1 && p.text[whole] == '0' {
 		return errorAt(at, "a number cannot have leading zeros")
 	}
+
 	if wellFormed && p.peek() == '.' {
 		p.offset++
 		wellFormed = p.digits()
@@ -148,6 +154,7 @@ func (p *parser) jsonNumber() *syntaxError {
 		}
 		wellFormed = p.digits()
 	}
+
 	if c := p.peek(); !wellFormed || isLetter(c) || c == '.' {
 		return errorAt(at, "not a JSON number (write hex values in double quotes)")
 	}

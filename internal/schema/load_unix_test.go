@@ -18,6 +18,7 @@ func TestLoadPipe(t *testing.T) {
 	if err := syscall.Mkfifo("s/P.json", 0o644); err != nil {
 		t.Fatal(err)
 	}
+
 	_, _, err := Load([]string{"s"}, nil)
 	if want := "s/P.json: not a regular file"; err == nil || err.Error() != want {
 		t.Errorf("got error %v\nwant %s", err, want)
@@ -35,6 +36,7 @@ func TestLoadWithoutWorkingDirectory(t *testing.T) {
 	if err := os.RemoveAll("../gone"); err != nil {
 		t.Fatal(err)
 	}
+
 	files, _, err := Load([]string{name}, nil)
 	if diff := cmp.Diff([]string{name}, paths(files)); err != nil || diff != "" {
 		t.Errorf("error %v; files differ (-want +got):\n%s", err, diff)

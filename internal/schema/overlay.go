@@ -25,6 +25,7 @@ func (l Loaded) Overlay(over Loaded) (Loaded, error) {
 			replaced[path] = true
 		}
 	}
+
 	files := slices.DeleteFunc(slices.Clone(l.Files), func(f *File) bool { return replaced[f.Path] })
 	unparsed := slices.DeleteFunc(slices.Clone(l.Unparsed), func(f Unparsed) bool { return replaced[f.Path] })
 	diagnostics := slices.DeleteFunc(slices.Clone(l.Diagnostics), func(f Diagnostic) bool { return replaced[f.Path] })
@@ -45,6 +46,7 @@ func (l Loaded) pathsByName() map[string][]string {
 		name = strings.TrimSuffix(name, ext) + strings.ToLower(ext)
 		paths[name] = append(paths[name], path)
 	}
+
 	for _, file := range l.Files {
 		add(file.Name, file.Path)
 	}

@@ -17,11 +17,17 @@ func loadAll(t *testing.T, sources ...string) Loaded {
 
 func TestOverlay(t *testing.T) {
 	writeFiles(t, map[string]string{
-		"base/A.json": `{"from": "base"}`, "base/B.json": `{"from": "base"}`, "base/Broken.json": `{`,
-		"mine/B.json": `{"from": "mine"}`, "mine/Broken.json": `{"from": "mine"}`, "new/C.json": `{}`,
-		"wrong/A.json": `{`, "new/wrong/D.json": `{`,
+		"base/A.json":      `{"from": "base"}`,
+		"base/B.json":      `{"from": "base"}`,
+		"base/Broken.json": `{`,
+		"mine/B.json":      `{"from": "mine"}`,
+		"mine/Broken.json": `{"from": "mine"}`,
+		"new/C.json":       `{}`,
+		"wrong/A.json":     `{`,
+		"new/wrong/D.json": `{`,
 	})
 	base := loadAll(t, "base")
+
 	got, err := base.Overlay(loadAll(t, "mine"))
 	if err != nil || len(got.Diagnostics) > 0 {
 		t.Fatalf("error %v, diagnostics %v", err, got.Diagnostics)
@@ -34,12 +40,17 @@ func TestOverlay(t *testing.T) {
 	if want := "A.json base,B.json mine,Broken.json mine"; strings.Join(from, ",") != want {
 		t.Errorf("got %v, want %s", from, want)
 	}
+
 	// A file with a syntax error must replace a file too. The diagnostics of files
 	// that are not replaced must stay.
 	got, err = base.Overlay(loadAll(t, "wrong"))
-	if err != nil || len(got.Diagnostics) != 2 || got.Diagnostics[0].Path != "base/Broken.json" || got.Diagnostics[1].Path != "wrong/A.json" || len(got.Files) != 1 {
-		t.Errorf("overlay with a syntax error: error %v, files %v, diagnostics %v", err, paths(got.Files), got.Diagnostics)
+	if err != nil || len(got.Diagnostics) != 2 ||
+		got.Diagnostics[0].Path != "base/Broken.json" ||
+		got.Diagnostics[1].Path != "wrong/A.json" || len(got.Files) != 1 {
+		t.Errorf("overlay with a syntax error: error %v, files %v, diagnostics %v",
+			err, paths(got.Files), got.Diagnostics)
 	}
+
 	if _, err := base.Overlay(loadAll(t, "new/wrong")); err == nil || !strings.Contains(err.Error(), "D.json does not match any schema file") {
 		t.Errorf("new file with a syntax error: got error %v", err)
 	}
@@ -52,11 +63,13 @@ func TestLoadSkipsHiddenFiles(t *testing.T) {
 	writeFiles(t, map[string]string{
 		"A.json": `{}`, "._A.json": "\x00\x05\x16\x07", ".#A.json": "someone@host.1234",
 	})
+
 	loaded := loadAll(t, ".")
 	if len(loaded.Files) != 1 || len(loaded.Diagnostics) > 0 {
 		t.Errorf("got %d files, diagnostics %v", len(loaded.Files), loaded.Diagnostics)
 	}
-	if len(loaded.Skipped) != 2 || !strings.HasSuffix(loaded.Skipped[0], ".#A.json") || !strings.HasSuffix(loaded.Skipped[1], "._A.json") {
+	if len(loaded.Skipped) != 2 ||
+		!strings.HasSuffix(loaded.Skipped[0], ".#A.json") || !strings.HasSuffix(loaded.Skipped[1], "._A.json") {
 		t.Errorf("skipped %q", loaded.Skipped)
 	}
 }

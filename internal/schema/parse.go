@@ -55,6 +55,7 @@ func parse(path, name string, text []byte) (*File, []Diagnostic) {
 	if err != nil && !p.isConsequence(err) {
 		p.report(err)
 	}
+
 	if p.errorCount > 0 {
 		return nil, SortDiagnostics(p.diagnostics)
 	}
@@ -192,10 +193,12 @@ func (p *parser) file() (*File, *syntaxError) {
 	if p.peek() != '{' {
 		return nil, p.errorf("a schema is a JSON object and starts with '{', found %s", p.found())
 	}
+
 	root, err := p.value()
 	if err != nil {
 		return nil, err
 	}
+
 	rootLine := p.line
 	if err := p.extraBrackets(); err != nil {
 		return nil, err
@@ -214,6 +217,7 @@ func (p *parser) extraBrackets() *syntaxError {
 		if p.atEnd() {
 			return nil
 		}
+
 		c := p.peek()
 		if c != ']' && c != '}' {
 			return p.errorf("want the end of the file after the schema, found %s", p.found())
@@ -277,6 +281,7 @@ func (p *parser) word() (Kind, string, *syntaxError) {
 	for end < len(p.text) && (isLetter(p.text[end]) || isDigit(p.text[end])) {
 		end++
 	}
+
 	kind := Bool
 	switch string(p.text[start:end]) {
 	case "true", "false":
@@ -289,6 +294,7 @@ func (p *parser) word() (Kind, string, *syntaxError) {
 		}
 		p.report(err)
 	}
+
 	p.offset = end
 	return kind, string(p.text[start:end]), nil
 }

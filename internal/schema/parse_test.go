@@ -33,6 +33,7 @@ func outline(v *Value) string {
 			fmt.Fprintf(&b, "%s %q\n", v.Pos, v.Text)
 		}
 	}
+
 	walk(v, 0)
 	return b.String()
 }
@@ -87,6 +88,7 @@ func TestParsePositions(t *testing.T) {
   1:36 d: 1:41 "-7"
 `},
 	}
+
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			file := mustParse(t, test.text)
@@ -109,11 +111,13 @@ func TestParseKinds(t *testing.T) {
 	if diff := cmp.Diff([]Kind{Null, Bool, Bool, Number, String, Array, Object}, got); diff != "" {
 		t.Errorf("kinds differ (-want +got):\n%s", diff)
 	}
+
 	for _, number := range []string{"0", "-0", "10", "0.5", "-12.25", "1e5", "1E-5", "2.5e+10"} {
 		if got := mustParse(t, `{"a": `+number+`}`).Root.Members[0].Value; got.Kind != Number || got.Text != number {
 			t.Errorf("%s is read as %v", number, got)
 		}
 	}
+
 	if m := file.Root.Member("c"); m == nil || m.Value.Text != "1" {
 		t.Errorf("Member(c) = %v", m)
 	}
@@ -134,7 +138,8 @@ func TestParseEscapes(t *testing.T) {
 
 func TestParseSyntaxErrors(t *testing.T) {
 	tests := []struct{ name, text, want string }{
-		{"missing comma at the end of a line", "// one\n// two\n{\n  \"type\": \"data\",\n  \"name\": \"Bad\"\n  \"validVersions\": \"0\"\n}\n",
+		{"missing comma at the end of a line",
+			"// one\n// two\n{\n  \"type\": \"data\",\n  \"name\": \"Bad\"\n  \"validVersions\": \"0\"\n}\n",
 			`6:3: missing comma before '"'`},
 		{"missing comma in array", `{"a": [1 2]}`, `1:10: missing comma before '2'`},
 		{"trailing comma in object", "{\"a\": 1,\n}", `1:8: a comma before the closing '}' is not allowed`},
@@ -166,7 +171,8 @@ func TestParseSyntaxErrors(t *testing.T) {
 		{"no value", `{"a": }`, `1:7: want a value, found '}'`},
 		{"bare key", `{a: 1}`, `1:2: want a key in double quotes, found 'a'`},
 		{"single quotes", `{"a": 'b'}`, `1:7: want a value, found '\''`},
-		{"bare word with all kinds of characters", `{"a": _zZ_Aa09-}`, `1:7: "_zZ_Aa09" is not a JSON value: strings need double quotes`},
+		{"bare word with all kinds of characters", `{"a": _zZ_Aa09-}`,
+			`1:7: "_zZ_Aa09" is not a JSON value: strings need double quotes`},
 		{"bare word at the end", `{"a": tru`, `1:7: "tru" is not a JSON value: strings need double quotes`},
 		{"bare word after a bracket", `{"a": {z`, `1:8: want a key in double quotes, found 'z'`},
 		{"minus at the end", `{"a": -`, `1:7: not a JSON number (write hex values in double quotes)`},
@@ -178,12 +184,16 @@ func TestParseSyntaxErrors(t *testing.T) {
 		{"carriage return in a string", "{\"a\": \"b\r\"}", `1:7: this string has no closing '"' on its line`},
 		{"end after an escape", `{"a": "\u0041`, `1:7: this string has no closing '"'`},
 		{"end in an escape", `{"a": "\u004`, `1:8: \u needs four hex digits`},
-		{"end after a backslash", `{"a": "\`, `1:8: unknown escape sequence in a string: JSON has \" \\ \/ \b \f \n \r \t and \u with four hex digits`},
+		{"end after a backslash", `{"a": "\`,
+			`1:8: unknown escape sequence in a string: JSON has \" \\ \/ \b \f \n \r \t and \u with four hex digits`},
 		{"underscore in an escape", `{"a": "\u1_23"}`, `1:8: \u needs four hex digits`},
 		{"letter in an escape", `{"a": "\u12g4"}`, `1:8: \u needs four hex digits`},
-		{"other half without backslash", `{"a": "\ud83dxude00"}`, `1:8: \ud83d is half of a surrogate pair: the other half is missing`},
-		{"other half with another escape", `{"a": "\ud83d\xde00"}`, `1:8: \ud83d is half of a surrogate pair: the other half is missing`},
-		{"other half truncated", `{"a": "\ud83d\ude0"}`, `1:8: \ud83d is half of a surrogate pair: the other half is missing`},
+		{"other half without backslash", `{"a": "\ud83dxude00"}`,
+			`1:8: \ud83d is half of a surrogate pair: the other half is missing`},
+		{"other half with another escape", `{"a": "\ud83d\xde00"}`,
+			`1:8: \ud83d is half of a surrogate pair: the other half is missing`},
+		{"other half truncated", `{"a": "\ud83d\ude0"}`,
+			`1:8: \ud83d is half of a surrogate pair: the other half is missing`},
 		{"second byte of a character", "{\"a\": \"\x80\"}", `1:8: found byte 0x80, which is not UTF-8`},
 		{"backquotes", "{\"a\": `b`}", "1:7: want a value, found '`'"},
 		{"replacement character", "{\"a\": \ufffd}", "1:7: want a value, found '\ufffd'"},
@@ -194,12 +204,16 @@ func TestParseSyntaxErrors(t *testing.T) {
 		{"open string at the end", `{"a": "b`, `1:7: this string has no closing '"'`},
 		{"control character", "{\"a\": \"b\tc\"}", `1:9: control character 0x09 in a string: write it as \u0009`},
 		{"NUL byte", "{\x00}", `1:2: want a key in double quotes, found '\x00'`},
-		{"unknown escape", `{"a": "bc\x"}`, `1:10: unknown escape sequence in a string: JSON has \" \\ \/ \b \f \n \r \t and \u with four hex digits`},
-		{"unknown escape with several bytes", `{"a": "\ä"}`, `1:8: unknown escape sequence in a string: JSON has \" \\ \/ \b \f \n \r \t and \u with four hex digits`},
+		{"unknown escape", `{"a": "bc\x"}`,
+			`1:10: unknown escape sequence in a string: JSON has \" \\ \/ \b \f \n \r \t and \u with four hex digits`},
+		{"unknown escape with several bytes", `{"a": "\ä"}`,
+			`1:8: unknown escape sequence in a string: JSON has \" \\ \/ \b \f \n \r \t and \u with four hex digits`},
 		{"short unicode escape", `{"a": "\u12"}`, `1:8: \u needs four hex digits`},
 		{"signed unicode escape", `{"a": "\u+123"}`, `1:8: \u needs four hex digits`},
-		{"half a surrogate pair", `{"a": "x\ud83d"}`, `1:9: \ud83d is half of a surrogate pair: the other half is missing`},
-		{"low half first", `{"a": "\ude00\ud83d"}`, `1:8: \ude00 is half of a surrogate pair: the other half is missing`},
+		{"half a surrogate pair", `{"a": "x\ud83d"}`,
+			`1:9: \ud83d is half of a surrogate pair: the other half is missing`},
+		{"low half first", `{"a": "\ude00\ud83d"}`,
+			`1:8: \ude00 is half of a surrogate pair: the other half is missing`},
 		{"invalid UTF-8 in a string", "{\"a\": \"ä\xff\"}", `1:10: found byte 0xff, which is not UTF-8`},
 		{"invalid UTF-8 in line comment", "// ä\xc3\n{}", `1:6: found byte 0xc3, which is not UTF-8`},
 		{"invalid UTF-8 in block comment", "/* a\nb\xe4 */{}", `2:2: found byte 0xe4, which is not UTF-8`},
@@ -213,6 +227,7 @@ func TestParseSyntaxErrors(t *testing.T) {
 		{"plus", `{"a": +1}`, `1:7: want a value, found '+'`},
 		{"byte order mark in the middle", "{\ufeff}", `1:2: want a key in double quotes, found '\ufeff'`},
 	}
+
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			file, diagnostics := Parse("X.json", "X.json", slices.Clip([]byte(test.text)))
@@ -222,6 +237,7 @@ func TestParseSyntaxErrors(t *testing.T) {
 			if len(diagnostics) != 1 {
 				t.Fatalf("got %d diagnostics, want one: %v", len(diagnostics), diagnostics)
 			}
+
 			d := diagnostics[0]
 			if got := d.Pos.String() + ": " + d.Message; got != test.want {
 				t.Errorf("got  %s\nwant %s", got, test.want)
@@ -242,11 +258,15 @@ func TestParseDepth(t *testing.T) {
 	nested := func(depth int) string { // depth includes the root object
 		return `{"a": ` + strings.Repeat("[", depth-1) + strings.Repeat("]", depth-1) + "}"
 	}
+
 	mustParse(t, nested(200))
 	_, diagnostics := Parse("X.json", "X.json", []byte(nested(201)))
-	if len(diagnostics) != 1 || diagnostics[0].Message != "nested more than 200 levels deep" || diagnostics[0].Pos != (Pos{1, 206}) {
+	if len(diagnostics) != 1 ||
+		diagnostics[0].Message != "nested more than 200 levels deep" ||
+		diagnostics[0].Pos != (Pos{1, 206}) {
 		t.Errorf("got %v", diagnostics)
 	}
+
 	_, diagnostics = Parse("X.json", "X.json", []byte(strings.Repeat(`{"a":`, 1_000_000)))
 	if len(diagnostics) != 1 {
 		t.Errorf("got %d diagnostics for a million nested objects, want one", len(diagnostics))
@@ -257,7 +277,9 @@ func TestParseRepeatedKeys(t *testing.T) {
 	t.Run("different values", func(t *testing.T) {
 		file, diagnostics := Parse("X.json", "X.json", []byte("{\n  \"a\": 1,\n  \"b\": { \"a\": 1 },\n  \"a\": 2\n}"))
 		want := []Diagnostic{{
-			Path: "X.json", Pos: Pos{4, 3}, Rule: RuleRepeatedKey,
+			Path:    "X.json",
+			Pos:     Pos{4, 3},
+			Rule:    RuleRepeatedKey,
 			Message: `duplicate key "a" with a different value`,
 			Also:    &Related{"X.json", Pos{2, 3}, "first used"},
 		}}
@@ -268,6 +290,7 @@ func TestParseRepeatedKeys(t *testing.T) {
 			t.Error("want a file with the first value")
 		}
 	})
+
 	t.Run("same value", func(t *testing.T) {
 		file, diagnostics := Parse("X.json", "X.json", []byte(`{"a": [1, 2], "a": [1, 2], "\u0061": [1, 2]}`))
 		var got []string
@@ -285,6 +308,7 @@ func TestParseRepeatedKeys(t *testing.T) {
 			t.Error("want a file with the first value")
 		}
 	})
+
 	t.Run("before a syntax error", func(t *testing.T) {
 		_, diagnostics := Parse("X.json", "X.json", []byte(`{"a": 1, "a": 2 ]`))
 		if len(diagnostics) != 2 || diagnostics[0].Rule != RuleRepeatedKey || diagnostics[1].Rule != RuleSyntax {
@@ -298,7 +322,10 @@ func TestParseRepeatedKeys(t *testing.T) {
 func TestParseExtraBracket(t *testing.T) {
 	file, diagnostics := Parse("X.json", "X.json", []byte("{\n  \"a\": [1]\n} // end\n] }\n"))
 	want := []Diagnostic{{
-		Path: "X.json", Pos: Pos{4, 1}, Rule: RuleExtraBracket, Warning: true,
+		Path:    "X.json",
+		Pos:     Pos{4, 1},
+		Rule:    RuleExtraBracket,
+		Warning: true,
 		Message: "extra ']' after the end of the schema; remove it",
 	}}
 	if diff := cmp.Diff(want, diagnostics); diff != "" {
@@ -307,8 +334,10 @@ func TestParseExtraBracket(t *testing.T) {
 	if file == nil || file.Root.Member("a") == nil {
 		t.Error("got no file, want one")
 	}
+
 	file, diagnostics = Parse("X.json", "X.json", []byte("{} ] {}"))
-	if file != nil || len(diagnostics) != 2 || diagnostics[1].Message != "want the end of the file after the schema, found '{'" {
+	if file != nil || len(diagnostics) != 2 ||
+		diagnostics[1].Message != "want the end of the file after the schema, found '{'" {
 		t.Errorf("a second object must be an error: got file %v, diagnostics %v", file, diagnostics)
 	}
 }

@@ -77,9 +77,15 @@ func TestParseSeveralErrors(t *testing.T) {
 			`2:7: a comma before the closing '}' is not allowed`,
 		}},
 
-		{"missing opening quote", "{\"a\": x\", \"b\": 1,\n\"c\": 1,}", []string{`1:7: "x" is not a JSON value: strings need double quotes`}},
-		{"missing opening quote before a digit", "{\"a\": 2nd\", \"b\": 1,\n\"c\": 1,}", []string{`1:7: not a JSON number (write hex values in double quotes)`}},
-		{"no quotes", `{"a": Nodes, note: all}`, []string{`1:7: "Nodes" is not a JSON value: strings need double quotes`}},
+		{"missing opening quote", "{\"a\": x\", \"b\": 1,\n\"c\": 1,}", []string{
+			`1:7: "x" is not a JSON value: strings need double quotes`,
+		}},
+		{"missing opening quote before a digit", "{\"a\": 2nd\", \"b\": 1,\n\"c\": 1,}", []string{
+			`1:7: not a JSON number (write hex values in double quotes)`,
+		}},
+		{"no quotes", `{"a": Nodes, note: all}`, []string{
+			`1:7: "Nodes" is not a JSON value: strings need double quotes`,
+		}},
 		{"missing closing quote", "{\"a\": \"x, \"b\": 1,\n\"c\": 1,}", []string{`1:12: missing comma before 'b'`}},
 		{"extra quote", "{\"a\": \"x\"\", \"b\": 1,\n\"c\": 1,}", []string{`1:10: missing comma before '"'`}},
 		{"quotes in a string", `{"a": "say "yes" now", "b": 1}`, []string{`1:13: missing comma before 'y'`}},
@@ -87,13 +93,17 @@ func TestParseSeveralErrors(t *testing.T) {
 		{"second error on the same line", `{"a": 1,, "b": 2 3}`, []string{`1:9: want a key, found ','`}},
 		{"second error on the next line", "{\"a\": 1,,\n\"b\": [1}", []string{`1:9: want a key, found ','`}},
 		{"second error without an element in between", "{\"a\": 1,,\n\n\n+}", []string{`1:9: want a key, found ','`}},
-		{"line end in a string", "{\"a\": \"x\\\n\", \"b\": 1}", []string{`1:9: unknown escape sequence in a string: JSON has \" \\ \/ \b \f \n \r \t and \u with four hex digits`}},
+		{"line end in a string", "{\"a\": \"x\\\n\", \"b\": 1}", []string{
+			`1:9: unknown escape sequence in a string: JSON has \" \\ \/ \b \f \n \r \t and \u with four hex digits`,
+		}},
 	}
+
 	for _, test := range tests {
 		file, diagnostics := Parse("X.json", "X.json", []byte(test.text))
 		if file != nil {
 			t.Errorf("%s: got a file", test.name)
 		}
+
 		var got []string
 		for _, f := range diagnostics {
 			got = append(got, f.Pos.String()+": "+f.Message)
@@ -111,6 +121,7 @@ func TestParseSingleTypo(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	typos, turn := 0, 0
 	// try replaces the bytes from at to end.
 	try := func(name, change string, text []byte, at, end int, by ...byte) {
@@ -124,6 +135,7 @@ func TestParseSingleTypo(t *testing.T) {
 			t.Errorf("%s: %s at byte %d causes %d diagnostics, want 1: %v", name, change, at, n, diagnostics)
 		}
 	}
+
 	for _, name := range names {
 		text, err := fs.ReadFile(schemas.FS(), name)
 		if err != nil {
@@ -138,6 +150,7 @@ func TestParseSingleTypo(t *testing.T) {
 			}
 		}
 	}
+
 	if typos < 1000 {
 		t.Errorf("tested only %d typos", typos)
 	}

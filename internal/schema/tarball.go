@@ -36,10 +36,12 @@ func readTarball(r io.Reader, named string, limit int64) (fs.FS, error) {
 		}
 		stream.R = decompressed
 	}
+
 	files, err := extract(tar.NewReader(stream), named)
 	if err == nil {
 		_, err = io.Copy(io.Discard, stream) // gzip verifies its checksum at the end
 	}
+
 	switch {
 	case stream.N == 0:
 		return nil, errArchiveTooLarge
@@ -56,6 +58,7 @@ func extract(tarball *tar.Reader, named string) (fs.FS, error) {
 	root := &node{mode: fs.ModeDir}
 	extracted := map[string][]byte{} // for hard links
 	remaining := int64(maxSearchSize)
+
 	for {
 		header, err := tarball.Next()
 		if err == io.EOF {
@@ -64,6 +67,7 @@ func extract(tarball *tar.Reader, named string) (fs.FS, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		name := entryPath(header.Name)
 		matches, _ := path.Match(named, name)
 		isNamed := name == named || matches
@@ -72,6 +76,7 @@ func extract(tarball *tar.Reader, named string) (fs.FS, error) {
 		if !wanted || header.Typeflag == tar.TypeDir || strings.Count(name, "/") > maxSearchDepth {
 			continue
 		}
+
 		size := min(header.Size, maxSearchSize)
 		if isSchema(name) {
 			size = min(size, maxFileSize+1) // enough for readFile to reject it
@@ -83,6 +88,7 @@ func extract(tarball *tar.Reader, named string) (fs.FS, error) {
 		if remaining < 0 {
 			return nil, errArchiveTooLarge
 		}
+
 		switch header.Typeflag {
 		case tar.TypeReg:
 			extracted[name] = make([]byte, size)

@@ -20,6 +20,7 @@ func BenchmarkGenerate(b *testing.B) {
 		if schema.HasErrors(diagnostics) {
 			b.Fatal(diagnostics)
 		}
+
 		if _, _, err := Generate(set, Options{Package: "kafka"}); err != nil {
 			b.Fatal(err)
 		}

@@ -23,12 +23,17 @@ func codecOf(t *testing.T, schema string) string {
 
 func TestCodecDoesNotDependOnName(t *testing.T) {
 	for api, kind := range map[string]string{
-		"Produce": "Request", "Fetch": "Response", "Heartbeat": "Request", "ShareFetch": "Request", "DeleteRecords": "Request",
+		"Produce":       "Request",
+		"Fetch":         "Response",
+		"Heartbeat":     "Request",
+		"ShareFetch":    "Request",
+		"DeleteRecords": "Request",
 	} {
 		schema, err := os.ReadFile("../../../schemas/kafka/" + api + kind + ".json")
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		// Private names start in lower case, and gofmt's line breaks depend on the length.
 		from, to := api[1:], api[1:len(api)-1]+"q"
 		renamed := codecOf(t, strings.ReplaceAll(string(schema), from, to))
@@ -48,6 +53,7 @@ func TestHintForLastName(t *testing.T) {
   %s { "name": "Last", "type": "bool", "versions": "0+" } ] }`
 		text = `{ "name": "Text", "type": "string", "versions": "0+" },`
 	)
+
 	for name, test := range map[string]struct {
 		before, inside, after string
 		want                  bool

@@ -18,6 +18,7 @@ func TestCommitted(t *testing.T) {
 	if err != nil || len(sets) < 8 {
 		t.Fatalf("found packages %v, error %v; want at least 8 packages", sets, err)
 	}
+
 	for _, registry := range sets {
 		dir := filepath.Dir(registry)
 		name := filepath.Base(dir)
@@ -29,10 +30,12 @@ func TestCommitted(t *testing.T) {
 		if schema.HasErrors(diagnostics) {
 			t.Fatal(diagnostics)
 		}
+
 		generated, diagnostics, err := Generate(set, Options{Package: name})
 		if err != nil || len(diagnostics) > 0 {
 			t.Fatal(diagnostics, err)
 		}
+
 		for _, f := range generated {
 			committed, err := os.ReadFile(filepath.Join(dir, f.Name))
 			if err != nil {
@@ -40,7 +43,8 @@ func TestCommitted(t *testing.T) {
 				continue
 			}
 			if want := unstamped(committed); !bytes.Equal(want, f.Content) {
-				t.Errorf("gen/%s/%s is outdated: run make generate, and read git diff\n%s", name, f.Name, firstDifference(want, f.Content))
+				t.Errorf("gen/%s/%s is outdated: run make generate, and read git diff\n%s",
+					name, f.Name, firstDifference(want, f.Content))
 			}
 		}
 	}

@@ -22,6 +22,7 @@ func Declarations(m *model.Message) []Declaration {
 	g := newMessageGen(m, Options{})
 	owners := map[string]*model.Struct{}
 	var all []Declaration
+
 	for _, s := range append([]*model.Struct{m.Body}, g.structs...) {
 		name := g.structNames[s]
 		owners[name] = s
@@ -33,14 +34,18 @@ func Declarations(m *model.Message) []Declaration {
 			all = append(all, Declaration{Struct: s, Name: name + ".UnknownTags", Type: "kwire.Tags"})
 		}
 	}
+
 	for _, find := range g.finders() {
 		var types []string
 		for param := range strings.SplitSeq(find.Params, ", ") {
 			_, typ, _ := strings.Cut(param, " ")
 			types = append(types, typ)
 		}
-		all = append(all, Declaration{Struct: owners[find.Receiver], Name: find.Receiver + "." + find.Func,
-			Type: "func(" + strings.Join(types, ", ") + ") *" + find.Elem})
+		all = append(all, Declaration{
+			Struct: owners[find.Receiver],
+			Name:   find.Receiver + "." + find.Func,
+			Type:   "func(" + strings.Join(types, ", ") + ") *" + find.Elem,
+		})
 	}
 	return all
 }

@@ -22,6 +22,7 @@ func joinElseIf(source []byte) []byte {
 	if err != nil {
 		return source
 	}
+
 	joined := bytes.Clone(source)
 	span := func(from, to token.Pos) []byte { return joined[fset.File(from).Offset(from):fset.File(to).Offset(to)] }
 	for node := range ast.Preorder(file) {
@@ -29,6 +30,7 @@ func joinElseIf(source []byte) []byte {
 		if block == nil {
 			continue
 		}
+
 		opening, closing := span(block.Pos(), block.List[0].Pos()), span(block.List[0].End(), block.End())
 		hasComments := len(bytes.TrimSpace(opening)) > 1 || len(bytes.TrimSpace(closing)) > 1
 		if !hasComments {

@@ -16,6 +16,7 @@ func TestJoinElseIf(t *testing.T) {
 	function := func(rest string) []byte {
 		return []byte("package p\nfunc f() {\nif a {\n} else " + rest + "\ng()\n}\n")
 	}
+
 	for source, want := range map[string]string{ // "" means unchanged
 		"{\nif b {\ng()\n}\n}":                      "if b {\ng()\n}",
 		"{\nif b {\n} else {\nif c {\ng()\n}\n}\n}": "if b {\n} else if c {\ng()\n}",

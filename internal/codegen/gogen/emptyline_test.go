@@ -20,8 +20,10 @@ func TestNoEmptyLineAtTheEndsOfBlocks(t *testing.T) {
 		archive.Files = append(archive.Files, txtar.File{Name: s.Name + ".json", Data: s.Text})
 	}
 	set := buildSet(t, &archive)
+
 	// The code for such arrays has an empty line, which stays because generated code is frozen.
 	set.Messages = slices.DeleteFunc(set.Messages, hasArrayOfEmptyStructs)
+
 	for _, f := range generate(t, set, BothSides) {
 		for _, found := range stray.FindAllString(string(f.Content), -1) {
 			t.Errorf("%s:\n%s", f.Name, found)

@@ -45,7 +45,8 @@ func TestFramesNeedTheirHeaders(t *testing.T) {
 	} {
 		archive := txtar.Parse(fmt.Appendf(nil, frameSchemas, test.request, test.response))
 		if got := strings.Contains(registryOf(t, archive), "func AppendRequest("); got != test.want {
-			t.Errorf("request headers %s, response headers %s: functions for frames: %v, want %v", test.request, test.response, got, test.want)
+			t.Errorf("request headers %s, response headers %s: functions for frames: %v, want %v",
+				test.request, test.response, got, test.want)
 		}
 	}
 }
@@ -61,14 +62,20 @@ func TestFramesNeedFields(t *testing.T) {
 		{change: `"fields": [
 `, to: `"fields": [ { "name": "Traced", "type": "bool", "versions": "0+" },
 `, want: true},
-		{without: "Header"}, {without: "RequestHeader"}, {without: "ResponseHeader"}, {without: "Ping"},
+		{without: "Header"},
+		{without: "RequestHeader"},
+		{without: "ResponseHeader"},
+		{without: "Ping"},
 		{change: `"header", "name": "RequestHeader"`, to: `"data", "name": "RequestHeader"`},
 		{change: "ClientId", to: "Client"},
 		{change: `"nullableVersions": "0+", `},
 		{change: "int32", to: "int64"},
 	} {
 		archive := txtar.Parse([]byte(strings.ReplaceAll(fmt.Sprintf(frameSchemas, "1-2", "0-1"), test.change, test.to)))
-		archive.Files = slices.DeleteFunc(archive.Files, func(f txtar.File) bool { return test.without != "" && strings.Contains(f.Name, test.without) })
+		archive.Files = slices.DeleteFunc(archive.Files, func(f txtar.File) bool {
+			return test.without != "" && strings.Contains(f.Name, test.without)
+		})
+
 		if got := strings.Contains(registryOf(t, archive), "func AppendRequest("); got != test.want {
 			t.Errorf("%+v: functions for frames: %v", test, got)
 		}
@@ -86,6 +93,7 @@ func TestTypesOfKeys(t *testing.T) {
 			t.Errorf("registry.go does not have %s", want)
 		}
 	}
+
 	alone := registryOf(t, txtar.Parse([]byte(`-- PingResponse.json --
 { "apiKey": 900, "type": "response", "name": "PingResponse", "validVersions": "0", "flexibleVersions": "0+", "fields": [] }
 `)))
@@ -100,7 +108,12 @@ func TestConstructorsUseConstants(t *testing.T) {
 -- NoteRecord.json --
 { "apiKey": 900, "type": "metadata", "name": "NoteRecord", "validVersions": "0", "flexibleVersions": "0+", "fields": [] }
 `)))
-	for message, key := range map[string]string{"PingRequest": "KeyPing", "PingResponse": "KeyPing", "LoneResponse": "901", "NoteRecord": "900"} {
+	for message, key := range map[string]string{
+		"PingRequest":  "KeyPing",
+		"PingResponse": "KeyPing",
+		"LoneResponse": "901",
+		"NoteRecord":   "900",
+	} {
 		if want := fmt.Sprintf("case %s:\n\t\tm = new(%s)", key, message); !strings.Contains(text, want) {
 			t.Errorf("registry.go does not have %q", want)
 		}
@@ -109,9 +122,17 @@ func TestConstructorsUseConstants(t *testing.T) {
 
 // A package explains why it has no functions for frames, but only if it has requests.
 func TestMissingFramesAreExplained(t *testing.T) {
-	for without, want := range map[string]bool{"Header": true, "ResponseHeader": true, "Ping": false, "nothing": false} {
+	for without, want := range map[string]bool{
+		"Header":         true,
+		"ResponseHeader": true,
+		"Ping":           false,
+		"nothing":        false,
+	} {
 		archive := txtar.Parse(fmt.Appendf(nil, frameSchemas, "1-2", "0-1"))
-		archive.Files = slices.DeleteFunc(archive.Files, func(f txtar.File) bool { return strings.Contains(f.Name, without) })
+		archive.Files = slices.DeleteFunc(archive.Files, func(f txtar.File) bool {
+			return strings.Contains(f.Name, without)
+		})
+
 		if got := strings.Contains(registryOf(t, archive), "embedded:headers"); got != want {
 			t.Errorf("without %s: mentions embedded:headers = %v, want %v", without, got, want)
 		}
@@ -120,12 +141,19 @@ func TestMissingFramesAreExplained(t *testing.T) {
 
 func TestHeaderCaseAsNumber(t *testing.T) {
 	for versions, want := range map[string]struct{ only, firstFlexible int }{
-		"\x01": {1, 0}, "\x02": {2, 0}, "\x00": {0, 0}, "\x01\x02": {-1, 1}, "\x01\x01\x01\x02": {-1, 3},
-		"\x00\x01\x01\x02": {-1, 0}, "\x01\x02\x03": {-1, 0}, "\x01\x03": {-1, 0},
+		"\x01":             {1, 0},
+		"\x02":             {2, 0},
+		"\x00":             {0, 0},
+		"\x01\x02":         {-1, 1},
+		"\x01\x01\x01\x02": {-1, 3},
+		"\x00\x01\x01\x02": {-1, 0},
+		"\x01\x02\x03":     {-1, 0},
+		"\x01\x03":         {-1, 0},
 	} {
 		c := headerCase{HeaderVersions: versions}
 		if c.OnlyHeader() != want.only || c.FirstFlexible() != want.firstFlexible {
-			t.Errorf("%q: only header %d, first flexible version %d; want %v", versions, c.OnlyHeader(), c.FirstFlexible(), want)
+			t.Errorf("%q: only header %d, first flexible version %d; want %v",
+				versions, c.OnlyHeader(), c.FirstFlexible(), want)
 		}
 	}
 }
@@ -136,13 +164,16 @@ func TestSplitRequestForEachKindOfHeader(t *testing.T) {
 		{"Ping", "900", "3+", "key, version, err", "flexibleFrom(3)"},
 		{"Ping", "900", "0+", "key, _, err", "2"},
 		{"Ping", "900", "none", "key, _, err", "1"},
-		{"ControlledShutdown", "7", "3+", "key, version, err", `kwire.Info{HeaderVersions: "\x00\x01\x01\x02"}.HeaderVersion(version)`},
+		{"ControlledShutdown", "7", "3+", "key, version, err",
+			`kwire.Info{HeaderVersions: "\x00\x01\x01\x02"}.HeaderVersion(version)`},
 	} {
 		schemas := strings.NewReplacer("Ping", test.api, "900", test.key,
 			`"0-1", "flexibleVersions": "1+", "fields": []`, `"0-3", "flexibleVersions": "`+test.flexible+`", "fields": []`,
 		).Replace(fmt.Sprintf(frameSchemas, "0-2", "0-1"))
+
 		_, code, _ := strings.Cut(registryOf(t, txtar.Parse([]byte(schemas))), "func SplitRequest(")
 		code, _, _ = strings.Cut(code, "\n}\n")
+
 		if !strings.Contains(code, test.peek+" :=") || !strings.Contains(code, "headerVersion = "+test.header) ||
 			strings.Contains(code, "flexibleFrom :=") != strings.Contains(code, "flexibleFrom(") {
 			t.Errorf("%+v: got\n%s", test, code)
@@ -167,8 +198,17 @@ func TestHeaderCasesWithDuplicateKeys(t *testing.T) {
 		return &model.Message{Name: name, Type: model.Request, APIKey: key, HeaderVersions: []int16{header}}
 	}
 	selected := request("Selected", 1, 2)
-	all := []*model.Message{request("A", 1, 1), selected, request("B", 2, 1), request("C", 2, 2), request("D", 3, 2), request("E", 3, 2)}
+	all := []*model.Message{
+		request("A", 1, 1),
+		selected,
+		request("B", 2, 1),
+		request("C", 2, 2),
+		request("D", 3, 2),
+		request("E", 3, 2),
+	}
+
 	got := headerCases(&model.Set{Messages: []*model.Message{selected}}, &model.Set{Messages: all})
+
 	if len(got) != 1 || got[0].HeaderVersions != "\x02" || !slices.Equal(got[0].Keys, []int16{1, 3}) {
 		t.Errorf("got %+v, want header version 2 for keys 1 and 3", got)
 	}

@@ -26,12 +26,14 @@ func TestGolden(t *testing.T) {
 	if err != nil || len(paths) == 0 {
 		t.Fatalf("no cases: %v", err)
 	}
+
 	for _, path := range paths {
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txtar"), func(t *testing.T) {
 			archive, err := txtar.ParseFile(path)
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			side := BothSides
 			if name := Side(path[len("testdata/") : len(path)-len(".txtar")]); name == ClientSide || name == ServerSide {
 				side = name
@@ -40,8 +42,11 @@ func TestGolden(t *testing.T) {
 			if filepath.Base(path) != "registry.txtar" {
 				files = slices.DeleteFunc(files, func(f File) bool { return f.Name == "registry.go" })
 			}
+
 			if *update {
-				archive.Files = slices.DeleteFunc(archive.Files, func(f txtar.File) bool { return strings.HasSuffix(f.Name, ".go") })
+				archive.Files = slices.DeleteFunc(archive.Files, func(f txtar.File) bool {
+					return strings.HasSuffix(f.Name, ".go")
+				})
 				for _, f := range files {
 					archive.Files = append(archive.Files, txtar.File{Name: f.Name, Data: f.Content})
 				}
@@ -49,6 +54,7 @@ func TestGolden(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
+
 			want := map[string]string{}
 			for _, f := range archive.Files {
 				if strings.HasSuffix(f.Name, ".go") {
@@ -59,6 +65,7 @@ func TestGolden(t *testing.T) {
 			for _, f := range files {
 				got[f.Name] = string(f.Content)
 			}
+
 			if diff := cmp.Diff(want, got); diff != "" {
 				t.Errorf("-want +got:\n%s", diff)
 			}
@@ -73,11 +80,14 @@ func TestSameOutput(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	first := generate(t, buildSet(t, archive), BothSides)
 	for range 5 {
 		slices.Reverse(archive.Files)
 		again := generate(t, buildSet(t, archive), BothSides)
-		equal := slices.EqualFunc(first, again, func(a, b File) bool { return a.Name == b.Name && bytes.Equal(a.Content, b.Content) })
+		equal := slices.EqualFunc(first, again, func(a, b File) bool {
+			return a.Name == b.Name && bytes.Equal(a.Content, b.Content)
+		})
 		if !equal {
 			t.Fatal("the same schemas resulted in different code")
 		}

@@ -22,7 +22,8 @@ func TestHeaderVersions(t *testing.T) {
 	} {
 		m := &model.Message{Valid: model.Versions{Low: 0, High: test.highest}, HeaderVersions: test.headers}
 		if got := headerVersions(m); got != test.want {
-			t.Errorf("header versions %v, highest version %d: got %q, want %q", test.headers, test.highest, got, test.want)
+			t.Errorf("header versions %v, highest version %d: got %q, want %q",
+				test.headers, test.highest, got, test.want)
 		}
 	}
 }

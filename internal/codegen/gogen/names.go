@@ -20,7 +20,8 @@ import (
 // end. That cannot cause another clash, because schema names only have letters
 // and digits.
 var reserved = []string{
-	"Decode", "DecodePrefix", "DecodeWith", "Encode", "EncodeBuffers", "EncodedSize", "Info", "NewResponse", "SchemaFacts", "SetDefaults",
+	"Decode", "DecodePrefix", "DecodeWith", "Encode", "EncodeBuffers", "EncodedSize",
+	"Info", "NewResponse", "SchemaFacts", "SetDefaults",
 	"UnknownTags",
 }
 
@@ -154,6 +155,7 @@ func CheckNames(set *model.Set) []schema.Diagnostic {
 	for _, name := range registryNames {
 		first[name] = declaration{owner: "registry.go"}
 	}
+
 	var diagnostics []schema.Diagnostic
 	declare := func(name string, d declaration) (isNew bool) {
 		before, found := first[name]
@@ -161,6 +163,7 @@ func CheckNames(set *model.Set) []schema.Diagnostic {
 			first[name] = d
 			return true
 		}
+
 		f := schema.Diagnostic{
 			Path:    d.message.Path,
 			Pos:     d.pos,
@@ -173,6 +176,7 @@ func CheckNames(set *model.Set) []schema.Diagnostic {
 		diagnostics = append(diagnostics, f)
 		return false
 	}
+
 	// Each type has a constructor. If the type clashes, that is not reported
 	// too.
 	declareType := func(name string, d declaration) {
@@ -180,11 +184,18 @@ func CheckNames(set *model.Set) []schema.Diagnostic {
 			declare("New"+name, d)
 		}
 	}
-	files := map[string]declaration{"registry.go": {owner: "the registry"}, factsFileName: {owner: "the schema metadata"}, "doc.go": {owner: "the package documentation"}}
+
+	files := map[string]declaration{
+		"registry.go": {owner: "the registry"},
+		factsFileName: {owner: "the schema metadata"},
+		"doc.go":      {owner: "the package documentation"},
+	}
+
 	for _, m := range set.Messages {
 		if m.Valid.Empty() {
 			continue
 		}
+
 		d := declaration{m, m.Pos, "message " + m.Name}
 		declareType(messageName(m), d)
 		if m.Type == model.Request {
@@ -193,6 +204,7 @@ func CheckNames(set *model.Set) []schema.Diagnostic {
 		for _, s := range m.Structs {
 			declareType(structName(messageName(m), s.Name), declaration{m, s.Pos, "struct " + s.Name + " of " + m.Name})
 		}
+
 		file := strings.ToLower(fileName(m.Name))
 		if before, found := files[file]; found {
 			diagnostics = append(diagnostics, schema.Diagnostic{

@@ -20,6 +20,7 @@ func moveCodecLast(file File, slabsType string) (File, error) {
 	if err != nil {
 		return file, fmt.Errorf("a template generated invalid Go: %w", err)
 	}
+
 	var front, codec []byte
 	copied := 0
 	for _, decl := range syntax.Decls {

@@ -21,6 +21,7 @@ func TestOverrides(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		var got strings.Builder
 		if err := r.ExecuteTemplate(&got, "encode absent", "GroupId"); err != nil || got.String() != want {
 			t.Errorf("override %q printed %q, %v; want %q", body, &got, err, want)
@@ -67,6 +68,7 @@ type {{.SlabsType}} struct{}
 func (m *Job) helper() {} // The user's own.
 {{range .Structs}}{{template "struct functions" .}}
 {{template "struct" .}}{{end}}{{end}}`
+
 	source := firstFile(t, buildSet(t, txtar.Parse([]byte(taggedStruct))), override)
 	rest := string(source)
 	for _, want := range []string{
@@ -104,7 +106,12 @@ func TestImportsForFieldWithoutCode(t *testing.T) {
 		{name: "built-in header"},
 		{name: "own header", override: header(imports)},
 		{name: "header uses a package", override: header(imports + "const pi = math.Pi"), math: true},
-		{name: "blank imports", override: header(`{{range .Standard}}import _ {{quote .}};{{end}}`), binary: true, math: true},
+		{
+			name:     "blank imports",
+			override: header(`{{range .Standard}}import _ {{quote .}};{{end}}`),
+			binary:   true,
+			math:     true,
+		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			source := string(firstFile(t, set, test.override))

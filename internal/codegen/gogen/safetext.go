@@ -17,6 +17,7 @@ func safeText(text string) string {
 	if isSafe(text) {
 		return text
 	}
+
 	var b strings.Builder
 	for len(text) > 0 {
 		r, size := utf8.DecodeRuneInString(text)

@@ -13,6 +13,7 @@ func singular(name string) string {
 	if form, found := irregularPlurals[word]; found {
 		return name[:start+1] + form[1:]
 	}
+
 	hasSuffix := func(suffix string) bool { return strings.HasSuffix(word, suffix) }
 	switch {
 	case slices.Contains(singularsInS, word):
@@ -34,9 +35,20 @@ var (
 	singularsInE = strings.Fields(`avalanche bookie cache calorie cookie movie niche pie rookie selfie tie tranche
 		trie zombie`)
 	irregularPlurals = map[string]string{
-		"analyses": "analysis", "appendices": "appendix", "axes": "axis", "diagnoses": "diagnosis", "echoes": "echo",
-		"halves": "half", "heroes": "hero", "indices": "index", "leaves": "leaf", "matrices": "matrix", "quizzes": "quiz",
-		"shelves": "shelf", "vertices": "vertex", "vetoes": "veto",
+		"analyses":   "analysis",
+		"appendices": "appendix",
+		"axes":       "axis",
+		"diagnoses":  "diagnosis",
+		"echoes":     "echo",
+		"halves":     "half",
+		"heroes":     "hero",
+		"indices":    "index",
+		"leaves":     "leaf",
+		"matrices":   "matrix",
+		"quizzes":    "quiz",
+		"shelves":    "shelf",
+		"vertices":   "vertex",
+		"vetoes":     "veto",
 	}
 )
 

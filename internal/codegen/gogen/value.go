@@ -118,6 +118,7 @@ func (g *messageGen) differs(f *model.Field, x string) difference {
 	if f.Default.Null && f.Type.Kind != model.String {
 		return d // the value is nil
 	}
+
 	switch f.Type.Kind {
 	case model.Bool:
 		d.Kind = d.Default.Text

@@ -37,6 +37,7 @@ func redirect(source []byte, module string, copied map[string]bool) ([]byte, err
 	if err != nil {
 		return nil, err
 	}
+
 	for _, imported := range slices.Backward(imports) {
 		if !copied[imported.pkg] {
 			return nil, notCopiedError(imported.pkg)
@@ -66,6 +67,7 @@ func kgenImports(source []byte) ([]kgenImport, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var imports []kgenImport
 	for _, spec := range file.Imports {
 		imported, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it

@@ -18,7 +18,11 @@ var (
 const recordsPackage = "kwire/records"
 
 // recordsRequirements is what recordsPackage needs from kgen's go.mod, as arguments of go get.
-var recordsRequirements = []string{"go@1.24.0", "github.com/klauspost/compress@v1.18.6", "github.com/pierrec/lz4/v4@v4.1.22"}
+var recordsRequirements = []string{
+	"go@1.24.0",
+	"github.com/klauspost/compress@v1.18.6",
+	"github.com/pierrec/lz4/v4@v4.1.22",
+}
 
 // optionalNames returns the names of the optional packages that match.
 func optionalNames(match func(pkg string) bool) []string {
@@ -81,6 +85,7 @@ func withImports(packages []string, filesOf func(pkg string) []sourceFile) map[s
 		if all[pkg] {
 			continue
 		}
+
 		all[pkg] = true
 		for _, f := range filesOf(pkg) {
 			imports, _ := kgenImports([]byte(f.text)) // the compiler has checked them

@@ -13,11 +13,13 @@ func TestCopyBuildsWithMinGo(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
+
 	names := optionalNames(func(pkg string) bool { return pkg != recordsPackage })
 	dirs, err := Runtime("example.com/lib", names, true)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	root := t.TempDir()
 	write := func(name string, content []byte) {
 		path := filepath.Join(root, name)
@@ -28,6 +30,7 @@ func TestCopyBuildsWithMinGo(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	write("go.mod", []byte("module example.com/lib\n\ngo "+MinGo+"\n"))
 	for dir, files := range dirs {
 		for _, f := range files {
@@ -35,6 +38,7 @@ func TestCopyBuildsWithMinGo(t *testing.T) {
 			write(filepath.Join(dir, f.Name), bytes.ReplaceAll(f.Content, []byte("DO NOT EDIT"), nil))
 		}
 	}
+
 	cmd := exec.Command("go", "vet", "-trimpath", "-stdversion", "./...")
 	cmd.Dir, cmd.Env = root, append(os.Environ(), "GOWORK=off")
 	if out, err := cmd.CombinedOutput(); err != nil {

@@ -37,6 +37,7 @@ func (e *exampler) structOf(t *model.Struct) *value.Struct {
 			s.Fields[i] = e.valueOf(f.Type)
 		}
 	}
+
 	if e.flexible {
 		e.n++
 	}
@@ -61,6 +62,7 @@ func (e *exampler) valueOf(t model.Type) any {
 		}
 		return list
 	}
+
 	e.n++
 	switch t.Kind {
 	case model.Bool:

@@ -57,9 +57,15 @@ func Generate(set *model.Set, opts gogen.Options) (output.File, error) {
 			vectors = append(vectors, v)
 		}
 	}
+
 	var b bytes.Buffer
 	header, _ := output.Header(FileName)
-	data := map[string]any{"Header": header, "Package": opts.Package, "OmitAbsent": opts.OmitAbsent, "Vectors": vectors}
+	data := map[string]any{
+		"Header":     header,
+		"Package":    opts.Package,
+		"OmitAbsent": opts.OmitAbsent,
+		"Vectors":    vectors,
+	}
 	if err := tests.Execute(&b, data); err != nil {
 		return output.File{}, err
 	}
@@ -74,6 +80,7 @@ func newVector(m *model.Message, version int16, omitAbsent bool) (vector, error)
 		return vector{}, fmt.Errorf("example of %s v%d: %w", m.Name, version, err)
 	}
 	v := vector{Name: m.Name, Version: version, Example: hex.EncodeToString(full)}
+
 	fresh := value.New(m.Body)
 	emptyRecords(fresh, version)
 	v.Fresh = encodeHex(m, fresh, version)
@@ -122,6 +129,7 @@ func ignorableType(t model.Type) model.Type {
 	if t.Struct == nil {
 		return t
 	}
+
 	s := *t.Struct
 	s.Fields = nil
 	for _, f := range t.Struct.Fields {

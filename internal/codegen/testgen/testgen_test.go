@@ -61,8 +61,10 @@ func TestDeepArraysStaySmall(t *testing.T) {
 		field = fmt.Sprintf(`{"name": "List", "type": "[]S%d", "versions": "0+", "fields": [%s]}`, i, field)
 	}
 	set := build(t, `{"name": "Late", "type": "data", "validVersions": "0", "flexibleVersions": "none", "fields": [`+field+`]}`)
+
 	file, err := Generate(set, gogen.Options{Package: "wire"})
 	check(t, err)
+
 	if len(file.Content) > 50_000 {
 		t.Errorf("generated %d bytes, want at most 50,000", len(file.Content))
 	}
@@ -74,12 +76,14 @@ func TestGeneratedTestsPassWithGo123(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
+
 	dir := t.TempDir()
 	write := func(name string, content []byte) {
 		path := filepath.Join(dir, name)
 		check(t, os.MkdirAll(filepath.Dir(path), 0o777))
 		check(t, os.WriteFile(path, content, 0o666))
 	}
+
 	write("go.mod", []byte("module github.com/kgen-go/kgen\n\ngo 1.23\n"))
 	const root = "../../../"
 	for _, pkg := range []string{"kerror", "kwire", "kwire/codec", "kwire/internal/*"} {
@@ -104,6 +108,7 @@ func TestGeneratedTestsPassWithGo123(t *testing.T) {
 	for _, f := range append(files, gogen.File(tests)) {
 		write("wire/"+f.Name, f.Content)
 	}
+
 	cmd := exec.Command("go", "test", "-trimpath", "-vet=stdversion", "./...")
 	cmd.Dir = dir
 	cmd.Env = append(os.Environ(), "GOWORK=off")

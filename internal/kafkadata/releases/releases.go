@@ -125,6 +125,7 @@ func parseAPI(words []string) (API, error) {
 		return api, err
 	}
 	api.Key = int16(key)
+
 	for _, word := range words[2:] {
 		r := None
 		if word != "-" {

@@ -15,6 +15,7 @@ func TestTable(t *testing.T) {
 	if n := Names(); len(n) < 21 || n[0] != "2.3" || n[len(n)-1] < "4.4" {
 		t.Errorf("releases are %v", n)
 	}
+
 	got := map[string]Range{}
 	for _, api := range APIs() {
 		for i, release := range Names() {
@@ -24,9 +25,16 @@ func TestTable(t *testing.T) {
 			t.Errorf("Fetch has key %d", api.Key)
 		}
 	}
+
 	for where, want := range map[string]Range{
-		"Fetch 2.6": {0, 11}, "Fetch 2.7": {0, 12}, "Fetch 3.0": {0, 12}, "Fetch 3.1": {0, 13}, "Fetch 4.0": {4, 17},
-		"LeaderAndIsr 3.9": {0, 7}, "LeaderAndIsr 4.0": None, "ShareFetch 3.8": None,
+		"Fetch 2.6":        {0, 11},
+		"Fetch 2.7":        {0, 12},
+		"Fetch 3.0":        {0, 12},
+		"Fetch 3.1":        {0, 13},
+		"Fetch 4.0":        {4, 17},
+		"LeaderAndIsr 3.9": {0, 7},
+		"LeaderAndIsr 4.0": None,
+		"ShareFetch 3.8":   None,
 	} {
 		if got[where] != want {
 			t.Errorf("%s: %v, want %v", where, got[where], want)
@@ -39,6 +47,7 @@ func TestParse(t *testing.T) {
 	if diff := cmp.Diff([]API{{"A", 7, []Range{None, {0, 2}}}}, got.apis); err != nil || diff != "" {
 		t.Errorf("%v (-want +got):\n%s", err, diff)
 	}
+
 	for text, want := range map[string]string{
 		"API key":                    "missing releases",
 		"API key 1.0\nA 7 0-1 0-2":   "for 2 releases, want 1",

@@ -30,6 +30,7 @@ func PrintWithRules(w io.Writer, diagnostics []schema.Diagnostic, format string,
 	if format == SARIF {
 		return printSARIF(w, diagnostics, rules)
 	}
+
 	for _, d := range diagnostics {
 		line := d.String()
 		switch format {
@@ -98,6 +99,7 @@ func gitHubCommand(d schema.Diagnostic) string {
 	if d.Warning {
 		level = "warning"
 	}
+
 	text := d.Message
 	if a := d.Also; a != nil {
 		text += fmt.Sprintf(" (%s at %s:%s)", a.Note, a.Path, orFileStart(a.Pos))
@@ -105,6 +107,7 @@ func gitHubCommand(d schema.Diagnostic) string {
 	if d.Rule != "" {
 		text += " [" + d.Rule + "]"
 	}
+
 	pos := orFileStart(d.Pos)
 	return fmt.Sprintf("::%s file=%s,line=%d,col=%d::%s", level, printable.Line(gitHubValue.Replace(d.Path)),
 		pos.Line, pos.Col, printable.Line(gitHubText.Replace(text)))

@@ -10,11 +10,22 @@ import (
 
 func TestPrint(t *testing.T) {
 	diagnostics := []schema.Diagnostic{
-		{Path: "a,b/100%: x.json", Pos: schema.Pos{Line: 3, Col: 14}, Message: "\"A\"\nis 50% wrong, or: not", Rule: "name-word"},
-		{Path: "x.json", Pos: schema.Pos{Line: 9, Col: 2}, Message: "tag 1 again", Rule: "tag-unique",
-			Also: &schema.Related{Path: "y.json", Pos: schema.Pos{Line: 7, Col: 5}, Note: "first used"}},
+		{
+			Path:    "a,b/100%: x.json",
+			Pos:     schema.Pos{Line: 3, Col: 14},
+			Message: "\"A\"\nis 50% wrong, or: not",
+			Rule:    "name-word",
+		},
+		{
+			Path:    "x.json",
+			Pos:     schema.Pos{Line: 9, Col: 2},
+			Message: "tag 1 again",
+			Rule:    "tag-unique",
+			Also:    &schema.Related{Path: "y.json", Pos: schema.Pos{Line: 7, Col: 5}, Note: "first used"},
+		},
 		{Path: "y.json", Message: "no response", Rule: "pair", Warning: true},
 	}
+
 	// GitHub's runner decodes the escapes of %, CR and LF, and in values those of
 	// colons and commas too.
 	tests := map[string]string{
@@ -27,6 +38,7 @@ func TestPrint(t *testing.T) {
 ::warning file=y.json,line=1,col=1::no response [pair]
 `,
 	}
+
 	for format, want := range tests {
 		var got strings.Builder
 		if err := Print(&got, diagnostics, format); err != nil {

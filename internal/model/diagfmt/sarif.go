@@ -64,6 +64,7 @@ func printSARIF(w io.Writer, diagnostics []schema.Diagnostic, rules []model.Rule
 	for _, rule := range rules {
 		run.Tool.Driver.Rules = append(run.Tool.Driver.Rules, sarifRule{rule.ID, sarifText{rule.Purpose}})
 	}
+
 	for _, d := range diagnostics {
 		result := sarifResult{
 			RuleID:    d.Rule,
@@ -79,6 +80,7 @@ func printSARIF(w io.Writer, diagnostics []schema.Diagnostic, rules []model.Rule
 		}
 		run.Results = append(run.Results, result)
 	}
+
 	log := sarifLog{"https://json.schemastore.org/sarif-2.1.0.json", "2.1.0", []sarifRun{run}}
 	encoder := json.NewEncoder(w)
 	encoder.SetIndent("", "  ")

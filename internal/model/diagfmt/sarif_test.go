@@ -12,6 +12,7 @@ func TestFileURI(t *testing.T) {
 	} else {
 		tests["/src/a.go"] = "file:///src/a.go"
 	}
+
 	for path, want := range tests {
 		if got := fileURI(path); got != want {
 			t.Errorf("fileURI(%q) = %q, want %q", path, got, want)

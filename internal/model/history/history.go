@@ -65,6 +65,7 @@ func lacksHistory(message *schema.Value) (_ api, valid model.Versions, lacks boo
 	if !found || text(message, "apiKey") != strconv.Itoa(int(api.key)) {
 		return api, valid, false
 	}
+
 	valid, err := model.ParseVersions(text(message, "validVersions"))
 	wellFormed := err == nil && !valid.Empty() && !valid.Open()
 	return api, valid, wellFormed && valid.Low > 0
@@ -78,6 +79,7 @@ func restore(message *schema.Value) error {
 	if valid.Low > api.lastDropped+1 {
 		return fmt.Errorf("the schema starts at version %d, but the history ends at %d", valid.Low, api.lastDropped)
 	}
+
 	if f, found := fields[text(message, "name")]; found {
 		if err := f.insert(message); err != nil {
 			return err
@@ -97,10 +99,12 @@ func (f field) insert(message *schema.Value) error {
 		}
 		parent = list.Items[i]
 	}
+
 	node := f.parse(parent.Pos)
 	if _, i := findField(parent, text(node, "name")); i >= 0 {
 		return nil
 	}
+
 	list, previous := findField(parent, f.after)
 	if list == nil {
 		return fmt.Errorf("%s declares no fields", f.parent)

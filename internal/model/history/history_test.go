@@ -34,7 +34,9 @@ func TestRestore(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			const format = `{"name": "AlterPartitionRequest", "apiKey": %d, "validVersions": %q, "fields": [%s]}`
 			file, _ := schema.Parse("a.json", "a.json", fmt.Appendf(nil, format, test.key, test.valid, test.fields))
+
 			warnings := Restore([]*schema.File{file})
+
 			if got := text(file.Root, "validVersions"); got != test.wantValid {
 				t.Errorf("validVersions = %s, want %s", got, test.wantValid)
 			}

@@ -11,6 +11,7 @@ func narrow(m *model.Message, versions model.Versions) *model.Message {
 	n.Valid = m.Valid.Intersect(versions)
 	n.Deprecated = m.Deprecated.Intersect(n.Valid)
 	n.Unstable = m.Unstable && n.Valid.Contains(m.Valid.High)
+
 	r := narrower{valid: n.Valid, structs: map[*model.Struct]*model.Struct{}}
 	n.Body = r.narrow(m.Body)
 	n.Body.Uses = m.Body.Uses
@@ -20,6 +21,7 @@ func narrow(m *model.Message, versions model.Versions) *model.Message {
 			n.Structs = append(n.Structs, kept)
 		}
 	}
+
 	if n.Valid.Empty() {
 		n.Flexible = model.None
 	}
@@ -39,6 +41,7 @@ func (r *narrower) narrow(s *model.Struct) *model.Struct {
 	n.Fields = nil
 	n.Uses = 0
 	r.structs[s] = &n
+
 	for _, f := range s.Fields {
 		if f := r.field(f); !f.Versions.Empty() {
 			n.Fields = append(n.Fields, f)

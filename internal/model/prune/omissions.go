@@ -20,6 +20,7 @@ func Omissions(set *model.Set, s Selection) []schema.Diagnostic {
 			continue
 		}
 		reported[text] = true
+
 		warning := schema.Diagnostic{
 			Path:    m.Path,
 			Pos:     m.Pos,
@@ -39,6 +40,7 @@ func (s Selection) omission(set *model.Set, m *model.Message) string {
 	if !named && (len(s.Names) > 0 || m.Valid.Empty()) {
 		return ""
 	}
+
 	if m.Valid.Empty() {
 		text := fmt.Sprintf("%s is omitted because its schema has no valid versions", api)
 		if !versionsSince(m, "3.9").Empty() && versionsSince(m, "4.0").Empty() {
@@ -49,6 +51,7 @@ func (s Selection) omission(set *model.Set, m *model.Message) string {
 	if s.keeps(set, m) {
 		return s.missingVersions(set, m)
 	}
+
 	listeners := cmp.Or(find(set, api+"Request"), m).Listeners
 	switch {
 	case len(listeners) == 0:
@@ -66,6 +69,7 @@ func (s Selection) missingVersions(set *model.Set, m *model.Message) string {
 	if !byMessage && !byAPI {
 		return ""
 	}
+
 	wanted, flag := s.versions(m)
 	tooLow := wanted.Low < m.Valid.Low
 	tooHigh := wanted.High > m.Valid.High && !wanted.Open()

@@ -29,13 +29,21 @@ func kafka(t *testing.T) *model.Set {
 
 // at describes the fields of m in the given version.
 func at(m *model.Message, version int16) []string {
-	lines := []string{fmt.Sprint(m.Name, m.APIKey, m.Flexible.Contains(version), m.HeaderVersion(version), m.Deprecated.Contains(version))}
+	lines := []string{fmt.Sprint(
+		m.Name,
+		m.APIKey,
+		m.Flexible.Contains(version),
+		m.HeaderVersion(version),
+		m.Deprecated.Contains(version),
+	)}
+
 	var walk func(indent string, s *model.Struct)
 	walk = func(indent string, s *model.Struct) {
 		for _, f := range s.Fields {
 			if !f.Versions.Contains(version) {
 				continue
 			}
+
 			t, dims := f.Type, ""
 			if t.Elem != nil {
 				t, dims = *t.Elem, "[]"
@@ -44,13 +52,16 @@ func at(m *model.Message, version int16) []string {
 			if f.Tagged.Contains(version) {
 				tag = f.Tag
 			}
-			lines = append(lines, fmt.Sprint(indent, f.Name, " ", dims, t.Kind, " tag ", tag, " null ", f.Nullable.Contains(version),
+
+			lines = append(lines, fmt.Sprint(indent, f.Name, " ", dims, t.Kind,
+				" tag ", tag, " null ", f.Nullable.Contains(version),
 				" compact ", f.Flexible.Contains(version), " default ", f.Default, " ignorable ", f.Ignorable))
 			if t.Struct != nil {
 				walk(indent+"  ", t.Struct)
 			}
 		}
 	}
+
 	walk("", m.Body)
 	return lines
 }
@@ -64,10 +75,12 @@ func TestNarrow(t *testing.T) {
 		if m.Valid.Empty() {
 			continue
 		}
+
 		before := make([][]string, m.Valid.High+1)
 		for v := m.Valid.Low; v <= m.Valid.High; v++ {
 			before[v] = at(m, v)
 		}
+
 		for low := m.Valid.Low; low <= m.Valid.High; low++ {
 			for high := low; high <= m.Valid.High; high++ {
 				n := narrow(m, model.Versions{Low: low, High: high})
@@ -83,10 +96,12 @@ func TestNarrow(t *testing.T) {
 				checkTight(t, m, n)
 			}
 		}
+
 		if d := cmp.Diff(before[m.Valid.High], at(m, m.Valid.High)); d != "" {
 			t.Fatalf("narrow changed the original %s:\n%s", m.Name, d)
 		}
 	}
+
 	if ranges < 500 {
 		t.Errorf("tested %d ranges, want at least 500", ranges)
 	}
@@ -115,6 +130,7 @@ func checkTight(t *testing.T, m, n *model.Message) {
 			}
 		}
 	}
+
 	for _, s := range n.Structs {
 		if s.Uses == 0 || s.Uses != uses[s] {
 			t.Fatalf("%s %s: struct %s has Uses %d, but %d fields use it", n.Name, n.Valid, s.Name, s.Uses, uses[s])
@@ -143,27 +159,55 @@ func TestSet(t *testing.T) {
 		selection Selection
 		want      []string
 	}{
-		"API": {Selection{Names: []string{"Heartbeat"}},
-			[]string{"HeartbeatRequest 0-4", "HeartbeatResponse 0-4", "RequestHeader 1-2", "ResponseHeader 0-1"}},
-		"message and data": {Selection{Names: []string{"HeartbeatRequest", "EndTxnMarker"}},
-			[]string{"EndTxnMarker 0", "HeartbeatRequest 0-4", "RequestHeader 1-2", "ResponseHeader 0-1"}},
-		// version of ApiVersions respond in version 0.
-		// Kafka 2.8 has Fetch up to version 12. For ApiVersions, all versions
-		// must be kept.
-		// version of ApiVersions respond in version 0.
-		"since": {Selection{Names: []string{"Fetch", "ApiVersions"}, Since: "2.8"},
-			[]string{"ApiVersionsRequest 0-5", "ApiVersionsResponse 0-5", "FetchRequest 12-18", "FetchResponse 12-18", "RequestHeader 1-2", "ResponseHeader 0-1"}},
+		"API": {
+			Selection{Names: []string{"Heartbeat"}},
+			[]string{"HeartbeatRequest 0-4", "HeartbeatResponse 0-4", "RequestHeader 1-2", "ResponseHeader 0-1"},
+		},
+		"message and data": {
+			Selection{Names: []string{"HeartbeatRequest", "EndTxnMarker"}},
+			[]string{"EndTxnMarker 0", "HeartbeatRequest 0-4", "RequestHeader 1-2", "ResponseHeader 0-1"},
+		},
+		// Kafka 2.8 has Fetch up to version 12. ApiVersions keeps all versions, because
+		// a broker responds to an unknown one in version 0.
+		"since": {
+			Selection{Names: []string{"Fetch", "ApiVersions"}, Since: "2.8"},
+			[]string{
+				"ApiVersionsRequest 0-5", "ApiVersionsResponse 0-5", "FetchRequest 12-18", "FetchResponse 12-18", "RequestHeader 1-2", "ResponseHeader 0-1",
+			},
+		},
 		// ConsumerGroupHeartbeat exists since Kafka 3.7, in version 0.
-		"since before the API": {Selection{Names: []string{"ConsumerGroupHeartbeat"}, Since: "2.8"},
-			[]string{"ConsumerGroupHeartbeatRequest 0-1", "ConsumerGroupHeartbeatResponse 0-1", "RequestHeader 1-2", "ResponseHeader 0-1"}},
-		"versions of API": {Selection{Names: []string{"Fetch"}, Versions: map[string]model.Versions{"Fetch": {Low: 0, High: 12}}},
-			[]string{"FetchRequest 4-12", "FetchResponse 4-12", "RequestHeader 1-2", "ResponseHeader 0-1"}},
+		"since before the API": {
+			Selection{Names: []string{"ConsumerGroupHeartbeat"}, Since: "2.8"},
+			[]string{
+				"ConsumerGroupHeartbeatRequest 0-1",
+				"ConsumerGroupHeartbeatResponse 0-1",
+				"RequestHeader 1-2",
+				"ResponseHeader 0-1",
+			},
+		},
+		"versions of API": {
+			Selection{Names: []string{"Fetch"}, Versions: map[string]model.Versions{"Fetch": {Low: 0, High: 12}}},
+			[]string{"FetchRequest 4-12", "FetchResponse 4-12", "RequestHeader 1-2", "ResponseHeader 0-1"},
+		},
 		"versions of message win over since": {
-			Selection{Names: []string{"Fetch"}, Since: "4.0", Versions: map[string]model.Versions{"FetchRequest": {Low: 7, High: 7}}},
-			[]string{"FetchRequest 7", "FetchResponse 17-18", "RequestHeader 1-2", "ResponseHeader 0-1"}},
-		"listener": {Selection{Names: []string{"Heartbeat", "AllocateProducerIds"}, Listener: "controller"},
-			[]string{"AllocateProducerIdsRequest 0", "AllocateProducerIdsResponse 0", "RequestHeader 1-2", "ResponseHeader 0-1"}},
+			Selection{
+				Names:    []string{"Fetch"},
+				Since:    "4.0",
+				Versions: map[string]model.Versions{"FetchRequest": {Low: 7, High: 7}},
+			},
+			[]string{"FetchRequest 7", "FetchResponse 17-18", "RequestHeader 1-2", "ResponseHeader 0-1"},
+		},
+		"listener": {
+			Selection{Names: []string{"Heartbeat", "AllocateProducerIds"}, Listener: "controller"},
+			[]string{
+				"AllocateProducerIdsRequest 0",
+				"AllocateProducerIdsResponse 0",
+				"RequestHeader 1-2",
+				"ResponseHeader 0-1",
+			},
+		},
 	}
+
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			got, err := Set(set, test.selection)
@@ -175,6 +219,7 @@ func TestSet(t *testing.T) {
 			}
 		})
 	}
+
 	if all, err := Set(set, Selection{}); err != nil || all != set {
 		t.Errorf("with the zero Selection: got another set, error %v", err)
 	}
@@ -186,18 +231,29 @@ func TestSetErrors(t *testing.T) {
 		selection Selection
 		want      string
 	}{
-		"name":             {Selection{Names: []string{"Pong"}}, `-only: unknown message or API "Pong"`},
-		"letter case":      {Selection{Names: []string{"fetchrequest"}}, `"fetchrequest"; did you mean FetchRequest?`},
-		"typo":             {Selection{Names: []string{"Metdata"}}, `"Metdata"; did you mean Metadata?`},
-		"name of versions": {Selection{Versions: map[string]model.Versions{"Fech": {Low: 4, High: 5}}}, `-versions: unknown message or API "Fech"; did you mean Fetch?`},
-		"listener":         {Selection{Listener: "brokers"}, `-listener: unknown listener "brokers"; did you mean broker?`},
-		"release":          {Selection{Since: "2.2"}, `-since: unknown release "2.2"; want 2.3 to `},
-		"versions of an excluded API": {Selection{Names: []string{"Fetch"}, Versions: map[string]model.Versions{"Produce": {Low: 4, High: 4}}},
-			"-versions: Produce is excluded by -only or -listener"},
-		"no version": {Selection{Versions: map[string]model.Versions{"Fetch": {Low: 0, High: 3}}},
-			"-versions Fetch=0-3 excludes all versions of FetchRequest, 4-"},
+		"name":        {Selection{Names: []string{"Pong"}}, `-only: unknown message or API "Pong"`},
+		"letter case": {Selection{Names: []string{"fetchrequest"}}, `"fetchrequest"; did you mean FetchRequest?`},
+		"typo":        {Selection{Names: []string{"Metdata"}}, `"Metdata"; did you mean Metadata?`},
+		"name of versions": {
+			Selection{Versions: map[string]model.Versions{"Fech": {Low: 4, High: 5}}},
+			`-versions: unknown message or API "Fech"; did you mean Fetch?`,
+		},
+		"listener": {
+			Selection{Listener: "brokers"},
+			`-listener: unknown listener "brokers"; did you mean broker?`,
+		},
+		"release": {Selection{Since: "2.2"}, `-since: unknown release "2.2"; want 2.3 to `},
+		"versions of an excluded API": {
+			Selection{Names: []string{"Fetch"}, Versions: map[string]model.Versions{"Produce": {Low: 4, High: 4}}},
+			"-versions: Produce is excluded by -only or -listener",
+		},
+		"no version": {
+			Selection{Versions: map[string]model.Versions{"Fetch": {Low: 0, High: 3}}},
+			"-versions Fetch=0-3 excludes all versions of FetchRequest, 4-",
+		},
 		"nothing": {Selection{Names: []string{"Heartbeat"}, Listener: "controller"}, "the flags exclude all messages"},
 	}
+
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			_, err := Set(set, test.selection)
@@ -221,12 +277,14 @@ func TestReleasesAreComplete(t *testing.T) {
 			want[m.APIName()]--
 		}
 	}
+
 	got := map[string]int16{}
 	for _, api := range releases.APIs() {
 		if newest := api.Ranges[len(api.Ranges)-1]; !newest.Empty() {
 			got[api.Name] = newest.Highest
 		}
 	}
+
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("the table of releases is out of date; run make releases (-schemas +table):\n%s", d)
 	}

@@ -34,7 +34,8 @@ func TestSinceKeepsVersionsOfEveryRelease(t *testing.T) {
 			for _, line := range linesByKey[api.Key] {
 				for i, r := range line.Ranges {
 					if i >= first && !r.Empty() && !kept.Contains(r.Highest) {
-						t.Errorf("-since %s keeps %s %s, but Kafka %s needs %d", since, api.Name, kept, Releases()[i], r.Highest)
+						t.Errorf("-since %s keeps %s %s, but Kafka %s needs %d",
+							since, api.Name, kept, Releases()[i], r.Highest)
 					}
 				}
 			}

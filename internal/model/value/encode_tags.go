@@ -29,11 +29,14 @@ func (e *encoder) tags(s *Struct) error {
 		}
 		list = append(list, tag)
 	}
+
 	for i := 1; i < len(list); i++ {
 		if list[i].Number <= list[i-1].Number {
-			return fmt.Errorf("tagged field %d follows tagged field %d; tags must be in ascending order", list[i].Number, list[i-1].Number)
+			return fmt.Errorf("tagged field %d follows tagged field %d; tags must be in ascending order",
+				list[i].Number, list[i-1].Number)
 		}
 	}
+
 	e.dst = binary.AppendUvarint(e.dst, uint64(len(list)))
 	for _, tag := range list {
 		e.dst = binary.AppendUvarint(e.dst, uint64(tag.Number))

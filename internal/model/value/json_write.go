@@ -46,6 +46,7 @@ func (w *jsonWriter) structure(s *Struct) error {
 		separator = ','
 		w.dst = append(w.dst, strconv.Quote(name)+":"...) // names are ASCII
 	}
+
 	for i, f := range s.Type.Fields {
 		v := s.Fields[i]
 		switch {
@@ -62,10 +63,12 @@ func (w *jsonWriter) structure(s *Struct) error {
 			return inField(f.Name, err)
 		}
 	}
+
 	if len(s.Unknown) > 0 {
 		key(UnknownTagsKey)
 		w.tags(s.Unknown)
 	}
+
 	if separator == '{' {
 		w.dst = append(w.dst, '{')
 	}

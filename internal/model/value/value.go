@@ -1,6 +1,7 @@
 // Package value holds messages whose structure is known only at run time. It
-// creates, encodes and decodes them with the checked model of the schemas. It
-// needs no generated code, so tests can compare it with generated code.
+// creates and encodes them with the checked model of the schemas, and converts them
+// to and from JSON; it does not decode bytes. It needs no generated code, so tests
+// can compare it with generated code.
 //
 // The type of a value depends on the kind of its field:
 //
@@ -83,6 +84,7 @@ func IsDefault(f *model.Field, v any) bool {
 	if v == nil || f.Default.Null {
 		return v == nil && f.Default.Null
 	}
+
 	switch f.Type.Kind {
 	case model.Bytes:
 		return len(v.([]byte)) == 0

@@ -81,10 +81,12 @@ func TestJSONToBytes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	got, err := value.Append([]byte{0xee}, m, s, 1)
 	if err != nil || hex.EncodeToString(got) != "ee"+annotated {
 		t.Errorf("encoded as\n%x, error %v, want\nee%s", got, err, annotated)
 	}
+
 	text, err := value.JSON(m, s, 1)
 	if d := cmp.Diff(full, string(text)); err != nil || d != "" {
 		t.Errorf("%v (-want +got):\n%s", err, d)
@@ -96,8 +98,20 @@ func TestFloats(t *testing.T) {
 	m := parse(t, `{"type": "data", "name": "Test", "validVersions": "0", "flexibleVersions": "none", "fields": [
 		{"name": "F", "type": "float64", "versions": "0+", "about": "A."}]}`)
 	for f, want := range map[float64]string{
-		0: "0.0", math.Copysign(0, -1): "-0.0", 100: "100.0", 1e21: "1.0E21", 1e-7: "1.0E-7", 12.34: "12.34", 1e7: "1.0E7",
-		9999999.5: "9999999.5", 0.001: "0.001", 1.25e21: "1.25E21", 1.25e-10: "1.25E-10", 5e-324: "4.9E-324", math.Inf(1): `"Infinity"`, math.Inf(-1): `"-Infinity"`,
+		0:                    "0.0",
+		math.Copysign(0, -1): "-0.0",
+		100:                  "100.0",
+		1e21:                 "1.0E21",
+		1e-7:                 "1.0E-7",
+		12.34:                "12.34",
+		1e7:                  "1.0E7",
+		9999999.5:            "9999999.5",
+		0.001:                "0.001",
+		1.25e21:              "1.25E21",
+		1.25e-10:             "1.25E-10",
+		5e-324:               "4.9E-324",
+		math.Inf(1):          `"Infinity"`,
+		math.Inf(-1):         `"-Infinity"`,
 	} {
 		s := value.New(m.Body)
 		s.Fields[0] = f
@@ -105,11 +119,13 @@ func TestFloats(t *testing.T) {
 		if err != nil || string(text) != `{"f":`+want+`}` {
 			t.Errorf("%v: found %s, error %v, want %s", f, text, err, want)
 		}
+
 		back, err := value.FromJSON(m, text, 0)
 		if err != nil || math.Float64bits(back.Fields[0].(float64)) != math.Float64bits(f) {
 			t.Errorf("parsing %s returned %v, error %v", text, back, err)
 		}
 	}
+
 	back, err := value.FromJSON(m, []byte(`{"f":"NaN"}`), 0)
 	if err != nil {
 		t.Fatal(err)
@@ -120,6 +136,7 @@ func TestFloats(t *testing.T) {
 	if text, err := value.JSON(m, back, 0); err != nil || string(text) != `{"f":"NaN"}` {
 		t.Errorf("NaN: found %s, error %v", text, err)
 	}
+
 	back.Fields[0] = math.Float64frombits(0x7ff8000000000123)
 	if value.FitsJSON(back) {
 		t.Error("FitsJSON accepts a NaN with a payload")
@@ -145,6 +162,7 @@ func TestIntegers(t *testing.T) {
 				t.Errorf("parsing %s as %s returned %v, error %v", n, kind, s, err)
 			}
 		}
+
 		for _, n := range []string{numbers.below, numbers.above} {
 			_, err := value.FromJSON(m, []byte(`{"n":`+n+`}`), 0)
 			if want := fmt.Sprintf("N: %s is not valid for %s: want an integer from %s to %s", n, kind, numbers.least, numbers.greatest); err == nil || !strings.HasSuffix(err.Error(), want) {
@@ -182,7 +200,9 @@ func TestRejections(t *testing.T) {
 		{`{"tag":5,"data":"AQI="}`, `{"data":"AQI="}`, 1, `"tag" is missing`},
 		{`{"tag":5,"data":"AQI="}`, `{"tag":1,"data":"AQI="}`, 1, "tagged field 1 has the number of a known field"},
 		{`{"tag":5,"data":"AQI="}`, `{"tag":2147483647}`, 1, "tagged field 2147483647: the limit is 2147483646"},
-		{`"","first":{"n":9},"_unknownTaggedFields":[{"tag":5,"data":"AQI="}`, `"x","_unknownTaggedFields":[{"tag":5},{"tag":4}`, 1, "tagged field 4 follows tagged field 5"},
+		{`"","first":{"n":9},"_unknownTaggedFields":[{"tag":5,"data":"AQI="}`,
+			`"x","_unknownTaggedFields":[{"tag":5},{"tag":4}`,
+			1, "tagged field 4 follows tagged field 5"},
 		{`"inner":{"n":7}`, `"inner":null`, 0, "Inner: cannot be null in version 0"},
 		{`"text":"é\u0001\""`, `"text":null`, 0, "Text: cannot be null in version 0"},
 		{`"tagged":"",`, ``, 0, "First: is set, but does not exist in version 0"},
@@ -223,9 +243,11 @@ func TestRejections(t *testing.T) {
 		{`}]}`, `}]} 1`, 1, "unexpected text after the message"},
 		{`}]}`, `}]} x`, 1, "line 1: invalid character"},
 		{`{"n":7}`, `{n`, 1, "Inner: invalid character"},
-		{`"tagged":""`, `"tagged":"` + strings.Repeat("x", 32768) + `"`, 1, "Tagged: a string of 32768 bytes is too long"},
+		{`"tagged":""`, `"tagged":"` + strings.Repeat("x", 32768) + `"`, 1,
+			"Tagged: a string of 32768 bytes is too long"},
 		{``, ``, 3, "Test has no version 3, only 0-2"},
 	}
+
 	for _, test := range tests {
 		text := strings.Replace(full, test.old, test.new, 1)
 		s, err := value.FromJSON(m, []byte(text), test.version)
@@ -302,20 +324,24 @@ func TestDefaults(t *testing.T) {
 			t.Errorf("%s: %v", text, err)
 			continue
 		}
+
 		got, err := value.Append(nil, m, s, 0)
 		if err != nil || hex.EncodeToString(got) != strings.ReplaceAll(want, " ", "") {
 			t.Errorf("%s: encoded as %x, error %v, want %s", text, got, err, want)
 		}
+
 		shown, err := value.JSON(m, s, 0)
 		if wantText := text; (want != "00" && (err != nil || len(shown) != len(wantText))) || (want == "00" && string(shown) != "{}") {
 			t.Errorf("%s: written as %s, error %v", text, shown, err)
 		}
 	}
+
 	null := value.New(m.Body)
 	null.Fields[5] = nil // Text
 	if b, err := value.Append([]byte{9}, m, null, 0); err == nil || err.Error() != "Test v0: Text: cannot be null in version 0" || len(b) != 1 {
 		t.Errorf("null in a field that is not nullable: found %x, error %v", b, err)
 	}
+
 	for _, version := range []int16{-1, 3} {
 		if _, err := value.FromJSON(m, []byte(`{}`), version); err == nil || err.Error() != fmt.Sprintf("Test has no version %d, only 0-2", version) {
 			t.Errorf("version %d: found the error %v", version, err)
@@ -335,6 +361,7 @@ func TestPartialJSON(t *testing.T) {
 	want.Fields[7] = []byte{0, 0xff}
 	want.Fields[10] = []any{int64(1)}
 	sameFields := cmp.Comparer(func(a, b *value.Struct) bool { return cmp.Equal(a.Fields, b.Fields) })
+
 	for _, text := range []string{
 		`{"id":"00010203-0405-0607-0809-0a0b0c0d0e0f","data":"hex:00ff","numbers":[1]}`,
 		`{"id":"AAECAwQFBgcICQoLDA0ODw","data":"AP8=","numbers":[1]}`,
@@ -347,6 +374,7 @@ func TestPartialJSON(t *testing.T) {
 			t.Errorf("%s (-want +got):\n%s", text, d)
 		}
 	}
+
 	for text, want := range map[string]string{
 		"{\n\"flag\":1}": "Test: line 2: Flag: want true or false, found 1",
 		`{"id":"00010203-0405-0607-08090a0b0c0d0e0f0"}`: `Test: line 1: Id: "00010203-0405-0607-08090a0b0c0d0e0f0" is not a UUID: want 22 characters of URL-safe base64`, // a digit for a dash
@@ -379,6 +407,7 @@ func TestErrorPaths(t *testing.T) {
 		}
 		return s
 	}
+
 	long := read(`{"texts":["` + strings.Repeat("x", 32767) + `","` + strings.Repeat("x", 32768) + `"]}`)
 	if _, err := value.Append(nil, m, long, 0); err == nil || err.Error() != "Test v0: Boxes[1].Deep.Texts[1]: a string of 32768 bytes is too long: the limit is 32767" {
 		t.Errorf("error %v", err)
@@ -406,15 +435,26 @@ func TestJSONOfOtherVersions(t *testing.T) {
 // escaped in JSON.
 func TestNullsInPlace(t *testing.T) {
 	m := everything(t)
-	text := strings.NewReplacer(`"inner":{"n":7}`, `"inner":null`, `"batch":"qg=="`, `"batch":null`, `é\u0001\"`, `a é\u001F~`).Replace(full)
+	text := strings.NewReplacer(
+		`"inner":{"n":7}`,
+		`"inner":null`,
+		`"batch":"qg=="`,
+		`"batch":null`,
+		`é\u0001\"`,
+		`a é\u001F~`,
+	).Replace(full)
 	s, err := value.FromJSON(m, []byte(text), 1)
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := strings.NewReplacer("05c3a90122", "07"+hex.EncodeToString([]byte("a é\x1f~")), "02aa"+"01"+"00000007"+"00", "00"+"ff").Replace(annotated)
+
+	want := strings.NewReplacer(
+		"05c3a90122", "07"+hex.EncodeToString([]byte("a é\x1f~")),
+		"02aa"+"01"+"00000007"+"00", "00"+"ff").Replace(annotated)
 	if got, err := value.Append(nil, m, s, 1); err != nil || hex.EncodeToString(got) != want {
 		t.Errorf("encoded as\n%x, error %v, want\n%s", got, err, want)
 	}
+
 	shown, err := value.JSON(m, s, 1)
 	if d := cmp.Diff(text, string(shown)); err != nil || d != "" {
 		t.Errorf("%v (-want +got):\n%s", err, d)
@@ -430,7 +470,10 @@ func TestNulls(t *testing.T) {
 		{"name": "List", "type": "[]int8", "versions": "0+", "nullableVersions": "0+", "about": "A."},
 		{"name": "Batch", "type": "records", "versions": "0+", "nullableVersions": "0+", "about": "A."}
 	]}`)
-	for version, want := range []string{"ffff" + "ffffffff" + "ffffffff" + "ffffffff", "00" + "00" + "00" + "00" + "00"} {
+	for version, want := range []string{
+		"ffff" + "ffffffff" + "ffffffff" + "ffffffff",
+		"00" + "00" + "00" + "00" + "00",
+	} {
 		got, err := value.Append(nil, m, &value.Struct{Type: m.Body, Fields: make([]any, 4)}, int16(version))
 		if err != nil || hex.EncodeToString(got) != want {
 			t.Errorf("version %d: found %x, error %v, want %s", version, got, err, want)
@@ -460,6 +503,7 @@ func TestSmallest(t *testing.T) {
 	if batch := s.Fields[8].([]byte); len(batch) != 61 { // the head of a batch
 		t.Errorf("the record batch has %d bytes, want 61", len(batch))
 	}
+
 	s.Fields[8] = nil
 	const want = `{"flag":false,"small":0,"port":0,"size":0,"ratio":0.0,"id":"AAAAAAAAAAAAAAAAAAAAAA","text":"","data":"","batch":null,"inner":{"n":0},"numbers":[0],"tagged":"","first":{"n":0}}`
 	text, err := value.JSON(m, s, 1)
@@ -496,6 +540,7 @@ func FuzzFromJSON(f *testing.F) {
 	f.Add(full)
 	f.Add(`{"flag":`)
 	m := everything(f)
+
 	f.Fuzz(func(t *testing.T, text string) {
 		s, err := value.FromJSON(m, []byte(text), 1)
 		if err != nil {
@@ -505,6 +550,7 @@ func FuzzFromJSON(f *testing.F) {
 		if err != nil {
 			return // a field of another version
 		}
+
 		again, err := value.FromJSON(m, first, 1)
 		if err != nil {
 			t.Fatalf("parsing %s again: %v", first, err)

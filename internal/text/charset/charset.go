@@ -17,10 +17,12 @@ func UTF8(text []byte) ([]byte, error) {
 	if order == nil {
 		return bytes.TrimPrefix(text, []byte("\ufeff")), nil
 	}
+
 	units := make([]uint16, len(text)/2-1)
 	for i := range units {
 		units[i] = order.Uint16(text[2+2*i:])
 	}
+
 	converted := utf16.Decode(units)
 	for i, unit := range utf16.Encode(converted) {
 		if unit != units[i] { // Decode has replaced half of a surrogate pair

@@ -38,6 +38,7 @@ func FuzzUTF8(f *testing.F) {
 	f.Add([]byte("\xff\xfea\x00"))
 	f.Add([]byte("\xfe\xff\xd8\x3d\xde\x00"))
 	f.Add([]byte("\xef\xbb\xbfa"))
+
 	f.Fuzz(func(t *testing.T, text []byte) {
 		got, err := charset.UTF8(text)
 		if charset.IsUTF16(text) {

@@ -17,6 +17,7 @@ func Split(line string) ([]string, error) {
 		if line == "" {
 			return words, nil
 		}
+
 		if line[0] != '"' {
 			end := strings.IndexAny(line, " \t\r\n")
 			if end < 0 {
@@ -26,6 +27,7 @@ func Split(line string) ([]string, error) {
 			line = line[end:]
 			continue
 		}
+
 		quoted, err := strconv.QuotedPrefix(line)
 		if err != nil {
 			return nil, errors.New("missing closing quote")
@@ -34,6 +36,7 @@ func Split(line string) ([]string, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		words = append(words, word)
 		line = line[len(quoted):]
 		if line != "" && !strings.ContainsRune(" \t\r\n", rune(line[0])) {

@@ -25,6 +25,7 @@ func TestSplit(t *testing.T) {
 			t.Errorf("Split(%q) (-want +got):\n%s", line, d)
 		}
 	}
+
 	for _, line := range []string{`"a`, `"a"b`, `"\q"`} {
 		if got, err := Split(line); err == nil {
 			t.Errorf("Split(%q) = %q, want an error", line, got)
@@ -37,6 +38,7 @@ func FuzzWords(f *testing.F) {
 	f.Add("-schemas", "my schemas")
 	f.Add("", `"`)
 	f.Add("\u2028\n", "\xff\\")
+
 	f.Fuzz(func(t *testing.T, a, b string) {
 		words := []string{a, b}
 		line := Join(words)

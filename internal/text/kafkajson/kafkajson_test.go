@@ -13,6 +13,7 @@ func FuzzToken(f *testing.F) {
 	} {
 		f.Add(seed)
 	}
+
 	withoutFFFD := strings.NewReplacer("\ufffd", "?", "fffd", "fffc", "F", "f", "D", "d")
 	f.Fuzz(func(t *testing.T, content string) {
 		literal := `"` + content + `"`
@@ -20,6 +21,7 @@ func FuzzToken(f *testing.F) {
 		if !json.Valid([]byte(literal)) {
 			return
 		}
+
 		var decoded string
 		masked := withoutFFFD.Replace(withoutFFFD.Replace(literal)) // the first pass lowers the case
 		if err := json.Unmarshal([]byte(masked), &decoded); err != nil {

@@ -49,6 +49,7 @@ func (d *Decoder) next() (json.Token, error) {
 	if err == nil {
 		return token, nil
 	}
+
 	hasSeparator := len(rest) > 0 && (rest[0] == ',' || rest[0] == ':')
 	syntax, isSyntax := err.(*json.SyntaxError)
 	blamesFirstByte := isSyntax && int(syntax.Offset) <= len(d.text)-len(rest)+1
@@ -101,6 +102,7 @@ func checkUnicode(literal []byte) error {
 	if !utf8.Valid(literal) {
 		return errors.New("invalid UTF-8 in string")
 	}
+
 	for rest := literal; len(rest) > 0; {
 		switch r := escapedRune(rest); {
 		case rest[0] != '\\':

@@ -40,6 +40,7 @@ func FormatFloat(f float64) string {
 	case math.IsInf(f, -1):
 		return `"-Infinity"`
 	}
+
 	if size := math.Abs(f); size == 0 || (size >= 1e-3 && size < 1e7) {
 		text := strconv.FormatFloat(f, 'f', -1, 64)
 		if !strings.Contains(text, ".") {
@@ -47,6 +48,7 @@ func FormatFloat(f float64) string {
 		}
 		return text
 	}
+
 	text := strconv.FormatFloat(f, 'E', -1, 64)
 	if !strings.Contains(text, ".") {
 		text = strconv.FormatFloat(f, 'E', 1, 64) // Java writes at least two digits

@@ -16,6 +16,7 @@ func Line(text string) string {
 	if isPrintable(text) {
 		return text
 	}
+
 	var b strings.Builder
 	for text != "" {
 		_, size := utf8.DecodeRuneInString(text)

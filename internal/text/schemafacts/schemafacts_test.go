@@ -15,16 +15,31 @@ func TestParse(t *testing.T) {
 	want := []Struct{
 		{"Lamp", []Field{
 			{
-				Name: "Owner", Type: "string", Versions: Versions{2, 5}, Nullable: Versions{3, 3}, Tagged: Versions{2, 4},
-				Flexible: &Versions{9, 32767}, Tag: 7, Entity: "groupId", MapKey: true, Ignorable: true,
+				Name:      "Owner",
+				Type:      "string",
+				Versions:  Versions{2, 5},
+				Nullable:  Versions{3, 3},
+				Tagged:    Versions{2, 4},
+				Flexible:  &Versions{9, 32767},
+				Tag:       7,
+				Entity:    "groupId",
+				MapKey:    true,
+				Ignorable: true,
 			},
 			{
-				Name: "Wicks", Type: "Wick", Array: true, Versions: Versions{0, 5},
-				Nullable: none, Tagged: none, Flexible: &none, Tag: -1,
+				Name:     "Wicks",
+				Type:     "Wick",
+				Array:    true,
+				Versions: Versions{0, 5},
+				Nullable: none,
+				Tagged:   none,
+				Flexible: &none,
+				Tag:      -1,
 			},
 		}},
 		{Name: "Wick"},
 	}
+
 	got, err := Parse(lamp, 5)
 	if err != nil {
 		t.Fatal(err)
@@ -63,6 +78,7 @@ func FuzzParse(f *testing.F) {
 	for text := range malformed {
 		f.Add(text, int16(5))
 	}
+
 	f.Fuzz(func(t *testing.T, text string, highest int16) {
 		structs, err := Parse(text, highest)
 		if (err == nil) == (len(structs) == 0) {
