@@ -70,11 +70,14 @@ func TestWords(t *testing.T) {
 }
 
 // filler matches phrases that replace a description but say nothing.
-var filler = regexp.MustCompile(`(?i)\b(todo|tbd|fixme|n/a|undocumented|self-explanatory|as the name (says|implies|suggests)|` +
-	`see (above|below)|to be (written|done|described|documented)|no description|lorem ipsum|the value of (the|this) field)\b`)
+var filler = regexp.MustCompile(`(?i)\b(todo|tbd|fixme|n/a|undocumented|self-explanatory|` +
+	`as the name (says|implies|suggests)|` +
+	`see (above|below)|to be (written|done|described|documented)|no description|lorem ipsum|` +
+	`the value of (the|this) field)\b`)
 
 // emptyWords are words that add nothing to the name of a field.
-var emptyWords = strings.Fields("the a an of to for in on this that is are be which it its field value name given contains holds")
+var emptyWords = strings.Fields("the a an of to for in on this that is are be which it its " +
+	"field value name given contains holds")
 
 // checkAbout returns what is wrong with the description of a field, or "" if it is
 // fine.

@@ -11,7 +11,8 @@ import (
 // A misspelled key is reported as unknown rather than missing. If a comment allows the
 // unknown key, the missing one must be reported instead.
 func TestAllowDoesNotHideMissingKey(t *testing.T) {
-	const valid = `{"apiKey": 1, "type": "request", "name": "PingRequest", "validVersions": "0", "flexibleVersions": "0+",
+	const valid = `{"apiKey": 1, "type": "request", "name": "PingRequest",
+		"validVersions": "0", "flexibleVersions": "0+",
   "fields": [
     {"name": "Id", "type": "int32", "versions": "0"},
     {"name": "Items", "type": "[]Item", "versions": "0+", "tag": 0, "taggedVersions": "0+"}],

@@ -23,11 +23,13 @@ func commonStructRules() []Rule {
 		},
 		{
 			ID: "struct-unique", message: checkInlineUnique,
-			Purpose: "Two fields must not declare the same struct. If several fields use it, it belongs under commonStructs.",
+			Purpose: "Two fields must not declare the same struct. " +
+				"If several fields use it, it belongs under commonStructs.",
 		},
 		{
 			ID: "struct-resolves", field: checkStructResolves,
-			Purpose: "Each struct must be declared by the fields of the field that uses it, or under commonStructs. Structs in common structs must be under commonStructs.",
+			Purpose: "Each struct must be declared by the fields of the field that uses it, or under commonStructs. " +
+				"Structs in common structs must be under commonStructs.",
 		},
 		{
 			ID: "struct-named-as-message", structure: checkStructNamedAsMessage,

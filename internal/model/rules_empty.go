@@ -28,9 +28,11 @@ func checkNestedEmptyArrays(c *checker, m *messageSpec) {
 		}
 
 		affected := shape.bits(f.onWire())
-		affected.And(affected, shape.repeated(f.parent)).AndNot(affected, shape.occupied(f.target))
+		affected.And(affected, shape.repeated(f.parent))
+		affected.AndNot(affected, shape.occupied(f.target))
 		if affected.Sign() != 0 {
-			c.report(f.namePos(), "%s: %s occupies no bytes in version %d, so decoding this nested array can take quadratic time and memory; "+
+			c.report(f.namePos(), "%s: %s occupies no bytes in version %d, "+
+				"so decoding this nested array can take quadratic time and memory; "+
 				"give the struct a field in that version", f, f.target, affected.TrailingZeroBits())
 		}
 	}
@@ -45,7 +47,12 @@ type shape struct {
 }
 
 func newShape(m *messageSpec, versions Versions) *shape {
-	s := &shape{versions, map[*structSpec][]*fieldSpec{}, map[*structSpec]*big.Int{}, map[*structSpec]*big.Int{}}
+	s := &shape{
+		versions:   versions,
+		users:      map[*structSpec][]*fieldSpec{},
+		occupiedIn: map[*structSpec]*big.Int{},
+		repeatedIn: map[*structSpec]*big.Int{},
+	}
 	for _, f := range m.fields {
 		s.users[f.target] = append(s.users[f.target], f)
 	}

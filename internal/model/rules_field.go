@@ -32,7 +32,8 @@ func fieldRules() []Rule {
 		},
 		{
 			ID: "type-name", field: checkTypeName,
-			Purpose: "A type must be one of the basic types, a struct name that starts with a capital letter, or [] and one of these.",
+			Purpose: "A type must be one of the basic types, a struct name that starts with a capital letter, " +
+				"or [] and one of these.",
 		},
 		{
 			ID: "array-element", field: checkArrayElement,

@@ -27,7 +27,8 @@ func headerRules() []Rule {
 		},
 		{
 			ID: "header-versions-cover", message: checkHeaderCover,
-			Purpose: "The ranges in headerVersions must start at 0, not overlap and have no gaps. The last one must be open-ended and not start after the highest version.",
+			Purpose: "The ranges in headerVersions must start at 0, not overlap and have no gaps. " +
+				"The last one must be open-ended and not start after the highest version.",
 		},
 		{
 			ID: "header-versions-rise", message: checkHeadersRise,
@@ -35,7 +36,8 @@ func headerRules() []Rule {
 		},
 		{
 			ID: "header-versions-exist", set: checkHeadersExist,
-			Purpose: "The header must have all versions in headerVersions. For flexible versions, the header version must be flexible too.",
+			Purpose: "The header must have all versions in headerVersions. " +
+				"For flexible versions, the header version must be flexible too.",
 		},
 		{
 			ID: "header-version-missing", Accepted: InReleases, set: checkImpliedHeaders,
@@ -43,7 +45,8 @@ func headerRules() []Rule {
 		},
 		{
 			ID: "header-versions-api", message: checkAPIVersionsHeader,
-			Purpose: "The ApiVersionsResponse must always have header version 0, because a client reads it before it knows the versions of the broker.",
+			Purpose: "The ApiVersionsResponse must always have header version 0, " +
+				"because a client reads it before it knows the versions of the broker.",
 		},
 	}
 }

@@ -43,7 +43,8 @@ func messageRules() []Rule {
 		},
 		{
 			ID: "message-name", message: checkMessageName,
-			Purpose: "The name of a message must be a letter followed by letters and digits, because it becomes a Go type.",
+			Purpose: "The name of a message must be a letter followed by letters and digits, " +
+				"because it becomes a Go type.",
 		},
 	}
 }

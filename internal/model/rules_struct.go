@@ -17,7 +17,8 @@ func structRules() []Rule {
 		},
 		{
 			ID: "field-unique-capital", structure: checkFieldUniqueCapital,
-			Purpose: "The names of fields must differ in more than the case of the first letter, which is always a capital in Go.",
+			Purpose: "The names of fields must differ in more than the case of the first letter, " +
+				"which is always a capital in Go.",
 		},
 	}
 }

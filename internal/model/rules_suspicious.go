@@ -19,7 +19,8 @@ func suspiciousRules() []Rule {
 		},
 		{
 			ID: "field-outside-struct", Warning: true, field: checkFieldOutsideStruct,
-			Purpose: "The versions of a field should overlap those of its struct. Otherwise the field is never encoded.",
+			Purpose: "The versions of a field should overlap those of its struct. " +
+				"Otherwise the field is never encoded.",
 		},
 		{
 			ID: "nullable-never", Warning: true, field: checkNullableNever,
@@ -31,7 +32,8 @@ func suspiciousRules() []Rule {
 		},
 		{
 			ID: "nested-empty-struct", Warning: true, message: checkNestedEmptyArrays,
-			Purpose: "The elements of an array inside another array should occupy at least one byte in every version. Otherwise decoding can take quadratic time and memory.",
+			Purpose: "The elements of an array inside another array should occupy at least one byte in every version. " +
+				"Otherwise decoding can take quadratic time and memory.",
 		},
 		{
 			ID: "file-name", Warning: true, set: checkFileNames,

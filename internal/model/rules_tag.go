@@ -43,7 +43,8 @@ func tagRules() []Rule {
 		},
 		{
 			ID: "tagged-flexible", field: checkTaggedFlexible,
-			Purpose: "taggedVersions must be within the flexibleVersions of the message, because other versions have no tagged fields.",
+			Purpose: "taggedVersions must be within the flexibleVersions of the message, " +
+				"because other versions have no tagged fields.",
 		},
 	}
 }

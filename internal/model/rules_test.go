@@ -178,16 +178,19 @@ func TestUnknownKeysAsWarnings(t *testing.T) {
   "validVersions": "0-2", "flexibleVersions": "1+", "stewards": ["x"],
   "fields": [ { "name": "Lamp", "type": "int32", "versions": "0+", "sensitive": true, "entityType": "lampId" } ]
 }`)}, {Name: "LampResponse.json", Data: []byte(`{
-  "apiKey": 911, "type": "response", "name": "LampResponse", "validVersions": "0-2", "flexibleVersions": "1+", "fields": []
+  "apiKey": 911, "type": "response", "name": "LampResponse",
+    "validVersions": "0-2", "flexibleVersions": "1+", "fields": []
 }`)}})
 
 	set, diagnostics := Build(files, Options{Accept: Accept{Level: AcceptAll}})
 
 	want := []string{
-		`LampRequest.json:2:61: warning: message LampRequest: unknown listener "edgeGateway"; want zkBroker, broker or controller [unknown-listener]`,
+		`LampRequest.json:2:61: warning: message LampRequest: unknown listener "edgeGateway"; ` +
+			`want zkBroker, broker or controller [unknown-listener]`,
 		`LampRequest.json:3:53: warning: message LampRequest: unknown key "stewards" [unknown-key]`,
 		`LampRequest.json:4:68: warning: field Lamp: unknown key "sensitive" [unknown-key]`,
-		`LampRequest.json:4:101: warning: field Lamp: unknown entityType "lampId"; want brokerId, groupId, producerId, topicName or transactionalId [unknown-entity]`,
+		`LampRequest.json:4:101: warning: field Lamp: unknown entityType "lampId"; ` +
+			`want brokerId, groupId, producerId, topicName or transactionalId [unknown-entity]`,
 	}
 	var got []string
 	for _, d := range diagnostics {
@@ -201,7 +204,8 @@ func TestUnknownKeysAsWarnings(t *testing.T) {
 		t.Error("want a set that contains the unknown values")
 	}
 
-	if set, diagnostics := Build(files, Options{}); set != nil || len(diagnostics) != 4 || !schema.HasErrors(diagnostics) {
+	set, diagnostics = Build(files, Options{})
+	if set != nil || len(diagnostics) != 4 || !schema.HasErrors(diagnostics) {
 		t.Errorf("without the option got set %v, diagnostics %v", set, diagnostics)
 	}
 }

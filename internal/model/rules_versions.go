@@ -5,7 +5,8 @@ func versionRules() []Rule {
 	return []Rule{
 		{
 			ID: "version-range", object: checkRanges,
-			Purpose: "Versions must be \"none\", \"N\", \"N+\" or \"A-B\", where B is not less than A. Each number is from 0 to 32767.",
+			Purpose: "Versions must be \"none\", \"N\", \"N+\" or \"A-B\", where B is not less than A. " +
+				"Each number is from 0 to 32767.",
 		},
 		{
 			ID: "versions-required", structure: checkStructVersions,
@@ -25,7 +26,8 @@ func versionRules() []Rule {
 		},
 		{
 			ID: "field-never-valid", Warning: true, field: checkFieldOverlap,
-			Purpose: "The versions of a field should overlap those of the message. Otherwise the field is never encoded.",
+			Purpose: "The versions of a field should overlap those of the message. " +
+				"Otherwise the field is never encoded.",
 		},
 	}
 }

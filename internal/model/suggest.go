@@ -32,7 +32,8 @@ const arrayNames = `array|arraylist|list|slice|vec|vector|set|collection|sequenc
 // How other languages write types.
 var (
 	// foreignArray captures the T of []T, T[], [T], List<T>, list[T] and "list of T".
-	foreignArray    = regexp.MustCompile(`(?i)^(?:\[\s*\](.+)|(.+)\[\s*\]|\[(.+)\]|(?:` + arrayNames + `)(?:\s*[<\[(](.+)[>\])]|\s+(?:of\s+)?(.+)))$`)
+	foreignArray = regexp.MustCompile(`(?i)^(?:\[\s*\](.+)|(.+)\[\s*\]|\[(.+)\]|` +
+		`(?:` + arrayNames + `)(?:\s*[<\[(](.+)[>\])]|\s+(?:of\s+)?(.+)))$`)
 	arrayKeyword    = regexp.MustCompile(`(?i)^(?:` + arrayNames + `)$`)
 	structKeyword   = regexp.MustCompile(`(?i)^(?:struct|object|record|message|class)$`)
 	foreignMap      = regexp.MustCompile(`(?i)^(?:map|hashmap|dict|dictionary)\b`)
@@ -147,7 +148,8 @@ func nearestType(word string, array bool, common []string) string {
 // canDeclare reports whether f can declare a struct with the given name.
 func (f *fieldSpec) canDeclare(name string) bool {
 	m := f.parent.message
-	return name != m.name.value && !slices.ContainsFunc(m.structs, func(s *structSpec) bool { return s.name.value == name })
+	hasName := func(s *structSpec) bool { return s.name.value == name }
+	return name != m.name.value && !slices.ContainsFunc(m.structs, hasName)
 }
 
 // unusedStructName returns a name for the struct that f declares.

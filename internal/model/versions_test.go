@@ -30,11 +30,13 @@ func TestParseVersions(t *testing.T) {
 	}
 
 	for _, text := range []string{"32768", "0-32768", "40000+", "99999999999999999999"} {
-		if _, err := ParseVersions(text); err == nil || err.Error() != `invalid versions "`+text+`": the highest possible version is 32767` {
+		_, err := ParseVersions(text)
+		if err == nil || err.Error() != `invalid versions "`+text+`": the highest possible version is 32767` {
 			t.Errorf("ParseVersions(%q) = error %v", text, err)
 		}
 	}
-	if _, err := ParseVersions("5-3"); err == nil || err.Error() != `invalid versions "5-3": the first number is greater than the second` {
+	_, err := ParseVersions("5-3")
+	if err == nil || err.Error() != `invalid versions "5-3": the first number is greater than the second` {
 		t.Errorf("ParseVersions(5-3) = error %v", err)
 	}
 }

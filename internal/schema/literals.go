@@ -64,7 +64,8 @@ func (p *parser) escape() rune {
 		return rune("\"\\/\b\f\n\r\t"[i])
 	}
 
-	p.report(errorAt(at, "unknown escape sequence in a string: JSON has \\\" \\\\ \\/ \\b \\f \\n \\r \\t and \\u with four hex digits"))
+	p.report(errorAt(at, "unknown escape sequence in a string: "+
+		"JSON has \\\" \\\\ \\/ \\b \\f \\n \\r \\t and \\u with four hex digits"))
 	return utf8.RuneError
 }
 

@@ -18,7 +18,8 @@ func (l Loaded) Overlay(over Loaded) (Loaded, error) {
 	replaced := map[string]bool{} // by path
 	for _, name := range slices.Sorted(maps.Keys(replacements)) {
 		if len(originals[name]) == 0 {
-			return Loaded{}, fmt.Errorf("overlay %s does not match any schema file; to add a schema, also list it in -schemas",
+			return Loaded{}, fmt.Errorf("overlay %s does not match any schema file; "+
+				"to add a schema, also list it in -schemas",
 				printable.Line(filepath.Base(replacements[name][0])))
 		}
 		for _, path := range originals[name] {

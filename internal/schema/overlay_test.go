@@ -51,10 +51,12 @@ func TestOverlay(t *testing.T) {
 			err, paths(got.Files), got.Diagnostics)
 	}
 
-	if _, err := base.Overlay(loadAll(t, "new/wrong")); err == nil || !strings.Contains(err.Error(), "D.json does not match any schema file") {
+	_, err = base.Overlay(loadAll(t, "new/wrong"))
+	if err == nil || !strings.Contains(err.Error(), "D.json does not match any schema file") {
 		t.Errorf("new file with a syntax error: got error %v", err)
 	}
-	if _, err := base.Overlay(loadAll(t, "new")); err == nil || !strings.Contains(err.Error(), "C.json does not match any schema file") {
+	_, err = base.Overlay(loadAll(t, "new"))
+	if err == nil || !strings.Contains(err.Error(), "C.json does not match any schema file") {
 		t.Errorf("new file: got error %v", err)
 	}
 }

@@ -49,7 +49,8 @@ func TestHintForLastName(t *testing.T) {
 		format = `{ "type": "data", "name": "Topics", "validVersions": "0-1", "flexibleVersions": "0+", "fields": [ %s
   { "name": "List", "type": "[]Topic", "versions": "0+", "fields": [
     { "name": "Name", "type": "string", "versions": "0" },
-    { "name": "Partitions", "type": "[]Partition", "versions": "0+", "fields": [ %s { "name": "Index", "type": "int32", "versions": "0+" } ] } ] },
+    { "name": "Partitions", "type": "[]Partition", "versions": "0+", "fields": [
+      %s { "name": "Index", "type": "int32", "versions": "0+" } ] } ] },
   %s { "name": "Last", "type": "bool", "versions": "0+" } ] }`
 		text = `{ "name": "Text", "type": "string", "versions": "0+" },`
 	)

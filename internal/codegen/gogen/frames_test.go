@@ -14,9 +14,11 @@ import (
 // frameSchemas is a format string for the valid versions of both headers.
 const frameSchemas = `
 -- PingRequest.json --
-{ "apiKey": 900, "type": "request", "listeners": ["broker"], "name": "PingRequest", "validVersions": "0-1", "flexibleVersions": "1+", "fields": [] }
+{ "apiKey": 900, "type": "request", "listeners": ["broker"], "name": "PingRequest",
+  "validVersions": "0-1", "flexibleVersions": "1+", "fields": [] }
 -- PingResponse.json --
-{ "apiKey": 900, "type": "response", "name": "PingResponse", "validVersions": "0-1", "flexibleVersions": "1+", "fields": [] }
+{ "apiKey": 900, "type": "response", "name": "PingResponse",
+  "validVersions": "0-1", "flexibleVersions": "1+", "fields": [] }
 -- RequestHeader.json --
 { "type": "header", "name": "RequestHeader", "validVersions": "%s", "flexibleVersions": "2+", "fields": [
   { "name": "RequestApiKey", "type": "int16", "versions": "0+" },
@@ -95,7 +97,8 @@ func TestTypesOfKeys(t *testing.T) {
 	}
 
 	alone := registryOf(t, txtar.Parse([]byte(`-- PingResponse.json --
-{ "apiKey": 900, "type": "response", "name": "PingResponse", "validVersions": "0", "flexibleVersions": "0+", "fields": [] }
+{ "apiKey": 900, "type": "response", "name": "PingResponse",
+  "validVersions": "0", "flexibleVersions": "0+", "fields": [] }
 `)))
 	if !strings.Contains(alone, "func NewResponse(key int16)") {
 		t.Error("without requests there is no type Key, but NewResponse does not take an int16")
@@ -104,9 +107,11 @@ func TestTypesOfKeys(t *testing.T) {
 
 func TestConstructorsUseConstants(t *testing.T) {
 	text := registryOf(t, txtar.Parse([]byte(fmt.Sprintf(frameSchemas, "1-2", "0-1")+`-- LoneResponse.json --
-{ "apiKey": 901, "type": "response", "name": "LoneResponse", "validVersions": "0", "flexibleVersions": "0+", "fields": [] }
+{ "apiKey": 901, "type": "response", "name": "LoneResponse",
+  "validVersions": "0", "flexibleVersions": "0+", "fields": [] }
 -- NoteRecord.json --
-{ "apiKey": 900, "type": "metadata", "name": "NoteRecord", "validVersions": "0", "flexibleVersions": "0+", "fields": [] }
+{ "apiKey": 900, "type": "metadata", "name": "NoteRecord",
+  "validVersions": "0", "flexibleVersions": "0+", "fields": [] }
 `)))
 	for message, key := range map[string]string{
 		"PingRequest":  "KeyPing",
@@ -168,7 +173,8 @@ func TestSplitRequestForEachKindOfHeader(t *testing.T) {
 			`kwire.Info{HeaderVersions: "\x00\x01\x01\x02"}.HeaderVersion(version)`},
 	} {
 		schemas := strings.NewReplacer("Ping", test.api, "900", test.key,
-			`"0-1", "flexibleVersions": "1+", "fields": []`, `"0-3", "flexibleVersions": "`+test.flexible+`", "fields": []`,
+			`"0-1", "flexibleVersions": "1+", "fields": []`,
+			`"0-3", "flexibleVersions": "`+test.flexible+`", "fields": []`,
 		).Replace(fmt.Sprintf(frameSchemas, "0-2", "0-1"))
 
 		_, code, _ := strings.Cut(registryOf(t, txtar.Parse([]byte(schemas))), "func SplitRequest(")

@@ -72,7 +72,11 @@ func kgenImports(source []byte) ([]kgenImport, error) {
 	for _, spec := range file.Imports {
 		imported, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
 		if pkg, isKgen := strings.CutPrefix(imported, kgenPrefix); isKgen {
-			imports = append(imports, kgenImport{pkg, int(spec.Path.Pos() - file.FileStart), int(spec.Path.End() - file.FileStart)})
+			imports = append(imports, kgenImport{
+				pkg:   pkg,
+				start: int(spec.Path.Pos() - file.FileStart),
+				end:   int(spec.Path.End() - file.FileStart),
+			})
 		}
 	}
 	return imports, nil

@@ -60,7 +60,8 @@ func TestDeepArraysStaySmall(t *testing.T) {
 	for i := range 24 {
 		field = fmt.Sprintf(`{"name": "List", "type": "[]S%d", "versions": "0+", "fields": [%s]}`, i, field)
 	}
-	set := build(t, `{"name": "Late", "type": "data", "validVersions": "0", "flexibleVersions": "none", "fields": [`+field+`]}`)
+	set := build(t, `{"name": "Late", "type": "data", "validVersions": "0", "flexibleVersions": "none",
+		"fields": [`+field+`]}`)
 
 	file, err := Generate(set, gogen.Options{Package: "wire"})
 	check(t, err)

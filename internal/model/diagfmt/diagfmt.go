@@ -70,7 +70,14 @@ type jsonPosition struct {
 
 func newJSONDiagnostic(d schema.Diagnostic) jsonDiagnostic {
 	pos := orFileStart(d.Pos)
-	j := jsonDiagnostic{d.Path, pos.Line, pos.Col, d.Rule, d.Message, d.Warning, nil}
+	j := jsonDiagnostic{
+		Path:    d.Path,
+		Line:    pos.Line,
+		Col:     pos.Col,
+		Rule:    d.Rule,
+		Message: d.Message,
+		Warning: d.Warning,
+	}
 	if a := d.Also; a != nil {
 		pos := orFileStart(a.Pos)
 		j.Also = &jsonPosition{a.Path, pos.Line, pos.Col, a.Note}

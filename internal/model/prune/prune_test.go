@@ -172,7 +172,9 @@ func TestSet(t *testing.T) {
 		"since": {
 			Selection{Names: []string{"Fetch", "ApiVersions"}, Since: "2.8"},
 			[]string{
-				"ApiVersionsRequest 0-5", "ApiVersionsResponse 0-5", "FetchRequest 12-18", "FetchResponse 12-18", "RequestHeader 1-2", "ResponseHeader 0-1",
+				"ApiVersionsRequest 0-5", "ApiVersionsResponse 0-5",
+				"FetchRequest 12-18", "FetchResponse 12-18",
+				"RequestHeader 1-2", "ResponseHeader 0-1",
 			},
 		},
 		// ConsumerGroupHeartbeat exists since Kafka 3.7, in version 0.

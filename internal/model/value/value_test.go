@@ -46,7 +46,8 @@ func everything(t testing.TB) *model.Message {
 			{"name": "N", "type": "int32", "versions": "0+", "about": "A."}]},
 		{"name": "Numbers", "type": "[]int64", "versions": "0+", "about": "A."},
 		{"name": "Later", "type": "int32", "versions": "2+", "default": "7", "about": "A."},
-		{"name": "Tagged", "type": "string", "versions": "1+", "taggedVersions": "1+", "tag": 1, "default": "x", "about": "A."},
+		{"name": "Tagged", "type": "string", "versions": "1+",
+			"taggedVersions": "1+", "tag": 1, "default": "x", "about": "A."},
 		{"name": "First", "type": "Other", "versions": "1+", "nullableVersions": "1+", "taggedVersions": "1+", "tag": 0,
 		 "default": "null", "about": "A.", "fields": [{"name": "N", "type": "int8", "versions": "1+", "about": "A."}]}
 	]}`)
@@ -54,7 +55,9 @@ func everything(t testing.TB) *model.Message {
 
 const (
 	// full is an example of everything in JSON.
-	full = `{"flag":true,"small":-2,"port":65535,"size":4294967295,"ratio":-0.5,"id":"AAECAwQFBgcICQoLDA0ODw","text":"é\u0001\"","data":"AP8=","batch":"qg==","inner":{"n":7},"numbers":[1,-1],"tagged":"","first":{"n":9},"_unknownTaggedFields":[{"tag":5,"data":"AQI="}]}`
+	full = `{"flag":true,"small":-2,"port":65535,"size":4294967295,"ratio":-0.5,"id":"AAECAwQFBgcICQoLDA0ODw",` +
+		`"text":"é\u0001\"","data":"AP8=","batch":"qg==","inner":{"n":7},"numbers":[1,-1],` +
+		`"tagged":"","first":{"n":9},"_unknownTaggedFields":[{"tag":5,"data":"AQI="}]}`
 
 	// annotated has the bytes of full in version 1, written by hand from the rules
 	// of the protocol.
@@ -97,21 +100,21 @@ func TestJSONToBytes(t *testing.T) {
 func TestFloats(t *testing.T) {
 	m := parse(t, `{"type": "data", "name": "Test", "validVersions": "0", "flexibleVersions": "none", "fields": [
 		{"name": "F", "type": "float64", "versions": "0+", "about": "A."}]}`)
-	for f, want := range map[float64]string{
-		0:                    "0.0",
-		math.Copysign(0, -1): "-0.0",
-		100:                  "100.0",
-		1e21:                 "1.0E21",
-		1e-7:                 "1.0E-7",
-		12.34:                "12.34",
-		1e7:                  "1.0E7",
-		9999999.5:            "9999999.5",
-		0.001:                "0.001",
-		1.25e21:              "1.25E21",
-		1.25e-10:             "1.25E-10",
-		5e-324:               "4.9E-324",
-		math.Inf(1):          `"Infinity"`,
-		math.Inf(-1):         `"-Infinity"`,
+	for want, f := range map[string]float64{
+		"0.0":         0,
+		"-0.0":        math.Copysign(0, -1),
+		"100.0":       100,
+		"1.0E21":      1e21,
+		"1.0E-7":      1e-7,
+		"12.34":       12.34,
+		"1.0E7":       1e7,
+		"9999999.5":   9999999.5,
+		"0.001":       0.001,
+		"1.25E21":     1.25e21,
+		"1.25E-10":    1.25e-10,
+		"4.9E-324":    5e-324,
+		`"Infinity"`:  math.Inf(1),
+		`"-Infinity"`: math.Inf(-1),
 	} {
 		s := value.New(m.Body)
 		s.Fields[0] = f
@@ -130,7 +133,8 @@ func TestFloats(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if b, err := value.Append(nil, m, back, 0); err != nil || hex.EncodeToString(b) != "7ff8000000000000" || !value.FitsJSON(back) {
+	b, err := value.Append(nil, m, back, 0)
+	if err != nil || hex.EncodeToString(b) != "7ff8000000000000" || !value.FitsJSON(back) {
 		t.Errorf("NaN: encoded as %x, error %v, want 7ff8000000000000", b, err)
 	}
 	if text, err := value.JSON(m, back, 0); err != nil || string(text) != `{"f":"NaN"}` {
@@ -165,7 +169,9 @@ func TestIntegers(t *testing.T) {
 
 		for _, n := range []string{numbers.below, numbers.above} {
 			_, err := value.FromJSON(m, []byte(`{"n":`+n+`}`), 0)
-			if want := fmt.Sprintf("N: %s is not valid for %s: want an integer from %s to %s", n, kind, numbers.least, numbers.greatest); err == nil || !strings.HasSuffix(err.Error(), want) {
+			want := fmt.Sprintf("N: %s is not valid for %s: want an integer from %s to %s",
+				n, kind, numbers.least, numbers.greatest)
+			if err == nil || !strings.HasSuffix(err.Error(), want) {
 				t.Errorf("found the error %v, want %s", err, want)
 			}
 		}
@@ -265,8 +271,10 @@ func TestRejections(t *testing.T) {
 func optional(t testing.TB) *model.Message {
 	t.Helper()
 	return parse(t, `{"type": "data", "name": "Test", "validVersions": "0-2", "flexibleVersions": "0+", "fields": [
-		{"name": "Flag", "type": "bool", "versions": "0+", "taggedVersions": "0+", "tag": 0, "default": "true", "about": "A."},
-		{"name": "N", "type": "int16", "versions": "0+", "taggedVersions": "0+", "tag": 1, "default": "7", "about": "A."},
+		{"name": "Flag", "type": "bool", "versions": "0+",
+			"taggedVersions": "0+", "tag": 0, "default": "true", "about": "A."},
+		{"name": "N", "type": "int16", "versions": "0+",
+			"taggedVersions": "0+", "tag": 1, "default": "7", "about": "A."},
 		{"name": "Data", "type": "bytes", "versions": "0+", "taggedVersions": "0+", "tag": 2, "about": "A."},
 		{"name": "List", "type": "[]int8", "versions": "0+", "taggedVersions": "0+", "tag": 3, "about": "A."},
 		{"name": "Box", "type": "Box", "versions": "0+", "taggedVersions": "0+", "tag": 4, "about": "A.", "fields": [
@@ -274,17 +282,26 @@ func optional(t testing.TB) *model.Message {
 			{"name": "List", "type": "[]int8", "versions": "0+", "about": "A."},
 			{"name": "Deep", "type": "Deep", "versions": "0+", "about": "A.", "fields": [
 				{"name": "N", "type": "int8", "versions": "0+", "about": "A."}]}]},
-		{"name": "Text", "type": "string", "versions": "0+", "taggedVersions": "0+", "tag": 5, "default": "x", "about": "A."},
-		{"name": "Maybe", "type": "string", "versions": "0+", "nullableVersions": "0+", "taggedVersions": "0+", "tag": 6, "default": "x", "about": "A."},
+		{"name": "Text", "type": "string", "versions": "0+",
+			"taggedVersions": "0+", "tag": 5, "default": "x", "about": "A."},
+		{"name": "Maybe", "type": "string", "versions": "0+", "nullableVersions": "0+",
+			"taggedVersions": "0+", "tag": 6, "default": "x", "about": "A."},
 		{"name": "Mild", "type": "int8", "versions": "2+", "ignorable": true, "about": "A."},
 		{"name": "Id", "type": "uuid", "versions": "0+", "taggedVersions": "0+", "tag": 11, "about": "A."},
-		{"name": "Ratio", "type": "float64", "versions": "0+", "taggedVersions": "0+", "tag": 7, "default": "1.5", "about": "A."},
-		{"name": "None", "type": "bytes", "versions": "0+", "nullableVersions": "0+", "taggedVersions": "0+", "tag": 8, "default": "null", "about": "A."},
-		{"name": "Empty", "type": "bytes", "versions": "0+", "nullableVersions": "0+", "taggedVersions": "0+", "tag": 9, "about": "A."},
-		{"name": "There", "type": "There", "versions": "0+", "nullableVersions": "0+", "taggedVersions": "0+", "tag": 10, "about": "A.", "fields": [
-			{"name": "Data", "type": "bytes", "versions": "0+", "nullableVersions": "0+", "default": "null", "about": "A."},
-			{"name": "List", "type": "[]int8", "versions": "0+", "nullableVersions": "0+", "default": "null", "about": "A."},
-			{"name": "Deep", "type": "Deeper", "versions": "0+", "nullableVersions": "0+", "default": "null", "about": "A.", "fields": [
+		{"name": "Ratio", "type": "float64", "versions": "0+",
+			"taggedVersions": "0+", "tag": 7, "default": "1.5", "about": "A."},
+		{"name": "None", "type": "bytes", "versions": "0+", "nullableVersions": "0+",
+			"taggedVersions": "0+", "tag": 8, "default": "null", "about": "A."},
+		{"name": "Empty", "type": "bytes", "versions": "0+", "nullableVersions": "0+",
+			"taggedVersions": "0+", "tag": 9, "about": "A."},
+		{"name": "There", "type": "There", "versions": "0+", "nullableVersions": "0+",
+			"taggedVersions": "0+", "tag": 10, "about": "A.", "fields": [
+			{"name": "Data", "type": "bytes", "versions": "0+", "nullableVersions": "0+",
+				"default": "null", "about": "A."},
+			{"name": "List", "type": "[]int8", "versions": "0+", "nullableVersions": "0+",
+				"default": "null", "about": "A."},
+			{"name": "Deep", "type": "Deeper", "versions": "0+", "nullableVersions": "0+",
+				"default": "null", "about": "A.", "fields": [
 				{"name": "N", "type": "int8", "versions": "0+", "about": "A."}]}]}
 	]}`)
 }
@@ -331,19 +348,25 @@ func TestDefaults(t *testing.T) {
 		}
 
 		shown, err := value.JSON(m, s, 0)
-		if wantText := text; (want != "00" && (err != nil || len(shown) != len(wantText))) || (want == "00" && string(shown) != "{}") {
+		wantLen := len(text) // the keys may be in another order
+		if want == "00" {
+			wantLen = len("{}")
+		}
+		if err != nil || len(shown) != wantLen {
 			t.Errorf("%s: written as %s, error %v", text, shown, err)
 		}
 	}
 
 	null := value.New(m.Body)
 	null.Fields[5] = nil // Text
-	if b, err := value.Append([]byte{9}, m, null, 0); err == nil || err.Error() != "Test v0: Text: cannot be null in version 0" || len(b) != 1 {
+	b, err := value.Append([]byte{9}, m, null, 0)
+	if err == nil || err.Error() != "Test v0: Text: cannot be null in version 0" || len(b) != 1 {
 		t.Errorf("null in a field that is not nullable: found %x, error %v", b, err)
 	}
 
 	for _, version := range []int16{-1, 3} {
-		if _, err := value.FromJSON(m, []byte(`{}`), version); err == nil || err.Error() != fmt.Sprintf("Test has no version %d, only 0-2", version) {
+		_, err := value.FromJSON(m, []byte(`{}`), version)
+		if err == nil || err.Error() != fmt.Sprintf("Test has no version %d, only 0-2", version) {
 			t.Errorf("version %d: found the error %v", version, err)
 		}
 		if b, err := value.Append([]byte{9}, m, value.New(m.Body), version); err == nil || len(b) != 1 {
@@ -377,7 +400,8 @@ func TestPartialJSON(t *testing.T) {
 
 	for text, want := range map[string]string{
 		"{\n\"flag\":1}": "Test: line 2: Flag: want true or false, found 1",
-		`{"id":"00010203-0405-0607-08090a0b0c0d0e0f0"}`: `Test: line 1: Id: "00010203-0405-0607-08090a0b0c0d0e0f0" is not a UUID: want 22 characters of URL-safe base64`, // a digit for a dash
+		`{"id":"00010203-0405-0607-08090a0b0c0d0e0f0"}`: `Test: line 1: Id: "00010203-0405-0607-08090a0b0c0d0e0f0" ` +
+			`is not a UUID: want 22 characters of URL-safe base64`, // a digit for a dash
 	} {
 		if _, err := value.FromPartialJSON(m, []byte(text)); err == nil || err.Error() != want {
 			t.Errorf("found the error %v, want %s", err, want)
@@ -409,10 +433,12 @@ func TestErrorPaths(t *testing.T) {
 	}
 
 	long := read(`{"texts":["` + strings.Repeat("x", 32767) + `","` + strings.Repeat("x", 32768) + `"]}`)
-	if _, err := value.Append(nil, m, long, 0); err == nil || err.Error() != "Test v0: Boxes[1].Deep.Texts[1]: a string of 32768 bytes is too long: the limit is 32767" {
+	_, err := value.Append(nil, m, long, 0)
+	if err == nil || err.Error() != "Test v0: Boxes[1].Deep.Texts[1]: a string of 32768 bytes is too long: the limit is 32767" {
 		t.Errorf("error %v", err)
 	}
-	if _, err := value.JSON(m, read(`{"later":1}`), 0); err == nil || err.Error() != "Test v0: Boxes[1].Deep.Later: is set, but does not exist in version 0" {
+	_, err = value.JSON(m, read(`{"later":1}`), 0)
+	if err == nil || err.Error() != "Test v0: Boxes[1].Deep.Later: is set, but does not exist in version 0" {
 		t.Errorf("error %v", err)
 	}
 }
@@ -425,7 +451,8 @@ func TestJSONOfOtherVersions(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := value.JSON(m, s, 0); err == nil || err.Error() != "Test v0: Tagged: is set, but does not exist in version 0" {
+	_, err = value.JSON(m, s, 0)
+	if err == nil || err.Error() != "Test v0: Tagged: is set, but does not exist in version 0" {
 		t.Errorf("error %v", err)
 	}
 }
@@ -505,7 +532,8 @@ func TestSmallest(t *testing.T) {
 	}
 
 	s.Fields[8] = nil
-	const want = `{"flag":false,"small":0,"port":0,"size":0,"ratio":0.0,"id":"AAAAAAAAAAAAAAAAAAAAAA","text":"","data":"","batch":null,"inner":{"n":0},"numbers":[0],"tagged":"","first":{"n":0}}`
+	const want = `{"flag":false,"small":0,"port":0,"size":0,"ratio":0.0,"id":"AAAAAAAAAAAAAAAAAAAAAA",` +
+		`"text":"","data":"","batch":null,"inner":{"n":0},"numbers":[0],"tagged":"","first":{"n":0}}`
 	text, err := value.JSON(m, s, 1)
 	if d := cmp.Diff(want, string(text)); err != nil || d != "" {
 		t.Errorf("%v (-want +got):\n%s", err, d)
@@ -568,7 +596,8 @@ func TestExample(t *testing.T) {
 	m := everything(t)
 	s := value.Example(m, 1)
 	s.Fields[8] = nil // Batch
-	const want = `{"flag":true,"small":1,"port":1,"size":2,"ratio":0.5,"id":"EBESExQVFhcYGRobHB0eHw","text":"text","data":"","batch":null,"inner":{"n":3},"numbers":[4],"tagged":"tagged","first":{"n":1}}`
+	const want = `{"flag":true,"small":1,"port":1,"size":2,"ratio":0.5,"id":"EBESExQVFhcYGRobHB0eHw",` +
+		`"text":"text","data":"","batch":null,"inner":{"n":3},"numbers":[4],"tagged":"tagged","first":{"n":1}}`
 	text, err := value.JSON(m, s, 1)
 	if d := cmp.Diff(want, string(text)); err != nil || d != "" {
 		t.Errorf("error %v (-want +got):\n%s", err, d)

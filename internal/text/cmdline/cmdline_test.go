@@ -1,6 +1,7 @@
 package cmdline
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -42,6 +43,10 @@ func FuzzWords(f *testing.F) {
 	f.Fuzz(func(t *testing.T, a, b string) {
 		words := []string{a, b}
 		line := Join(words)
+		if strings.ContainsAny(line, "\r\n") {
+			t.Fatalf("Join(%q) = %q, want one line", words, line)
+		}
+
 		got, err := Split(line)
 		if err != nil {
 			t.Fatalf("%q: %v", line, err)
