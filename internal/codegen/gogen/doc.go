@@ -38,8 +38,12 @@
 // A split body has a plan for each layout within its one variant, so that it can
 // be open-coded.
 //
+// An error is pending if a step has stored it in the Encoder or Decoder, and the
+// function has not returned yet. Most steps go on after an error, which saves a
+// check for each field; pending.go tracks where the code must check.
+//
 // A slab is a codec.Slab, from which decoding takes many small slices of one type
-// with few allocations.
+// with few allocations. slabsize.go shows how they are sized.
 //
 // # Example
 //

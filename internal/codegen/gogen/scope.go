@@ -1,10 +1,6 @@
 package gogen
 
-import (
-	"fmt"
-
-	"github.com/kgen-go/kgen/internal/model"
-)
+import "github.com/kgen-go/kgen/internal/model"
 
 // A scope describes the generated code that contains the steps of a struct.
 type scope struct {
@@ -19,8 +15,8 @@ type scope struct {
 	Hot bool
 
 	kind scopeKind
-	// expected tells the slabs for how many such structs to allocate.
-	expected remaining
+	// remaining tells the slabs for how many such structs to allocate; see slabsize.go.
+	remaining estimate
 }
 
 type scopeKind uint8
@@ -33,14 +29,14 @@ const (
 
 // The scopes of functions.
 var (
-	callingScope   = scope{kind: structFunc, X: "m", Hot: true, TopLevel: true, expected: groupsParam}
-	openCodedScope = scope{kind: structFunc, X: "m", Hot: true, expected: groupsParam}
-	tagScope       = scope{kind: tagFunc, X: "m", TopLevel: true, expected: groupsParam}
+	callingScope   = scope{kind: structFunc, X: "m", Hot: true, TopLevel: true, remaining: groupsParam}
+	openCodedScope = scope{kind: structFunc, X: "m", Hot: true, remaining: groupsParam}
+	tagScope       = scope{kind: tagFunc, X: "m", TopLevel: true, remaining: groupsParam}
 )
 
 // loopScope returns the scope of the loop over an array of an inlined struct. It is open-coded.
-func loopScope(array *model.Field, expected remaining) scope {
-	return scope{kind: elemLoop, X: "elem", Loop: array.Name, expected: expected}
+func loopScope(array *model.Field, remaining estimate) scope {
+	return scope{kind: elemLoop, X: "elem", Loop: array.Name, remaining: remaining}
 }
 
 // callsCodec reports whether each field is one call of package codec, and not open-coded.
@@ -55,33 +51,4 @@ func (s scope) inputExpr() string {
 		return "t.Bytes"
 	}
 	return "b"
-}
-
-// A remaining is the number of structs that are still to be decoded, the current one
-// included. It only has a meaning if decoding them uses slabs.
-type remaining struct {
-	total  string // a Go operand, such as "groups" or "len(m.Topics)"
-	inLoop bool   // j of the total are already decoded
-}
-
-// groupsParam is the number that a generated function receives from its caller.
-var groupsParam = remaining{total: "groups"}
-
-// expr returns the number as a Go expression, or "" for the zero value.
-func (r remaining) expr() string {
-	if r.inLoop {
-		return r.total + "-j"
-	}
-	return r.total
-}
-
-// times returns the Go expression for n times the number, such as "2*(topicsLeft-j)".
-func (r remaining) times(n int) string {
-	switch {
-	case n <= 1:
-		return r.expr()
-	case r.inLoop:
-		return fmt.Sprintf("%d*(%s)", n, r.expr())
-	}
-	return fmt.Sprintf("%d*%s", n, r.expr())
 }

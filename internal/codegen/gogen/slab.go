@@ -2,6 +2,10 @@ package gogen
 
 import "github.com/kgen-go/kgen/internal/model"
 
+// This file decides which fields are decoded into slabs. A message has one slab for each type of
+// element, so all the replica lists of a MetadataResponse come from slabs.int32s, with a few
+// allocations instead of three for each partition. slabsize.go sizes those allocations.
+
 // slabElem returns the type that decoding takes from a slab for the field f of s, or nil if f
 // gets its own allocation. Slabs serve the arrays outside the body, and the pointers inside arrays.
 func (g *messageGen) slabElem(s *model.Struct, f *model.Field) *model.Type {
@@ -48,17 +52,6 @@ func (g *messageGen) structsWithSlabs() structSet {
 	return g.structsWith(needsSlab, isStruct)
 }
 
-// countSharing returns the number of arrays in s that come from the named slab.
-func (g *messageGen) countSharing(s *model.Struct, slab string) int {
-	n := 0
-	for _, f := range liveFields(s) {
-		if f.Type.Kind == model.Array && g.slabName(f.Type.Elem) == slab {
-			n++
-		}
-	}
-	return n
-}
-
 // innerSlab returns the slab for the first array of structs in s, or "" if there is none.
 func (g *messageGen) innerSlab(s *model.Struct) string {
 	for _, f := range liveFields(s) {
@@ -81,12 +74,12 @@ func (g *messageGen) slabParams(s *model.Struct) string {
 }
 
 // slabArgs returns the arguments for slabParams.
-func (g *messageGen) slabArgs(s *model.Struct, groups remaining) string {
+func (g *messageGen) slabArgs(s *model.Struct, remaining estimate) string {
 	switch {
 	case s == g.m.Body && len(g.slabs) > 0:
 		return ", slabs"
 	case g.usesSlabs[s]:
-		return ", slabs, " + groups.expr()
+		return ", slabs, " + remaining.expr()
 	}
 	return ""
 }

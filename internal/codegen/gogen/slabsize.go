@@ -1,0 +1,141 @@
+package gogen
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/kgen-go/kgen/internal/model"
+)
+
+// A slab allocates one chunk for many slices, so it has to guess how many more will be requested.
+// This file plans the generated code that makes the guess. At each level of nesting, that code
+// estimates how many structs remain to be decoded, the current one included, by assuming that the
+// later ones look like the current one. A wrong estimate costs memory or time, never correctness.
+//
+// Take a MetadataResponse with 100 topics of 10 partitions, each with three arrays of int32. In
+// the first partition of the first topic, where both loops have j == 0:
+//
+//	// In the body, 100 topics remain. The callee's parameter for that number is named groups.
+//	m.Topics[j].decodeFlexible(..., slabs, len(m.Topics)-j)
+//
+//	// In a topic, the slab of partitions expects a slice for each remaining topic: 100.
+//	m.Partitions = slabs.metadataResponsePartitionList.Make(n, groups, ...)
+//
+//	// So about 100 * 10 partitions remain. An elemCount describes this variable.
+//	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+//
+//	// In a partition, the slab of int32 expects three slices for each remaining partition: 3,000.
+//	d.CompactInt32s(..., &slabs.int32s, 3*(partitionsLeft-j), "ReplicaNodes")
+//
+// "Remaining" thus always counts structs, and "expected" counts what is requested from a slab.
+
+// An estimate is the Go expression for the number of structs that remain. It is zero if they use no slabs.
+type estimate struct {
+	total  string // a Go operand, such as "groups" or "len(m.Topics)"
+	inLoop bool   // j of the total are already decoded
+}
+
+// groupsParam is the number that a generated function receives from its caller.
+var groupsParam = estimate{total: "groups"}
+
+// expr returns the number as a Go expression, or "" for the zero value.
+func (e estimate) expr() string {
+	if e.inLoop {
+		return e.total + "-j"
+	}
+	return e.total
+}
+
+// times returns the Go expression for n times the number, such as "2*(topicsLeft-j)".
+func (e estimate) times(n int) string {
+	switch {
+	case n <= 1:
+		return e.expr()
+	case e.inLoop:
+		return fmt.Sprintf("%d*(%s)", n, e.expr())
+	}
+	return fmt.Sprintf("%d*%s", n, e.expr())
+}
+
+// remainingElems returns how many elements of the array f remain, for the code in its loop.
+func (p *planner) remainingElems(f *model.Field) estimate {
+	switch {
+	case !p.g.usesSlabs[f.Type.Elem.Struct]:
+		return estimate{}
+	case p.inBody(): // there is only one such array
+		return estimate{total: "len(" + p.scope.fieldExpr(f) + ")", inLoop: true}
+	}
+	return estimate{total: elemCountVar(f), inLoop: true}
+}
+
+// remainingNested returns how many structs remain of a field that is not an array: one for each
+// of the structs that have the field.
+func (p *planner) remainingNested() estimate {
+	if p.inBody() {
+		return estimate{total: "1"} // the functions of the body have no parameter groups
+	}
+	return p.scope.remaining
+}
+
+// An elemCount is a generated variable for an array outside the body. It estimates how many
+// elements this array and the arrays after it have together.
+type elemCount struct {
+	Var    string // such as "partitionsLeft"
+	Arrays string // Go expression for the number of such arrays that remain, such as "groups"
+}
+
+func elemCountVar(array *model.Field) string { return lowerFirst(array.Name) + "Left" }
+
+// elemCount returns the variable that remainingElems refers to for the array f. It returns nil
+// if there is none, or if no loop reads it, because Go rejects an unused variable.
+func (p *planner) elemCount(f *model.Field, loops []loop) *elemCount {
+	name := elemCountVar(f)
+	if p.remainingElems(f).total != name || !slices.ContainsFunc(loops, loop.usesRemaining) {
+		return nil
+	}
+	return &elemCount{Var: name, Arrays: p.scope.remaining.expr()}
+}
+
+// usesRemaining mirrors the templates that pass on the number of remaining elements:
+// "decode loop" to a call, "decode list" to a slab, and "decode section in line" to decodeTags.
+func (l loop) usesRemaining() bool {
+	return l.Call != nil || anyStep(l.Body.Decode, func(st *step) bool {
+		callsDecodeTags := st.Section != nil && st.Section.Known != nil
+		return st.List != nil || callsDecodeTags
+	})
+}
+
+// A slabUse describes which slab provides the memory for a slice or struct. The
+// zero value means that memory is allocated without a slab.
+type slabUse struct {
+	Name string
+	// Expected is the Go expression for the number of slices that the slab
+	// still has to provide, this one included.
+	Expected string
+}
+
+// slab returns the slab that provides the memory for f, or the zero value if none does.
+func (p *planner) slab(f *model.Field) slabUse {
+	elem := p.g.slabElem(p.s, f)
+	if elem == nil {
+		return slabUse{}
+	}
+
+	name := p.g.slabName(elem)
+	perStruct := 1
+	if f.Type.Kind == model.Array {
+		perStruct = p.g.countSharing(p.s, name)
+	}
+	return slabUse{Name: name, Expected: p.scope.remaining.times(perStruct)}
+}
+
+// countSharing returns the number of arrays in s that come from the named slab.
+func (g *messageGen) countSharing(s *model.Struct, slab string) int {
+	n := 0
+	for _, f := range liveFields(s) {
+		if f.Type.Kind == model.Array && g.slabName(f.Type.Elem) == slab {
+			n++
+		}
+	}
+	return n
+}
