@@ -17,12 +17,14 @@ func TestReaders(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
+
 	dir := t.TempDir()
 	write := exec.Command("go", "run", "./cmd/kgen-vectors", dir)
 	write.Dir = "../.."
 	if out, err := write.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
+
 	found, err := filepath.Glob(filepath.Join(dir, "kafka-*-vectors.tsv"))
 	if err != nil || len(found) != 1 {
 		t.Fatalf("found %v, %v, want one table", found, err)
@@ -31,6 +33,7 @@ func TestReaders(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var want strings.Builder
 	for line := range strings.Lines(string(table)) {
 		columns := strings.Split(line, "\t")
@@ -39,6 +42,7 @@ func TestReaders(t *testing.T) {
 		}
 		fmt.Fprintln(&want, columns[0], columns[1], columns[2], len(columns[3])/2)
 	}
+
 	for _, test := range []struct{ program, command, missing string }{
 		{"python3", "python3 read.py TABLE", ""},
 		{"rustc", "rustc --edition 2021 -o PROGRAM read.rs && PROGRAM TABLE", ""},
@@ -48,6 +52,7 @@ func TestReaders(t *testing.T) {
 			if _, err := exec.LookPath(test.program); err != nil {
 				t.Skipf("SKIPPED: %s is missing", test.program)
 			}
+
 			script := strings.NewReplacer("TABLE", found[0], "PROGRAM", filepath.Join(dir, "read")).Replace(test.command)
 			cmd := exec.Command("sh", "-c", script)
 			var stderr strings.Builder
@@ -59,6 +64,7 @@ func TestReaders(t *testing.T) {
 			if err != nil {
 				t.Fatalf("%v\n%s", err, &stderr)
 			}
+
 			if string(out) != want.String() {
 				t.Errorf("-want +%s:\n%.2000s", test.program, cmp.Diff(want.String(), string(out)))
 			}

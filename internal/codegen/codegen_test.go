@@ -21,6 +21,7 @@ func TestGenerateReusedStructs(t *testing.T) {
 	text := fmt.Appendf(nil, `{"type": "data", "name": "Grid", "validVersions": "0-19", "flexibleVersions": "0+", %s,
 		"commonStructs": [{"name": "Row", "versions": "0+", %s}, {"name": "Point", "versions": "0+", %s}]}`,
 		fields(10, "Row"), fields(20, "Point"), fields(30, "int32"))
+
 	file, diagnostics := schema.Parse("Grid.json", "Grid.json", text)
 	if file == nil {
 		t.Fatal(diagnostics)
@@ -29,6 +30,7 @@ func TestGenerateReusedStructs(t *testing.T) {
 	if schema.HasErrors(diagnostics) {
 		t.Fatal(diagnostics)
 	}
+
 	if files, diagnostics, err := Generate(set, Config{Package: "wire"}); len(files) == 0 {
 		t.Errorf("Generate() = no files, %v, %v", diagnostics, err)
 	}

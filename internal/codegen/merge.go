@@ -19,7 +19,9 @@ func mergeFiles(name string, files []output.File) output.File {
 	var header, registry, others []byte
 	imports := map[importSpec]bool{}
 	for _, f := range files {
-		file, _ := parser.ParseFile(token.NewFileSet(), f.Name, f.Content, parser.ImportsOnly) // the formatter has accepted it
+		// the formatter has accepted it
+		file, _ := parser.ParseFile(token.NewFileSet(), f.Name, f.Content, parser.ImportsOnly)
+
 		for _, spec := range file.Imports {
 			imported := importSpec{path: spec.Path.Value}
 			if spec.Name != nil {
@@ -27,6 +29,7 @@ func mergeFiles(name string, files []output.File) output.File {
 			}
 			imports[imported] = true
 		}
+
 		// File.End is the end of the last import, or of the package clause.
 		_, body, _ := bytes.Cut(f.Content[file.End()-file.FileStart:], []byte("\n"))
 		if f.Name == RegistryFile {
@@ -35,6 +38,7 @@ func mergeFiles(name string, files []output.File) output.File {
 			others = append(others, body...)
 		}
 	}
+
 	return output.File{Name: name, Content: slices.Concat(header, importBlock(imports), registry, others)}
 }
 
@@ -53,5 +57,6 @@ func importBlock(imports map[importSpec]bool) []byte {
 			standard += line
 		}
 	}
+
 	return fmt.Appendf(nil, "\n\nimport (\n%s\n)\n", strings.Trim(standard+"\n"+others, "\n"))
 }

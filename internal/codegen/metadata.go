@@ -14,8 +14,15 @@ type Metadata struct {
 
 // ReadMetadata returns the metadata in files that any release of kgen generated.
 func ReadMetadata(files []*ast.File) *Metadata {
-	m := &Metadata{SchemaFacts: map[string]*ast.FuncDecl{}, SetDefaults: map[string]*ast.FuncDecl{}}
-	methods := map[string]map[string]*ast.FuncDecl{"SchemaFacts": m.SchemaFacts, "SetDefaults": m.SetDefaults}
+	m := &Metadata{
+		SchemaFacts: map[string]*ast.FuncDecl{},
+		SetDefaults: map[string]*ast.FuncDecl{},
+	}
+	methods := map[string]map[string]*ast.FuncDecl{
+		"SchemaFacts": m.SchemaFacts,
+		"SetDefaults": m.SetDefaults,
+	}
+
 	for _, file := range files {
 		ast.Inspect(file, func(node ast.Node) bool {
 			switch node := node.(type) {

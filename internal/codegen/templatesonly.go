@@ -19,6 +19,7 @@ func (cfg Config) onlyTemplateFiles(set *model.Set) ([]output.File, error) {
 	if len(cfg.Templates.Overrides) > 0 {
 		return nil, errors.New("the templates in override change kgen's own code, which -templates-only omits; remove them or the flag")
 	}
+
 	files, _, err := cfg.Templates.Render(set, cfg.Package)
 	if err != nil {
 		return nil, err
@@ -26,6 +27,7 @@ func (cfg Config) onlyTemplateFiles(set *model.Set) ([]output.File, error) {
 	if len(files) == 0 {
 		return nil, errors.New("the templates print nothing for these messages, so -templates-only has no file to write")
 	}
+
 	files = withLicense(files, cfg.License)
 	if err := checkGoFiles(files); err != nil {
 		return nil, err
@@ -45,6 +47,7 @@ func CheckNoCodec(dir string, old []output.File) error {
 	if len(names) == 0 {
 		return nil
 	}
+
 	const maxNames = 8
 	if len(names) > maxNames {
 		names = append(names[:maxNames-1], fmt.Sprintf("%d other files with kgen's header", len(names)-maxNames+1))

@@ -21,15 +21,22 @@ func TestTemplatesOnlyWritesTheSameFilesWithoutTheCodec(t *testing.T) {
 		t.Fatal(err)
 	}
 	set, _ := model.Build(files, model.Options{})
+
 	for _, example := range []string{"markdown", "typescript", "wireshark"} {
 		t.Run(example, func(t *testing.T) {
 			templates, err := usertemplate.Load("../../examples/templates/" + example)
 			if err != nil {
 				t.Fatal(err)
 			}
-			cfg := Config{Package: "wire", Selection: prune.Selection{Names: []string{"Metadata"}}, Templates: *templates}
+			cfg := Config{
+				Package:   "wire",
+				Selection: prune.Selection{Names: []string{"Metadata"}},
+				Templates: *templates,
+			}
+
 			isGo := func(f output.File) bool { return path.Ext(f.Name) == ".go" }
 			want := slices.DeleteFunc(generateBodies(t, set, cfg), isGo)
+
 			cfg.Templates.Only = true
 			if diff := cmp.Diff(want, generateBodies(t, set, cfg)); diff != "" {
 				t.Errorf("Generate with -templates-only (-without +with):\n%s", diff)
@@ -45,6 +52,7 @@ func generateBodies(t *testing.T, set *model.Set, cfg Config) []output.File {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("Generate returned %d files, %v, %v", len(files), diagnostics, err)
 	}
+
 	for i, f := range files {
 		files[i].Content, _ = output.CutHeader(f.Name, f.Content)
 	}

@@ -108,6 +108,7 @@ func ReadFile(path string) ([]Vector, error) {
 		return nil, err
 	}
 	defer f.Close()
+
 	list, err := unpack(f)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
@@ -128,6 +129,7 @@ func Parse(r io.Reader) ([]Vector, error) {
 	var all []Vector
 	d := json.NewDecoder(r)
 	d.DisallowUnknownFields()
+
 	for {
 		var v Vector
 		if err := d.Decode(&v); errors.Is(err, io.EOF) {
@@ -149,6 +151,7 @@ func (v *Vector) Value(m *model.Message) (*value.Struct, error) {
 	if err != nil || v.Records == nil {
 		return s, err
 	}
+
 	r := records{v.Records, v.Version}
 	if err := r.put(s); err != nil {
 		return nil, err

@@ -20,6 +20,7 @@ func commonSamples(tb testing.TB) []workload.Sample {
 	if err != nil {
 		tb.Fatal(err)
 	}
+
 	return slices.DeleteFunc(samples, func(s workload.Sample) bool {
 		request := kmsg.RequestForKey(s.Info.APIKey)
 		if request == nil {
@@ -54,11 +55,13 @@ func TestSamplesAreComparable(t *testing.T) {
 	if len(samples) < 400 {
 		t.Fatalf("got %d samples, want at least 400", len(samples))
 	}
+
 	for _, s := range samples {
 		c, err := s.Case()
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		codecs := loadSample(c, peers)
 		for _, name := range []string{"kgen", "kmsg"} {
 			if !slices.ContainsFunc(codecs, func(l loadedSample) bool { return l.name == name }) {
@@ -78,12 +81,14 @@ func BenchmarkAllAPIs(b *testing.B) {
 		if err != nil {
 			b.Fatal(err)
 		}
+
 		codecs, dst := loadSample(c, order), make([]byte, 0, len(c.Wire))
 		report := func(name string, op func(*peer.Codec)) {
 			for i, ns := range timeInTurns(b, codecs, op) {
 				fmt.Printf("Benchmark%s/%v/codec=%s 1 %.2f ns/op\n", name, c, codecs[i].name, ns)
 			}
 		}
+
 		report("AllDecode", func(codec *peer.Codec) { _ = codec.Decode(c.Wire) }) // loadSample has checked the error
 		report("AllEncode", func(codec *peer.Codec) { bytesSink = codec.Encode(dst) })
 		report("AllEncodeNew", func(codec *peer.Codec) { bytesSink = codec.EncodeNew() })
@@ -102,10 +107,12 @@ func timeInTurns(b *testing.B, codecs []loadedSample, op func(*peer.Codec)) []fl
 		}
 		return cpuTime(b) - start
 	}
+
 	n := 1
 	for min(run(0, n), run(0, n)) < runTime { // twice, because a page fault can make one run seem slow
 		n *= 2
 	}
+
 	times := make([][rounds]time.Duration, len(codecs))
 	for round := range rounds {
 		for i := range codecs {
@@ -115,6 +122,7 @@ func timeInTurns(b *testing.B, codecs []loadedSample, op func(*peer.Codec)) []fl
 			times[i][round] += run(i, n)
 		}
 	}
+
 	medians := make([]float64, len(codecs))
 	for i := range times {
 		slices.Sort(times[i][:])

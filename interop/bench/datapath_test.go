@@ -105,6 +105,7 @@ func checkConsumed(t *testing.T, w datapath.Workload, got int) {
 			}
 		}
 	}
+
 	if got != want {
 		t.Errorf("consumed %d bytes, want %d", got, want)
 	}
@@ -120,6 +121,7 @@ func checkProduced(t *testing.T, w datapath.Workload, frame []byte) {
 	if len(partitions) != datapath.Partitions {
 		t.Fatalf("produced to %d partitions, want %d", len(partitions), datapath.Partitions)
 	}
+
 	for _, p := range partitions {
 		var got []records.Record
 		for rec, err := range records.Iterate(p.Records, nil) {

@@ -164,6 +164,7 @@ func BenchmarkFind(b *testing.B) {
 				return nil
 			})
 		}
+
 		again := w.New()
 		run(b, w, "decode-again", func() error { return again.Decode(w.Wire, w.Version) })
 	}
@@ -174,12 +175,14 @@ func BenchmarkChange(b *testing.B) {
 		if c.change == nil {
 			continue
 		}
+
 		w, f := c.load(b)
 		var dst []byte
 		run(b, w, "kgen", func() (err error) {
 			dst, err = c.change(dst[:0], f)
 			return err
 		})
+
 		again := w.New()
 		run(b, w, "decode-again", func() error {
 			if err := again.Decode(w.Wire, w.Version); err != nil {
@@ -200,6 +203,7 @@ func (c fieldCase) load(tb testing.TB) (workload.Case, kframe.Frame) {
 		if w.Name != c.workload || w.Version != c.version {
 			continue
 		}
+
 		var frame []byte
 		var err error
 		if w.Message.Info().Kind == kwire.KindRequest {
@@ -210,9 +214,11 @@ func (c fieldCase) load(tb testing.TB) (workload.Case, kframe.Frame) {
 		if err != nil {
 			tb.Fatal(err)
 		}
+
 		w.Name = c.fields + "," + w.Name
 		return w, kframe.Frame{Message: w.Message, Version: c.version, Content: frame[4:]}
 	}
+
 	tb.Fatalf("unknown workload %s v%d", c.workload, c.version)
 	panic("unreachable")
 }
@@ -228,6 +234,7 @@ func TestFieldsByHand(t *testing.T) {
 			t.Errorf("%v: not found by hand", w)
 		}
 	}
+
 	if acksSink != -1 || len(bytesSink) != 20 {
 		t.Errorf("found by hand: acks %d, group %q", acksSink, bytesSink)
 	}

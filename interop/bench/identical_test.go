@@ -32,6 +32,7 @@ func TestIdenticalBytes(t *testing.T) {
 				t.Errorf("%s returns %d bytes that differ from the %d bytes of kgen", operation, len(body), len(c.Wire))
 			}
 		}
+
 		if codec.Encode != nil {
 			check("Encode", codec.Encode(nil))
 			check("Encode with a prefix", codec.Encode([]byte("prefix"))[len("prefix"):])
@@ -71,6 +72,7 @@ func TestIdenticalValues(t *testing.T) {
 		if (p.Name != "kmsg" && p.Name != "kmsg-1.14") || c.Version != c.Versions[0] {
 			return // other codecs have different structs; older versions omit some fields
 		}
+
 		want, got := leaves(c.Message), leaves(codec.Message)
 		if diff := cmp.Diff(want, got, cmp.Comparer(bytes.Equal)); diff != "" {
 			t.Errorf("values (-workload +%s):\n%.2000s", p.Name, diff)
@@ -90,11 +92,13 @@ func TestDecodeOperations(t *testing.T) {
 			if decode == nil {
 				continue
 			}
+
 			peer.Sink = nil
 			if err := decode(codec.Input); err != nil {
 				t.Errorf("%s: %v", name, err)
 				continue
 			}
+
 			if peer.Sink == nil {
 				// DecodeAgain overwrites its first result.
 				if err := decode(codec.Input); err != nil {
@@ -121,6 +125,7 @@ func forEach(t *testing.T, test func(*testing.T, peer.Peer, workload.Case, peer.
 			supported++
 			t.Run(p.Name+"/"+c.String(), func(t *testing.T) { test(t, p, c, codec) })
 		}
+
 		if supported == 0 {
 			t.Errorf("%s supports none of the cases", p.Name)
 		}

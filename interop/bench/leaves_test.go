@@ -111,7 +111,16 @@ func TestLeaves(t *testing.T) {
 		Tags    map[uint32][]byte
 		Yes     bool
 		Numbers []int32
-	}{12, []nested{{&text, true}, {}}, []byte{9}, [2]byte{7, 8}, map[uint32][]byte{5: {6}}, true, []int32{3, 0, -1}})
+	}{
+		12,
+		[]nested{{&text, true}, {}},
+		[]byte{9},
+		[2]byte{7, 8},
+		map[uint32][]byte{5: {6}},
+		true,
+		[]int32{3, 0, -1},
+	})
+
 	want := leafList{
 		Numbers: []int64{7, 8, 5, 1, 3},
 		Strings: []string{"a"},

@@ -31,12 +31,14 @@ func measure(b *testing.B, op func() error) {
 	b.ReportAllocs()
 	growHeap()
 	runtime.GC() // op must not pay for the garbage of its setup
+
 	// Warm up buffers and pools. gzip's tables take two rounds to stop growing.
 	for range 2 {
 		if err := op(); err != nil {
 			b.Fatal(err)
 		}
 	}
+
 	start := cpuTime(b)
 	for b.Loop() {
 		if err := op(); err != nil {
@@ -44,6 +46,7 @@ func measure(b *testing.B, op func() error) {
 		}
 	}
 	elapsed := cpuTime(b) - start
+
 	b.ReportMetric(float64(elapsed+collectionShare(b))/float64(b.N), "ns/op")
 }
 
@@ -59,6 +62,7 @@ func collectionShare(b *testing.B) time.Duration {
 	runtime.ReadMemStats(&before)
 	total, fixed := timeCollection(b), timeCollection(b)
 	runtime.ReadMemStats(&after)
+
 	garbage := max(float64(before.HeapAlloc)-float64(after.HeapAlloc), 0)
 	return max(total-fixed, 0) + time.Duration(float64(fixed)*garbage/liveHeapSize)
 }

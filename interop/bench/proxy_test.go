@@ -22,12 +22,15 @@ const connections = 1000
 // connections while all of them have received half a frame.
 func BenchmarkProxy(b *testing.B) {
 	m := kafka.NewFetchResponse()
-	m.Responses = []kafka.FetchResponseFetchableTopicResponse{{Partitions: []kafka.FetchResponsePartitionData{{Records: make([]byte, 1<<20)}}}}
+	m.Responses = []kafka.FetchResponseFetchableTopicResponse{{
+		Partitions: []kafka.FetchResponsePartitionData{{Records: make([]byte, 1<<20)}},
+	}}
 	m.NodeEndpoints = []kafka.FetchResponseNodeEndpoint{{NodeId: 1, Host: "broker-1", Port: 9092}}
 	frame, err := kafka.AppendResponse(nil, 1, m, 16)
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	change := func(b *kapi.Broker) { b.Host, b.Port = "proxy-01", 9001 }
 	copyFrames := func(size int) func(io.Writer, io.Reader) error {
 		return func(to io.Writer, from io.Reader) error {
@@ -39,6 +42,7 @@ func BenchmarkProxy(b *testing.B) {
 			}
 		}
 	}
+
 	for _, proxy := range []struct {
 		name string
 		pass func(to io.Writer, from io.Reader) error
@@ -73,13 +77,16 @@ func BenchmarkProxy(b *testing.B) {
 			var written atomic.Int64
 			before := memory()
 			clients := connect(b, &written, proxy.pass)
+
 			half := len(frame) / 2
 			sendAll(b, clients, frame[:half])
 			time.Sleep(100 * time.Millisecond) // until the proxy has read everything
 			perConnection := float64(memory()-before) / connections
+
 			sendAll(b, clients, frame[half:])
 			want := int64(connections * len(frame))
 			await(&written, want)
+
 			b.SetBytes(int64(len(frame)))
 			for i := 0; b.Loop(); i++ {
 				sendAll(b, clients[i%connections:][:1], frame)
@@ -100,6 +107,7 @@ func connect(b *testing.B, written *atomic.Int64, pass func(io.Writer, io.Reader
 		b.Fatal(err)
 	}
 	defer l.Close()
+
 	for range connections {
 		client, err := net.Dial("tcp", l.Addr().String())
 		if err != nil {
@@ -110,6 +118,7 @@ func connect(b *testing.B, written *atomic.Int64, pass func(io.Writer, io.Reader
 		if err != nil {
 			b.Skip(err)
 		}
+
 		clients = append(clients, client)
 		go func() {
 			defer server.Close()

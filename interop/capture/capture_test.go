@@ -47,6 +47,7 @@ func TestClient(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer cluster.Close()
+
 	tap, counted := newTap(t), &counter{calls: map[string]int{}}
 	runClient(t, cluster.ListenAddrs(), tap, counted)
 	tap.close()
@@ -55,6 +56,7 @@ func TestClient(t *testing.T) {
 	if stderr != "" {
 		t.Errorf("kgen reports problems: %s", stderr)
 	}
+
 	found := map[string]int{}
 	line := regexp.MustCompile(`^\d\d:\d\d:\d\d\.\d{6} 127\.0\.0\.1:\d+ -> 127\.0\.0\.1:\d+ #\d+ (\w+) v\d+, \d+ bytes, (?:answered after .* with \d+ bytes(?:: [A-Z_]+(?:, [A-Z_]+)*)?|no response)$`)
 	for text := range strings.Lines(stdout) {
@@ -65,10 +67,20 @@ func TestClient(t *testing.T) {
 		}
 		found[strings.ToLower(match[1])]++
 	}
+
 	if d := cmp.Diff(counted.calls, found); d != "" {
 		t.Errorf("calls (-client +kgen):\n%s", d)
 	}
-	for _, name := range []string{"ApiVersions", "Metadata", "Produce", "Fetch", "JoinGroup", "SyncGroup", "OffsetCommit", "LeaveGroup"} {
+	for _, name := range []string{
+		"ApiVersions",
+		"Metadata",
+		"Produce",
+		"Fetch",
+		"JoinGroup",
+		"SyncGroup",
+		"OffsetCommit",
+		"LeaveGroup",
+	} {
 		if found[strings.ToLower(name)] == 0 {
 			t.Errorf("the client has not called %s, so the test does not cover it", name)
 		}
@@ -77,7 +89,8 @@ func TestClient(t *testing.T) {
 	trees, _ := kgen(t, "decode", "-pcap", tap.path, "-v")
 	for i := range messages {
 		if want := fmt.Sprintf(`value bytes = "message %d" (varint len=`, i); strings.Count(trees, want) != 2 {
-			t.Errorf("message %d occurs %d times, want 2: in a Produce request and a Fetch response", i, strings.Count(trees, want))
+			t.Errorf("message %d occurs %d times, want 2: in a Produce request and a Fetch response",
+				i, strings.Count(trees, want))
 		}
 	}
 	if strings.Contains(trees, "unread") || strings.Contains(trees, "^ at 0x") {
@@ -93,17 +106,26 @@ func runClient(t *testing.T, brokers []string, tap *tap, counted *counter) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	client, err := kgo.NewClient(kgo.SeedBrokers(brokers...), kgo.Dialer(tap.dial), kgo.WithHooks(counted),
-		kgo.ConsumerGroup("group"), kgo.ConsumeTopics(topic), kgo.DisableAutoCommit(), kgo.FetchMaxWait(100*time.Millisecond))
+	client, err := kgo.NewClient(
+		kgo.SeedBrokers(brokers...),
+		kgo.Dialer(tap.dial),
+		kgo.WithHooks(counted),
+		kgo.ConsumerGroup("group"),
+		kgo.ConsumeTopics(topic),
+		kgo.DisableAutoCommit(),
+		kgo.FetchMaxWait(100*time.Millisecond),
+	)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for i := range messages {
 		record := &kgo.Record{Topic: topic, Value: fmt.Appendf(nil, "message %d", i)}
 		if err := client.ProduceSync(ctx, record).FirstErr(); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	for got := 0; got < messages; {
 		fetches := client.PollFetches(ctx)
 		if err := fetches.Err(); err != nil {
@@ -111,6 +133,7 @@ func runClient(t *testing.T, brokers []string, tap *tap, counted *counter) {
 		}
 		got += fetches.NumRecords()
 	}
+
 	if err := client.CommitUncommittedOffsets(ctx); err != nil {
 		t.Fatal(err)
 	}

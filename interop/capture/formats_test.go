@@ -25,6 +25,7 @@ func packetsOf(t *testing.T, src []byte) (lines []string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for {
 		p, err := r.Next()
 		if errors.Is(err, io.EOF) {
@@ -33,6 +34,7 @@ func packetsOf(t *testing.T, src []byte) (lines []string) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		at := ""
 		if !p.Time.IsZero() {
 			at = fmt.Sprintf("%d.%09d", p.Time.Unix(), p.Time.Nanosecond())
@@ -44,7 +46,8 @@ func packetsOf(t *testing.T, src []byte) (lines []string) {
 // tsharkPackets returns the same lines with tshark.
 func tsharkPackets(t *testing.T, path string) []string {
 	t.Helper()
-	out := tshark(t, path, "-T", "fields", "-E", "separator=/s", "-e", "frame.time_epoch", "-e", "frame.len", "-e", "frame.cap_len")
+	out := tshark(t, path, "-T", "fields", "-E", "separator=/s",
+		"-e", "frame.time_epoch", "-e", "frame.len", "-e", "frame.cap_len")
 	return strings.Split(strings.TrimRight(out, "\n"), "\n")
 }
 
@@ -58,6 +61,7 @@ func TestFormats(t *testing.T) {
 	if err != nil || len(files) < 5 {
 		t.Fatalf("found the files %q, %v", files, err)
 	}
+
 	for _, name := range files {
 		text, err := os.ReadFile(name)
 		if err != nil {
@@ -69,10 +73,12 @@ func TestFormats(t *testing.T) {
 				src = append(src, hextest.Bytes(t, line)...)
 			}
 		}
+
 		path := filepath.Join(t.TempDir(), "capture")
 		if err := os.WriteFile(path, src, 0o644); err != nil {
 			t.Fatal(err)
 		}
+
 		if d := cmp.Diff(tsharkPackets(t, path), packetsOf(t, src)); d != "" {
 			t.Errorf("%s (-tshark +kgen):\n%s", filepath.Base(name), d)
 		}
@@ -85,17 +91,20 @@ func TestEditcap(t *testing.T) {
 	if _, err := exec.LookPath("editcap"); err != nil {
 		t.Skip("editcap is missing, so the formats were not compared")
 	}
+
 	original := filepath.Join("testdata", "kafka-4.4.0-port-41649.pcap")
 	src, err := os.ReadFile(original)
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := packetsOf(t, src)
+
 	for _, format := range []string{"pcap", "nsecpcap", "modpcap", "pcapng"} {
 		path := filepath.Join(t.TempDir(), "capture")
 		if out, err := exec.Command("editcap", "-F", format, original, path).CombinedOutput(); err != nil {
 			t.Fatalf("editcap -F %s: %v\n%s", format, err, out)
 		}
+
 		src, err := os.ReadFile(path)
 		if err != nil {
 			t.Fatal(err)

@@ -45,6 +45,7 @@ func TestOutdatedClient(t *testing.T) {
 		"MetadataRequest": sarama.NewMockMetadataResponse(t).SetBroker(broker.Addr(), 1).SetLeader(topic, 0, 1),
 		"ProduceRequest":  sarama.NewMockProduceResponse(t).SetVersion(2),
 	})
+
 	p := newTap(t)
 	config := sarama.NewConfig()
 	config.Version, config.ApiVersionsRequest = sarama.V0_10_0_0, false
@@ -54,8 +55,12 @@ func TestOutdatedClient(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for i := range 3 {
-		if _, _, err := producer.SendMessage(&sarama.ProducerMessage{Topic: topic, Value: sarama.StringEncoder(fmt.Sprint("message ", i))}); err != nil {
+		if _, _, err := producer.SendMessage(&sarama.ProducerMessage{
+			Topic: topic,
+			Value: sarama.StringEncoder(fmt.Sprint("message ", i)),
+		}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -77,9 +82,12 @@ func TestOutdatedClient(t *testing.T) {
 	if err := capture.Read(f, catalog, found); err != nil {
 		t.Fatal(err)
 	}
-	if len(found.notes) != 1 || !strings.HasSuffix(found.notes[0], ": unknown version 2 of ProduceRequest (known: 3-13)") {
+
+	if len(found.notes) != 1 ||
+		!strings.HasSuffix(found.notes[0], ": unknown version 2 of ProduceRequest (known: 3-13)") {
 		t.Errorf("got the notes %q, want one about Produce", found.notes)
 	}
+
 	produced := 0
 	for _, request := range found.requests {
 		if strings.HasPrefix(request, "0 2 ") {
@@ -89,6 +97,7 @@ func TestOutdatedClient(t *testing.T) {
 	if produced != 3 {
 		t.Errorf("found %d Produce requests, want 3: %q", produced, found.requests)
 	}
+
 	if _, err := exec.LookPath("tshark"); err != nil {
 		t.Skip("tshark is missing, so the requests were not compared")
 	}
@@ -96,11 +105,15 @@ func TestOutdatedClient(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := strings.Fields(strings.ReplaceAll(strings.TrimSpace(tshark(t, p.path, "-d", "tcp.port=="+port+",kafka", "-o", "kafka.tcp.port:"+port, "-Y", "kafka.api_key && tcp.dstport=="+port,
-		"-T", "fields", "-E", "separator=,", "-e", "kafka.api_key", "-e", "kafka.api_version", "-e", "kafka.correlation_id")), ",", "_"))
+	want := strings.Fields(strings.ReplaceAll(strings.TrimSpace(tshark(t, p.path,
+		"-d", "tcp.port=="+port+",kafka", "-o", "kafka.tcp.port:"+port,
+		"-Y", "kafka.api_key && tcp.dstport=="+port,
+		"-T", "fields", "-E", "separator=,",
+		"-e", "kafka.api_key", "-e", "kafka.api_version", "-e", "kafka.correlation_id")), ",", "_"))
 	for i := range want {
 		want[i] = strings.ReplaceAll(want[i], "_", " ")
 	}
+
 	slices.Sort(want)
 	slices.Sort(found.requests)
 	if d := cmp.Diff(want, found.requests); d != "" {

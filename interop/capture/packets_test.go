@@ -26,8 +26,12 @@ import (
 // the packets that kgen builds.
 func TestHeaders(t *testing.T) {
 	compareSegments(t, "headers.txt", packet.Append(nil, packet.Segment{
-		From: netip.MustParseAddrPort("10.0.0.1:4000"), To: netip.MustParseAddrPort("10.0.0.2:9092"),
-		Seq: 7, Ack: 9, ACK: true, Data: []byte("kgen"),
+		From: netip.MustParseAddrPort("10.0.0.1:4000"),
+		To:   netip.MustParseAddrPort("10.0.0.2:9092"),
+		Seq:  7,
+		Ack:  9,
+		ACK:  true,
+		Data: []byte("kgen"),
 	}))
 }
 
@@ -46,6 +50,7 @@ func compareSegments(t *testing.T, file string, more []byte) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var content bytes.Buffer
 	w := pcap.NewWriter(&content)
 	var fragments packet.Fragments
@@ -65,14 +70,18 @@ func compareSegments(t *testing.T, file string, more []byte) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		p := pcap.Packet{Link: pcap.LinkType(link), Time: at, Data: append(data, more...), Order: binary.LittleEndian}
 		p.Size = len(p.Data)
 		w.Write(p)
 		number++
+
 		if s, result := packet.Decode(p, &fragments); result == packet.TCP {
-			want = append(want, fmt.Sprintf("%d 1767323045.000000678 %v %d %d %d %x 1", number, s.From.Addr(), s.From.Port(), s.Seq, s.Ack, s.Data))
+			want = append(want, fmt.Sprintf("%d 1767323045.000000678 %v %d %d %d %x 1",
+				number, s.From.Addr(), s.From.Port(), s.Seq, s.Ack, s.Data))
 		}
 	}
+
 	if err := w.Flush(); err != nil {
 		t.Fatal(err)
 	}
@@ -80,8 +89,12 @@ func compareSegments(t *testing.T, file string, more []byte) {
 	if err := os.WriteFile(path, content.Bytes(), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	found := tshark(t, path, "-Y", "tcp", "-o", "tcp.check_checksum:TRUE", "-T", "fields", "-E", "occurrence=l", "-E", "separator=/s",
-		"-e", "frame.number", "-e", "frame.time_epoch", "-e", "ip.src", "-e", "tcp.srcport", "-e", "tcp.seq_raw", "-e", "tcp.ack_raw", "-e", "tcp.payload", "-e", "tcp.checksum.status")
+
+	found := tshark(t, path, "-Y", "tcp", "-o", "tcp.check_checksum:TRUE",
+		"-T", "fields", "-E", "occurrence=l", "-E", "separator=/s",
+		"-e", "frame.number", "-e", "frame.time_epoch", "-e", "ip.src", "-e", "tcp.srcport",
+		"-e", "tcp.seq_raw", "-e", "tcp.ack_raw", "-e", "tcp.payload", "-e", "tcp.checksum.status")
+
 	if d := cmp.Diff(want, strings.Split(strings.TrimSpace(found), "\n")); d != "" || len(want) == 0 {
 		t.Errorf("segments in the packets of %s (-kgen +tshark):\n%s", file, d)
 	}

@@ -32,6 +32,7 @@ func newTap(t *testing.T) *tap {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	w := pcapgo.NewWriter(f)
 	if err := w.WriteFileHeader(1<<18, layers.LinkTypeRaw); err != nil {
 		t.Fatal(err)
@@ -56,6 +57,7 @@ func (p *tap) dial(ctx context.Context, network, address string) (net.Conn, erro
 	if err != nil {
 		return nil, err
 	}
+
 	tapped := &tappedConn{Conn: c, tap: p}
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -96,6 +98,7 @@ func (c *tappedConn) Read(b []byte) (int, error) {
 		c.record(false, c.unread)
 		c.tap.mu.Unlock()
 	}
+
 	n := copy(b, c.unread)
 	c.unread = c.unread[n:]
 	return n, nil
@@ -126,14 +129,28 @@ func (c *tappedConn) segment(fromClient bool, tcp layers.TCP, data []byte) {
 	if tcp.SYN {
 		*seq++
 	}
-	ip := &layers.IPv4{Version: 4, TTL: 64, Protocol: layers.IPProtocolTCP, SrcIP: from.IP.To4(), DstIP: to.IP.To4()}
+
+	ip := &layers.IPv4{
+		Version:  4,
+		TTL:      64,
+		Protocol: layers.IPProtocolTCP,
+		SrcIP:    from.IP.To4(),
+		DstIP:    to.IP.To4(),
+	}
 	if err := tcp.SetNetworkLayerForChecksum(ip); err != nil {
 		c.tap.t.Error(err)
 	}
 	b := gopacket.NewSerializeBuffer()
-	if err := gopacket.SerializeLayers(b, gopacket.SerializeOptions{FixLengths: true, ComputeChecksums: true}, ip, &tcp, gopacket.Payload(data)); err != nil {
+	if err := gopacket.SerializeLayers(
+		b,
+		gopacket.SerializeOptions{FixLengths: true, ComputeChecksums: true},
+		ip,
+		&tcp,
+		gopacket.Payload(data),
+	); err != nil {
 		c.tap.t.Error(err)
 	}
+
 	info := gopacket.CaptureInfo{Timestamp: time.Now(), CaptureLength: len(b.Bytes()), Length: len(b.Bytes())}
 	if err := c.tap.w.WritePacket(info, b.Bytes()); err != nil {
 		c.tap.t.Error(err)

@@ -25,14 +25,17 @@ func TestWireshark(t *testing.T) {
 	if _, err := exec.LookPath("tshark"); err != nil {
 		t.Skip("tshark is missing, so the dissector was not tested")
 	}
+
 	cluster, err := kfake.NewCluster(kfake.NumBrokers(1), kfake.SeedTopics(2, topic))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer cluster.Close()
+
 	tap, counted := newTap(t), &counter{calls: map[string]int{}}
 	runClient(t, cluster.ListenAddrs(), tap, counted)
 	tap.close()
+
 	_, port, err := net.SplitHostPort(cluster.ListenAddrs()[0])
 	if err != nil {
 		t.Fatal(err)
@@ -57,12 +60,14 @@ func compareDissectors(t *testing.T, capture, port string) {
 	t.Helper()
 	generated := filepath.Join(t.TempDir(), "wire")
 	kgen(t, "-out", generated, "-templates", "examples/templates/wireshark")
+
 	lua := tshark(t, capture, "-X", "lua_script:"+filepath.Join(generated, "kafka.lua"),
 		"-o", "kgen_kafka.port:"+port, "-d", "tcp.port=="+port+",kgen_kafka",
 		"-T", "fields", "-E", "aggregator=/s", "-e", "kgen_kafka.error")
 	if problems := strings.TrimSpace(lua); problems != "" {
 		t.Errorf("the dissector reports errors: %s", problems)
 	}
+
 	byDissector := dissectorMessages(tshark(t, capture, "-X", "lua_script:"+filepath.Join(generated, "kafka.lua"),
 		"-o", "kgen_kafka.port:"+port, "-d", "tcp.port=="+port+",kgen_kafka",
 		"-T", "fields", "-E", "aggregator=|", "-e", "kgen_kafka.item"))
@@ -74,11 +79,14 @@ func compareDissectors(t *testing.T, capture, port string) {
 	if d := cmp.Diff(byKgen, byDissector); d != "" {
 		t.Errorf("messages (-kgen +dissector):\n%.5000s", d)
 	}
+
 	// tshark's own dissector does not know all versions, but it reads the
 	// header of every request.
 	found := map[string]int{}
 	for line := range strings.Lines(tshark(t, capture, "-d", "tcp.port=="+port+",kafka", "-o", "kafka.tcp.port:"+port,
-		"-Y", "kafka.api_key && tcp.dstport=="+port, "-T", "fields", "-E", "aggregator=|", "-e", "kafka.api_key", "-e", "kafka.api_version", "-e", "kafka.correlation_id")) {
+		"-Y", "kafka.api_key && tcp.dstport=="+port,
+		"-T", "fields", "-E", "aggregator=|",
+		"-e", "kafka.api_key", "-e", "kafka.api_version", "-e", "kafka.correlation_id")) {
 		columns := strings.Split(strings.TrimSpace(line), "\t")
 		if len(columns) != 3 {
 			t.Fatalf("tshark prints %q", line)
@@ -88,6 +96,7 @@ func compareDissectors(t *testing.T, capture, port string) {
 			found[fmt.Sprintf("%s v%s #%s", keys[min(i, len(keys)-1)], versions[min(i, len(versions)-1)], ids[i])]++
 		}
 	}
+
 	want := map[string]int{}
 	for line := range strings.Lines(stdout) {
 		var call struct{ APIKey, Version, CorrelationID int }
@@ -157,6 +166,7 @@ func kgenMessages(t *testing.T, out string, byDissector []map[string]string) []m
 			}
 		}
 	}
+
 	var messages []map[string]string
 	for line := range strings.Lines(out) {
 		type part struct {
@@ -171,11 +181,14 @@ func kgenMessages(t *testing.T, out string, byDissector []map[string]string) []m
 		if err := d.Decode(&call); err != nil {
 			t.Fatal(err)
 		}
+
 		for _, p := range []*part{call.Request, call.Response} {
 			if p == nil {
 				continue
 			}
-			m := map[string]string{"message": fmt.Sprintf("%s v%d #%v", p.Message, p.Version, p.Header["correlationId"])}
+			m := map[string]string{
+				"message": fmt.Sprintf("%s v%d #%v", p.Message, p.Version, p.Header["correlationId"]),
+			}
 			if id, found := p.Header["clientId"]; found {
 				m["client id"] = fmt.Sprint(id)
 			}
@@ -201,6 +214,7 @@ func (f flattener) flatten(m map[string]string, path string, v any) {
 		m[path] = "bytes"
 		return
 	}
+
 	switch v := v.(type) {
 	case map[string]any:
 		for key, value := range v {

@@ -55,6 +55,7 @@ func startProxy(t *testing.T, b *fakebroker.Broker, prefix string) (string, func
 			t.Error(err)
 		}
 	}}
+
 	addr, err := p.Listen(b.Addr().String())
 	if err != nil {
 		t.Fatal(err)
@@ -65,6 +66,7 @@ func startProxy(t *testing.T, b *fakebroker.Broker, prefix string) (string, func
 		defer mu.Unlock()
 		closed = true
 	})
+
 	return addr.String(), func() string {
 		mu.Lock()
 		defer mu.Unlock()
@@ -97,20 +99,31 @@ func TestFranzThroughProxy(t *testing.T) {
 func franz(t *testing.T, addr, topic string) {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	cl, err := kgo.NewClient(kgo.SeedBrokers(addr), kgo.ConsumerGroup("g"), kgo.ConsumeTopics(topic),
-		kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()), kgo.DisableAutoCommit())
+	cl, err := kgo.NewClient(
+		kgo.SeedBrokers(addr),
+		kgo.ConsumerGroup("g"),
+		kgo.ConsumeTopics(topic),
+		kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()),
+		kgo.DisableAutoCommit(),
+	)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer cl.Close()
+
 	want := map[string]bool{}
 	for i := range count {
 		key := fmt.Sprint(i)
 		want[key] = true
-		if err := cl.ProduceSync(ctx, &kgo.Record{Topic: topic, Key: []byte(key), Value: []byte("v")}).FirstErr(); err != nil {
+		if err := cl.ProduceSync(ctx, &kgo.Record{
+			Topic: topic,
+			Key:   []byte(key),
+			Value: []byte("v"),
+		}).FirstErr(); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	for len(want) > 0 {
 		fetches := cl.PollFetches(ctx)
 		if err := fetches.Err(); err != nil {
@@ -123,6 +136,7 @@ func franz(t *testing.T, addr, topic string) {
 			delete(want, string(r.Key))
 		})
 	}
+
 	if err := cl.CommitUncommittedOffsets(ctx); err != nil {
 		t.Fatal(err)
 	}
@@ -137,6 +151,7 @@ func committed(t *testing.T, b *fakebroker.Broker, topic string) (sum int64) {
 	}
 	defer conn.Close()
 	conn.Limits = kapi.Versions{kafka.KeyOffsetFetch: {Lowest: 0, Highest: 7}}
+
 	g := *kafka.NewOffsetFetchRequestGroup()
 	g.GroupId = "g"
 	g.Topics = []kafka.OffsetFetchRequestTopics{{Name: topic, PartitionIndexes: []int32{0, 1}}}
@@ -146,6 +161,7 @@ func committed(t *testing.T, b *fakebroker.Broker, topic string) (sum int64) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, p := range resp.Groups[0].Topics[0].Partitions {
 		sum += max(0, p.CommittedOffset)
 	}
@@ -165,7 +181,12 @@ func (h handler) ConsumeClaim(s sarama.ConsumerGroupSession, c sarama.ConsumerGr
 }
 
 func TestSarama(t *testing.T) {
-	for _, version := range []sarama.KafkaVersion{sarama.V0_11_0_0, sarama.V1_0_0_0, sarama.V2_8_0_0, sarama.MaxVersion} {
+	for _, version := range []sarama.KafkaVersion{
+		sarama.V0_11_0_0,
+		sarama.V1_0_0_0,
+		sarama.V2_8_0_0,
+		sarama.MaxVersion,
+	} {
 		t.Run(version.String(), func(t *testing.T) {
 			b := start(t, "p-orders")
 			addr, _ := startProxy(t, b, "p-")
@@ -179,28 +200,36 @@ func consume(t *testing.T, addr string, version sarama.KafkaVersion) {
 	config.Version = version
 	config.Producer.Return.Successes = true
 	config.Consumer.Offsets.Initial = sarama.OffsetOldest
+
 	p, err := sarama.NewSyncProducer([]string{addr}, config)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer p.Close()
+
 	want := map[string]bool{}
 	for i := range count {
 		value := fmt.Sprint(i)
 		want["orders/"+value] = true
-		if _, _, err := p.SendMessage(&sarama.ProducerMessage{Topic: "orders", Value: sarama.StringEncoder(value)}); err != nil {
+		if _, _, err := p.SendMessage(&sarama.ProducerMessage{
+			Topic: "orders",
+			Value: sarama.StringEncoder(value),
+		}); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	g, err := sarama.NewConsumerGroup([]string{addr}, "g", config)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer g.Close()
+
 	got := make(handler, 2*count)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	go g.Consume(ctx, []string{"orders"}, got)
+
 	for len(want) > 0 {
 		select {
 		case value := <-got:

@@ -39,7 +39,9 @@ func TestKafkaGoSubscriptionIsRenamed(t *testing.T) {
 	var proxies sync.WaitGroup
 	defer proxies.Wait()
 	group, err := kafkago.NewConsumerGroup(kafkago.ConsumerGroupConfig{
-		ID: "g", Brokers: []string{b.Addr().String()}, Topics: []string{"orders"},
+		ID:      "g",
+		Brokers: []string{b.Addr().String()},
+		Topics:  []string{"orders"},
 		Dialer: &kafkago.Dialer{DialFunc: func(context.Context, string, string) (net.Conn, error) {
 			client, proxy := net.Pipe()
 			proxies.Add(1)
@@ -57,12 +59,14 @@ func TestKafkaGoSubscriptionIsRenamed(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer group.Close()
+
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	generation, err := group.Next(ctx)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if got := generation.Assignments; len(got["orders"]) != 2 {
 		t.Errorf("got assignments %v, want both partitions of orders", got)
 	}
@@ -84,6 +88,7 @@ func renameTopics(conn net.Conn, b *fakebroker.Broker) error {
 		if err != nil {
 			return err
 		}
+
 		front, rest, err := kapi.TopicNames().Replace(nil, request, func(name *string) { *name = prefix + *name })
 		if err != nil {
 			return err
@@ -92,11 +97,14 @@ func renameTopics(conn net.Conn, b *fakebroker.Broker) error {
 		if err != nil {
 			return err
 		}
+
 		response, err := kapi.ResponseFrame(answer[4:], kafka.Key(request.Message.Info().APIKey), request.Version)
 		if err != nil {
 			return err
 		}
-		front, rest, err = kapi.TopicNames().Replace(nil, response, func(name *string) { *name = strings.TrimPrefix(*name, prefix) })
+		front, rest, err = kapi.TopicNames().Replace(nil, response, func(name *string) {
+			*name = strings.TrimPrefix(*name, prefix)
+		})
 		if err != nil {
 			return err
 		}

@@ -32,6 +32,7 @@ func TestKafkaGoJoinsBrokerThatReadsSubscriptions(t *testing.T) {
 		if !isJoin {
 			return nil
 		}
+
 		metadata := join.Protocols[0].Metadata
 		if _, err := kwire.DecodeVersioned(metadata, kafka.NewConsumerProtocolSubscription()); err == nil {
 			t.Errorf("DecodeVersioned accepted %q", metadata)
@@ -47,11 +48,16 @@ func TestKafkaGoJoinsBrokerThatReadsSubscriptions(t *testing.T) {
 	}
 	defer b.Close()
 
-	group, err := kafkago.NewConsumerGroup(kafkago.ConsumerGroupConfig{ID: "g", Brokers: []string{b.Addr().String()}, Topics: []string{"orders"}})
+	group, err := kafkago.NewConsumerGroup(kafkago.ConsumerGroupConfig{
+		ID:      "g",
+		Brokers: []string{b.Addr().String()},
+		Topics:  []string{"orders"},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer group.Close()
+
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	generation, err := group.Next(ctx)
@@ -65,7 +71,11 @@ func TestKafkaGoJoinsBrokerThatReadsSubscriptions(t *testing.T) {
 
 func TestSubscribedTopicsIgnoresLaterFields(t *testing.T) {
 	// Version 2, one topic, null user data, no owned partitions, and generation 7.
-	const subscription = "\x00\x02" + "\x00\x00\x00\x01\x00\x01a" + "\xff\xff\xff\xff" + "\x00\x00\x00\x00" + "\x00\x00\x00\x07"
+	const subscription = "\x00\x02" +
+		"\x00\x00\x00\x01\x00\x01a" +
+		"\xff\xff\xff\xff" +
+		"\x00\x00\x00\x00" +
+		"\x00\x00\x00\x07"
 	if topics, err := subscribedTopics([]byte(subscription)); err != nil || !slices.Equal(topics, []string{"a"}) {
 		t.Errorf("subscribedTopics = %q, %v, want a", topics, err)
 	}

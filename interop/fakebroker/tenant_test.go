@@ -18,6 +18,7 @@ func startTenant(t *testing.T) string {
 		t.Fatal(err)
 	}
 	t.Cleanup(p.Close)
+
 	addr, err := p.Listen(start(t, "red.orders").Addr().String())
 	if err != nil {
 		t.Fatal(err)
@@ -29,12 +30,18 @@ func startTenant(t *testing.T) string {
 func TestClientsJoinThroughTenantProxy(t *testing.T) {
 	t.Run("franz-go", func(t *testing.T) { franz(t, startTenant(t), "orders") })
 	t.Run("sarama", func(t *testing.T) { consume(t, startTenant(t), sarama.MaxVersion) })
+
 	t.Run("kafka-go", func(t *testing.T) {
-		group, err := kafkago.NewConsumerGroup(kafkago.ConsumerGroupConfig{ID: "g", Brokers: []string{startTenant(t)}, Topics: []string{"orders"}})
+		group, err := kafkago.NewConsumerGroup(kafkago.ConsumerGroupConfig{
+			ID:      "g",
+			Brokers: []string{startTenant(t)},
+			Topics:  []string{"orders"},
+		})
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer group.Close()
+
 		ctx, cancel := context.WithTimeout(t.Context(), patience)
 		defer cancel()
 		generation, err := group.Next(ctx)

@@ -43,6 +43,7 @@ func BenchmarkAsk(b *testing.B) {
 		offsets.Topics[0].Partitions = append(offsets.Topics[0].Partitions,
 			kafka.ListOffsetsRequestPartition{PartitionIndex: p, CurrentLeaderEpoch: -1, Timestamp: -1})
 	}
+
 	compare(b, cluster, client, metadata)                              // any broker
 	compare(b, cluster, client, &kafka.HeartbeatRequest{GroupId: "g"}) // a coordinator
 	compare(b, cluster, client, offsets)                               // split by leader
@@ -57,6 +58,7 @@ func bareSockets(b *testing.B, addr string) {
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	pool := make(chan net.Conn, poolSize)
 	for range poolSize {
 		conn, err := net.Dial("tcp", addr)
@@ -66,6 +68,7 @@ func bareSockets(b *testing.B, addr string) {
 		defer conn.Close()
 		pool <- conn
 	}
+
 	var responses [goroutines][16]byte // size, header and body
 	b.ResetTimer()
 	measure(b, goroutines, func(_ context.Context, i int) error {
@@ -86,6 +89,7 @@ func compare[R kwire.Message](b *testing.B, cluster *kapi.Cluster, client *kgo.C
 		for i := range theirs {
 			theirs[i] = toKmsg(b, req)
 		}
+
 		b.Run(name+"franz-go", func(b *testing.B) {
 			measure(b, goroutines, func(ctx context.Context, i int) error {
 				_, err := client.Request(ctx, theirs[i])
@@ -107,6 +111,7 @@ func toKmsg(b *testing.B, req kwire.Message) kmsg.Request {
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	converted := kmsg.RequestForKey(req.Info().APIKey)
 	converted.SetVersion(version)
 	if err := converted.ReadFrom(data); err != nil {
@@ -143,11 +148,13 @@ func startReplayServer(b *testing.B) (addr string) {
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	broker := fakebroker.NewUnstarted()
 	broker.AddTopic("orders", benchPartitions)
 	kapi.Handle(&broker.Server, func(*kafka.RequestHeader, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error {
 		return nil
 	})
+
 	go broker.Serve(replayListener{l, &broker.Server})
 	b.Cleanup(func() { broker.Close() })
 	return l.Addr().String()
@@ -173,6 +180,7 @@ func (l replayListener) replay(conn net.Conn) error {
 	defer conn.Close()
 	r, buf := bufio.NewReader(conn), make([]byte, 1<<16)
 	responses := map[string][]byte{} // by request, without its correlation ID
+
 	for {
 		if _, err := io.ReadFull(r, buf[:4]); err != nil {
 			return err
@@ -181,6 +189,7 @@ func (l replayListener) replay(conn net.Conn) error {
 		if _, err := io.ReadFull(r, frame); err != nil {
 			return err
 		}
+
 		correlationID := [4]byte(frame[4:])
 		clear(frame[4:8])
 		if responses[string(frame)] == nil {
@@ -190,6 +199,7 @@ func (l replayListener) replay(conn net.Conn) error {
 			}
 			responses[string(frame)] = resp
 		}
+
 		resp := responses[string(frame)]
 		copy(resp[4:], correlationID[:])
 		if _, err := conn.Write(resp); err != nil {

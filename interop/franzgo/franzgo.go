@@ -23,6 +23,7 @@ func Do[R kwire.Message](ctx context.Context, client kmsg.Requestor, req kapi.Re
 	if kapi.Route(kafka.Key(m.Key())) == kapi.Controller {
 		wrapped = controllerRequest{request{m}}
 	}
+
 	_, err := client.Request(ctx, wrapped)
 	if m.err != nil {
 		err = m.err // the broker has received an incomplete request

@@ -18,9 +18,11 @@ import (
 func TestKafkaGo(t *testing.T) {
 	compare(t, "kafka-go", func(m message) ([]byte, error) {
 		info := m.value.Info()
-		if (info.Kind != kwire.KindRequest && info.Kind != kwire.KindResponse) || !kafkaGoKnows(info.APIKey, m.Version) {
+		if (info.Kind != kwire.KindRequest && info.Kind != kwire.KindResponse) ||
+			!kafkaGoKnows(info.APIKey, m.Version) {
 			return nil, errUnsupported
 		}
+
 		var frame bytes.Buffer
 		var again protocol.Message
 		if info.Kind == kwire.KindRequest {
@@ -39,7 +41,11 @@ func TestKafkaGo(t *testing.T) {
 			if err != nil {
 				return nil, err
 			}
-			if _, again, err = protocol.ReadResponse(bytes.NewReader(whole), protocol.ApiKey(info.APIKey), m.Version); err != nil {
+			if _, again, err = protocol.ReadResponse(
+				bytes.NewReader(whole),
+				protocol.ApiKey(info.APIKey),
+				m.Version,
+			); err != nil {
 				return nil, err
 			}
 			if err := protocol.WriteResponse(&frame, m.Version, 1, again); err != nil {
@@ -58,10 +64,12 @@ func kafkaGoKnows(key, version int16) (known bool) {
 			known = false
 		}
 	}()
+
 	frame := []byte{0, 0, 0, 10, byte(key >> 8), byte(key), byte(version >> 8), byte(version), 0, 0, 0, 0, 0, 0}
 	_, _, _, _, err := protocol.ReadRequest(bytes.NewReader(frame))
 	k := protocol.ApiKey(key)
-	return (err == nil || !strings.Contains(err.Error(), "unsupported")) && k.MinVersion() <= version && version <= k.MaxVersion()
+	return (err == nil || !strings.Contains(err.Error(), "unsupported")) &&
+		k.MinVersion() <= version && version <= k.MaxVersion()
 }
 
 // body returns a frame without size and header. The client ID must be empty.

@@ -47,6 +47,7 @@ func equalWithin(m message, body []byte, list []*difference) bool {
 	if want.Decode(m.body, m.Version) != nil || got.Decode(body, m.Version) != nil {
 		return false
 	}
+
 	for _, d := range list {
 		walk(reflect.ValueOf(want).Elem(), limits[d.Limit])
 		walk(reflect.ValueOf(got).Elem(), limits[d.Limit])

@@ -29,12 +29,14 @@ func TestSarama(t *testing.T) {
 			sent = append(sent, m)
 		}
 	}
+
 	cmd := exec.Command(saramaEcho(t))
 	cmd.Stdin, cmd.Stderr = &in, t.Output()
 	out, err := cmd.Output()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	lines := slices.Collect(strings.Lines(string(out)))
 	if len(lines) != len(sent) {
 		t.Fatalf("saramaecho prints %d lines for %d messages", len(lines), len(sent))
@@ -43,6 +45,7 @@ func TestSarama(t *testing.T) {
 	for i, m := range sent {
 		outputs[m.String()] = strings.TrimSpace(lines[i])
 	}
+
 	compare(t, "sarama", func(m message) ([]byte, error) {
 		kind, text, _ := strings.Cut(outputs[m.String()], " ")
 		switch {
@@ -70,6 +73,7 @@ func saramaEcho(t *testing.T) string {
 	if err := os.WriteFile(filepath.Join(copied, "kgen_export.go"), export, 0o644); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, file := range []string{"go.mod", "go.sum"} {
 		content, err := os.ReadFile(filepath.Join("..", file))
 		if err != nil {
@@ -81,6 +85,7 @@ func saramaEcho(t *testing.T) string {
 	}
 	modfile := filepath.Join(temp, "go.mod")
 	goCommand(t, "mod", "edit", "-replace="+sarama+"="+copied, modfile)
+
 	program := filepath.Join(temp, "saramaecho")
 	goCommand(t, "build", "-modfile="+modfile, "-o", program, "./testdata/saramaecho")
 	return program

@@ -27,29 +27,39 @@ func FuzzRecords(f *testing.F) {
 	f.Add([]byte("\x0c\x00\x00\x00\x01\x01\x00"), int32(1), int8(0))
 	f.Add([]byte("\x14\x00\x7f\x00\x02k\x02v\x02\x02h\x01"), int32(1), int8(0))
 	f.Add([]byte{}, int32(0), int8(0))
+
 	compressors := []kgo.Compressor{records.None: nil}
 	for codec := records.Gzip; codec <= records.Zstd; codec++ {
 		compressors = append(compressors, kgoCompressor(f, codec))
 	}
 	decompressor := kgo.DefaultDecompressor()
+
 	f.Fuzz(func(t *testing.T, raw []byte, count int32, codec int8) {
 		e := kmsgEncoder{codec: records.Codec(uint8(codec) % 5), raw: raw}
 		e.compressor = compressors[e.codec]
-		src, err := e.finish(nil, kmsg.RecordBatch{Magic: 2, Attributes: int16(e.codec), NumRecords: count, LastOffsetDelta: max(count-1, 0)})
+		src, err := e.finish(nil, kmsg.RecordBatch{
+			Magic:           2,
+			Attributes:      int16(e.codec),
+			NumRecords:      count,
+			LastOffsetDelta: max(count-1, 0),
+		})
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		byKmsg, kmsgErr := kmsgDecode(src, decompressor)
 		var byKgen []kmsg.Record
 		for rec, err := range records.Iterate(src, &records.Options{ControlRecords: true, StartOffset: -1 << 63}) {
 			if err != nil {
 				if again := appendAll(byKmsg); kmsgErr == nil && len(byKmsg) == int(count) && bytes.Equal(again, raw) {
-					t.Errorf("%x, %d records: kmsg reads it and writes the same again, but kgen rejects it: %v", raw, count, err)
+					t.Errorf("%x, %d records: kmsg reads it and writes the same again, but kgen rejects it: %v",
+						raw, count, err)
 				}
 				return
 			}
 			byKgen = append(byKgen, toKmsg(rec))
 		}
+
 		if kmsgErr != nil {
 			t.Fatalf("%x, %d records: kgen reads it, but kmsg rejects it: %v", raw, count, kmsgErr)
 		}

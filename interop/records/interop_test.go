@@ -36,6 +36,7 @@ func interopRecords() []records.Record {
 		}},
 	}
 	recs = append(recs, sampleRecords(300, 400)...)
+
 	for i := range recs {
 		recs[i].Offset = int64(i)
 		recs[i].Timestamp = 1_700_000_000_000 + int64(i%7)
@@ -60,6 +61,7 @@ func newCluster(t *testing.T) (*kfake.Cluster, *kgo.Client) {
 		t.Fatal(err)
 	}
 	t.Cleanup(cluster.Close)
+
 	client, err := kgo.NewClient(kgo.SeedBrokers(cluster.ListenAddrs()...))
 	if err != nil {
 		t.Fatal(err)
@@ -90,12 +92,14 @@ func fetchRaw(t *testing.T, client *kgo.Client) []byte {
 	wanted.Topic = topic
 	wanted.Partitions = append(wanted.Partitions, part)
 	request.Topics = append(request.Topics, wanted)
+
 	// By default, the client sends the newest version, which has topic IDs
 	// instead of names.
 	response, err := client.Broker(0).Request(deadline(t), &fetchAt12{request})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	got := response.(*kmsg.FetchResponse).Topics[0].Partitions[0]
 	if err := kerr.ErrorForCode(got.ErrorCode); err != nil {
 		t.Fatal(err)
@@ -128,6 +132,7 @@ func readAll(t *testing.T, src []byte, codec records.Codec) []records.Record {
 			recs = append(recs, rec)
 		}
 	}
+
 	if p := r.Partial(); p.Bytes != 0 {
 		t.Errorf("incomplete batch at the end: %v", p)
 	}
@@ -147,6 +152,7 @@ func TestReadsKgo(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer client.Close()
+
 			want := interopRecords()
 			ctx, produced := deadline(t), kgo.AbortingFirstErrPromise(client)
 			for _, rec := range want {
@@ -159,6 +165,7 @@ func TestReadsKgo(t *testing.T) {
 			if err := errors.Join(client.Flush(ctx), produced.Err()); err != nil {
 				t.Fatal(err)
 			}
+
 			if d := cmp.Diff(want, readAll(t, fetchRaw(t, client), codec)); d != "" {
 				t.Errorf("records (-produced +read):\n%s", d)
 			}
@@ -198,6 +205,7 @@ func TestReadsSarama(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer func() { _ = producer.Close() }()
+
 			want := interopRecords()
 			var messages []*sarama.ProducerMessage
 			for _, rec := range want {
@@ -216,6 +224,7 @@ func TestReadsSarama(t *testing.T) {
 			if err := producer.SendMessages(messages); err != nil {
 				t.Fatal(err)
 			}
+
 			if d := cmp.Diff(want, readAll(t, fetchRaw(t, client), codec)); d != "" {
 				t.Errorf("records (-produced +read):\n%s", d)
 			}
@@ -238,6 +247,7 @@ func produceWithKgen(t *testing.T, client *kgo.Client, codec records.Codec, recs
 		wanted.Topic = topic
 		wanted.Partitions = append(wanted.Partitions, partition)
 		request.Topics = append(request.Topics, wanted)
+
 		response, err := client.Broker(0).Request(deadline(t), &produceAt12{request})
 		if err != nil {
 			t.Fatal(err)
@@ -261,6 +271,7 @@ func TestKgoReadsOurs(t *testing.T) {
 			cluster, client := newCluster(t)
 			want := interopRecords()
 			produceWithKgen(t, client, codec, want)
+
 			consumer, err := kgo.NewClient(
 				kgo.SeedBrokers(cluster.ListenAddrs()...),
 				kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{topic: {0: kgo.NewOffset().AtStart()}}),
@@ -269,6 +280,7 @@ func TestKgoReadsOurs(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer consumer.Close()
+
 			var got []records.Record
 			for ctx := deadline(t); len(got) < len(want); {
 				fetches := consumer.PollFetches(ctx)
@@ -279,6 +291,7 @@ func TestKgoReadsOurs(t *testing.T) {
 					got = append(got, fromKgo(r))
 				}
 			}
+
 			if d := cmp.Diff(want, got); d != "" {
 				t.Errorf("records (-produced +kgo):\n%s", d)
 			}
@@ -300,6 +313,7 @@ func TestSaramaReadsOurs(t *testing.T) {
 			cluster, client := newCluster(t)
 			want := interopRecords()
 			produceWithKgen(t, client, codec, want)
+
 			consumer, err := sarama.NewConsumer(cluster.ListenAddrs(), saramaConfig())
 			if err != nil {
 				t.Fatal(err)
@@ -310,6 +324,7 @@ func TestSaramaReadsOurs(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer func() { _ = partition.Close() }()
+
 			var got []records.Record
 			for ctx := deadline(t); len(got) < len(want); {
 				select {
@@ -319,6 +334,7 @@ func TestSaramaReadsOurs(t *testing.T) {
 					t.Fatalf("received %d of %d records: %v", len(got), len(want), ctx.Err())
 				}
 			}
+
 			if d := cmp.Diff(want, got); d != "" {
 				t.Errorf("records (-produced +sarama):\n%s", d)
 			}
@@ -355,6 +371,7 @@ func TestMessageSets(t *testing.T) {
 		recs[i].Headers = nil
 		recs[i].Offset += 500
 	}
+
 	for magic := range int8(2) {
 		for _, codec := range codecs[:4] {
 			t.Run(fmt.Sprintf("magic %d %v", magic, codec), func(t *testing.T) {
@@ -362,6 +379,7 @@ func TestMessageSets(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
+
 				fetched, err := kgoDecode(src, kgo.DefaultDecompressor())
 				if magic == 0 && codec == records.LZ4 {
 					// For magic 0, Kafka requires a header checksum that is
@@ -375,6 +393,7 @@ func TestMessageSets(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
+
 				var got []records.Record
 				for _, r := range fetched.Records {
 					got = append(got, fromKgo(r))

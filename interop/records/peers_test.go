@@ -35,6 +35,7 @@ func sampleRecords(n, size int) []records.Record {
 			noise = noise*1664525 + 1013904223
 			value[j] = 'a' + byte(noise>>24)%26
 		}
+
 		recs[i] = records.Record{
 			Offset:    int64(i),
 			Timestamp: 1_700_000_000_000 + int64(i),
@@ -52,11 +53,13 @@ func encode(t testing.TB, codec records.Codec, recs []records.Record) []byte {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, rec := range recs {
 		if err := b.Append(rec); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	out, err := b.Finish()
 	if err != nil {
 		t.Fatal(err)
@@ -96,6 +99,7 @@ func (e *kmsgEncoder) encode(dst []byte, recs []records.Record) ([]byte, error) 
 		FirstSequence:        -1,
 		NumRecords:           int32(len(recs)),
 	}
+
 	e.raw = e.raw[:0]
 	for i := range recs {
 		batch.MaxTimestamp = max(batch.MaxTimestamp, recs[i].Timestamp)
@@ -125,6 +129,7 @@ func (e *kmsgEncoder) finish(dst []byte, batch kmsg.RecordBatch) ([]byte, error)
 		}
 		batch.Records = out
 	}
+
 	batch.Length = int32(49 + len(batch.Records))
 	start := len(dst)
 	dst = batch.AppendTo(dst)
@@ -142,6 +147,7 @@ func kmsgRecordLength(rec *kmsg.Record) int32 {
 		}
 		return kmsgVarintSize(int64(len(b))) + len(b)
 	}
+
 	n := 1 + kmsgVarintSize(rec.TimestampDelta64) + kmsgVarintSize(int64(rec.OffsetDelta)) +
 		field(rec.Key) + field(rec.Value) + kmsgVarintSize(int64(len(rec.Headers)))
 	for _, h := range rec.Headers {
@@ -167,10 +173,12 @@ func kmsgDecode(src []byte, d kgo.Decompressor) ([]kmsg.Record, error) {
 	if crc32.Checksum(src[21:], castagnoli) != uint32(batch.CRC) {
 		return nil, errors.New("wrong checksum")
 	}
+
 	raw, err := d.Decompress(batch.Records, kgo.CompressionCodecType(batch.Attributes&7))
 	if err != nil {
 		return nil, err
 	}
+
 	recs := make([]kmsg.Record, 0, max(min(int(batch.NumRecords), len(raw)), 0))
 	for len(raw) > 0 {
 		length, used := kbin.Varint(raw)
@@ -178,6 +186,7 @@ func kmsgDecode(src []byte, d kgo.Decompressor) ([]kmsg.Record, error) {
 		if used <= 0 || length < 0 || end > len(raw) {
 			return nil, errors.New("invalid record length")
 		}
+
 		recs = append(recs, kmsg.Record{})
 		if err := recs[len(recs)-1].ReadFrom(raw[:end]); err != nil {
 			return nil, err

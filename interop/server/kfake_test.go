@@ -22,7 +22,14 @@ func TestKfake(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	exchange(t, c, []kafka.Key{kafka.KeyApiVersions, kafka.KeyMetadata, kafka.KeyProduce, kafka.KeyFetch, kafka.KeyListOffsets})
+
+	exchange(t, c, []kafka.Key{
+		kafka.KeyApiVersions,
+		kafka.KeyMetadata,
+		kafka.KeyProduce,
+		kafka.KeyFetch,
+		kafka.KeyListOffsets,
+	})
 
 	const group = "g"
 	joined, err := c.JoinGroup(group, topic)
@@ -32,6 +39,7 @@ func TestKfake(t *testing.T) {
 	if _, err := c.SyncGroup(group, joined, topic); err != nil {
 		t.Fatal(err)
 	}
+
 	m, err := c.Metadata(topic)
 	if err != nil {
 		t.Fatal(err)
@@ -43,6 +51,7 @@ func TestKfake(t *testing.T) {
 	if offset, note, err := c.CommittedOffset(group, at); offset != 3 || note != "note" || err != nil {
 		t.Errorf("committed offset %d, metadata %q, error %v; want 3, \"note\", nil", offset, note, err)
 	}
+
 	if err := c.LeaveGroup(group, joined.MemberId); err != nil {
 		t.Error(err)
 	}
@@ -52,6 +61,7 @@ func TestKfake(t *testing.T) {
 	if offset, _, err := c.CommittedOffset(group, at); offset != -1 || err != nil {
 		t.Errorf("after deletion: committed offset %d, error %v; want -1, nil", offset, err)
 	}
+
 	if low, err := c.DeleteRecords(topic, 2); low != 2 || err != nil {
 		t.Errorf("low watermark %d, error %v; want 2, nil", low, err)
 	}

@@ -35,6 +35,7 @@ func serve(t *testing.T) (*server.Server, string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	s := server.New(topic)
 	done := make(chan error)
 	go func() { done <- s.Serve(l) }()
@@ -63,6 +64,7 @@ func check(t *testing.T, s *server.Server, name string, got []string) {
 	if diff := cmp.Diff(values(name), got); diff != "" {
 		t.Errorf("values (-produced +consumed):\n%s", diff)
 	}
+
 	received := s.Asked()
 	for _, key := range []kafka.Key{kafka.KeyApiVersions, kafka.KeyMetadata, kafka.KeyProduce, kafka.KeyFetch} {
 		var versions []string
@@ -82,18 +84,24 @@ func TestKgo(t *testing.T) {
 	s, addr := serve(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	c, err := kgo.NewClient(kgo.SeedBrokers(addr), kgo.DisableIdempotentWrite(), kgo.DefaultProduceTopic(topic),
+	c, err := kgo.NewClient(
+		kgo.SeedBrokers(addr),
+		kgo.DisableIdempotentWrite(),
+		kgo.DefaultProduceTopic(topic),
 		kgo.FetchMaxWait(100*time.Millisecond),
-		kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{topic: {0: kgo.NewOffset().AtStart()}}))
+		kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{topic: {0: kgo.NewOffset().AtStart()}}),
+	)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer c.Close()
+
 	for _, v := range values("kgo") {
 		if err := c.ProduceSync(ctx, kgo.StringRecord(v)).FirstErr(); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	var got []string
 	for len(got) < len(values("kgo")) {
 		fetches := c.PollFetches(ctx)
@@ -102,6 +110,7 @@ func TestKgo(t *testing.T) {
 		}
 		fetches.EachRecord(func(r *kgo.Record) { got = append(got, string(r.Value)) })
 	}
+
 	check(t, s, "kgo", got)
 }
 
@@ -116,12 +125,14 @@ func TestSarama(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer producer.Close()
+
 	for i, v := range values("sarama") {
 		_, offset, err := producer.SendMessage(&sarama.ProducerMessage{Topic: topic, Value: sarama.StringEncoder(v)})
 		if err != nil || offset != int64(i) {
 			t.Fatalf("SendMessage returns offset %d, error %v; want offset %d", offset, err, i)
 		}
 	}
+
 	consumer, err := sarama.NewConsumer([]string{addr}, config)
 	if err != nil {
 		t.Fatal(err)
@@ -132,6 +143,7 @@ func TestSarama(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer partition.Close()
+
 	var got []string
 	for range values("sarama") {
 		select {
@@ -141,6 +153,7 @@ func TestSarama(t *testing.T) {
 			t.Fatalf("received %d of %d messages", len(got), len(values("sarama")))
 		}
 	}
+
 	check(t, s, "sarama", got)
 }
 
@@ -148,14 +161,25 @@ func TestKafkaGo(t *testing.T) {
 	s, addr := serve(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	w := &kafkago.Writer{Addr: kafkago.TCP(addr), Topic: topic, BatchTimeout: time.Millisecond, Compression: kafkago.Snappy}
+
+	w := &kafkago.Writer{
+		Addr:         kafkago.TCP(addr),
+		Topic:        topic,
+		BatchTimeout: time.Millisecond,
+		Compression:  kafkago.Snappy,
+	}
 	defer w.Close()
 	for _, v := range values("kafka-go") {
 		if err := w.WriteMessages(ctx, kafkago.Message{Value: []byte(v)}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	r := kafkago.NewReader(kafkago.ReaderConfig{Brokers: []string{addr}, Topic: topic, MaxWait: 100 * time.Millisecond})
+
+	r := kafkago.NewReader(kafkago.ReaderConfig{
+		Brokers: []string{addr},
+		Topic:   topic,
+		MaxWait: 100 * time.Millisecond,
+	})
 	defer r.Close()
 	var got []string
 	for range values("kafka-go") {
@@ -165,6 +189,7 @@ func TestKafkaGo(t *testing.T) {
 		}
 		got = append(got, string(m.Value))
 	}
+
 	check(t, s, "kafka-go", got)
 }
 
@@ -177,7 +202,15 @@ func TestExampleClient(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	exchange(t, c, []kafka.Key{kafka.KeyApiVersions, kafka.KeyMetadata, kafka.KeyProduce, kafka.KeyFetch, kafka.KeyListOffsets})
+
+	exchange(t, c, []kafka.Key{
+		kafka.KeyApiVersions,
+		kafka.KeyMetadata,
+		kafka.KeyProduce,
+		kafka.KeyFetch,
+		kafka.KeyListOffsets,
+	})
+
 	for request, n := range c.Sent {
 		if got := s.Asked()[server.Request(request)]; got != n {
 			t.Errorf("%s v%d: sent %d, received %d", request.Key, request.Version, n, got)
@@ -198,6 +231,7 @@ func exchange(t *testing.T, c *client.Client, apis []kafka.Key) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for round, more := int16(0), true; more; round++ {
 		more = false
 		for _, key := range apis {
@@ -208,26 +242,31 @@ func exchange(t *testing.T, c *client.Client, apis []kafka.Key) {
 			c.Pin(key, min(versions.Lowest+round, versions.Highest))
 			more = more || versions.Lowest+round < versions.Highest
 		}
+
 		if _, err := c.APIVersions(); err != nil {
 			t.Fatal(err)
 		}
 		if _, err := c.Metadata(topic); err != nil {
 			t.Fatal(err)
 		}
+
 		rec := records.Record{Timestamp: 1_700_000_000_000, Key: []byte("k"), Value: fmt.Append(nil, "round ", round)}
 		offset, err := c.Produce(at, records.Gzip, rec)
 		if err != nil || offset != want {
 			t.Fatalf("round %d: Produce returns offset %d, error %v; want offset %d", round, offset, err, want)
 		}
+
 		got, err := c.Fetch(at, offset)
 		rec.Offset, rec.Attributes = offset, rec.Attributes.WithCodec(records.Gzip)
 		if diff := cmp.Diff([]records.Record{rec}, got); diff != "" || err != nil {
 			t.Fatalf("round %d: error %v, records (-produced +fetched):\n%s", round, err, diff)
 		}
+
 		want++
 		if end, err := c.ListOffset(topic, client.Latest); end != want || err != nil {
 			t.Errorf("round %d: latest offset %d, error %v; want %d", round, end, err, want)
 		}
 	}
+
 	t.Logf("used %d versions of %d APIs", len(c.Sent), len(apis))
 }

@@ -29,7 +29,8 @@ func (b *browser) decoder(t *testing.T, fragment string) {
 // answer returns the first three lines of the result, and the text of an error.
 func (b *browser) answer(t *testing.T) (lines []string, problem string) {
 	t.Helper()
-	lines = eval[[]string](t, b, `[...document.querySelectorAll("#answer .tree li code")].slice(0, 3).map(e => e.textContent)`)
+	lines = eval[[]string](t, b,
+		`[...document.querySelectorAll("#answer .tree li code")].slice(0, 3).map(e => e.textContent)`)
 	return lines, eval[string](t, b, `document.getElementById("problem").textContent`)
 }
 
@@ -54,9 +55,16 @@ func TestDecoderByKeyboard(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.decoder(t, "")
-	for format, text := range map[string]string{"hex": request, "a dump": hex.Dump(src), "Go": strings.ReplaceAll(request, "x", "")} {
-		b.run(t, chromedp.Evaluate[chromedp.Void](`document.getElementById("pasted").value = ""; document.getElementById("pasted").focus()`))
+
+	for format, text := range map[string]string{
+		"hex":    request,
+		"a dump": hex.Dump(src),
+		"Go":     strings.ReplaceAll(request, "x", ""),
+	} {
+		b.run(t, chromedp.Evaluate[chromedp.Void](
+			`document.getElementById("pasted").value = ""; document.getElementById("pasted").focus()`))
 		b.run(t, chromedp.Evaluate[chromedp.Void](`document.execCommand("insertText", false, `+jsString(text)+`)`))
+
 		// Go past the fields for the file, the message, the version and the
 		// content, to the button.
 		for range 5 {
@@ -65,17 +73,22 @@ func TestDecoderByKeyboard(t *testing.T) {
 		if id := eval[string](t, b, "document.activeElement.id"); id != "decode" {
 			t.Fatalf("the fifth Tab moves the focus to %q, want the button \"decode\"", id)
 		}
+
 		b.run(t, chromedp.KeyEvent(kb.Enter))
 		b.wantAnswer(t, format, decoded...)
 	}
+
 	b.run(t, chromedp.Click(chromedp.CSS("#example")))
 	b.wantAnswer(t, "the example", "DeleteRecordsRequest message v2", "Frame", "size int32 = 41")
-	b.run(t, chromedp.Evaluate[chromedp.Void](`document.getElementById("pasted").value = "`+request+`"; document.getElementById("decode").click()`))
+
+	b.run(t, chromedp.Evaluate[chromedp.Void](
+		`document.getElementById("pasted").value = "`+request+`"; document.getElementById("decode").click()`))
 	// As on all pages, selecting a byte must mark its line in the tree.
 	b.run(t, chromedp.Evaluate[chromedp.Void](shown(".bytes b")+"[0].focus()"), chromedp.KeyEvent(kb.End))
 	if got, lines := marked(t, b, 0); !cmp.Equal(got, []int{0x24}) || !cmp.Equal(lines, []string{"tagged_fields"}) {
 		t.Errorf("the key End marks the bytes %v and the lines %q, want the last byte and tagged_fields", got, lines)
 	}
+
 	b.checkPages(t)
 }
 
@@ -103,21 +116,30 @@ func TestDecoderLink(t *testing.T) {
 	b.decoder(t, "")
 	b.run(t, chromedp.SendKeys(chromedp.CSS("#pasted"), request), chromedp.KeyEvent(kb.Enter, chromedp.KeyModifiers(2)))
 	b.wantAnswer(t, "typed", decoded...)
+
 	link := eval[string](t, b, `document.getElementById("link").getAttribute("href")`)
 	b.decoder(t, link)
 	b.wantAnswer(t, "the link "+link, decoded...)
 	if typed := eval[string](t, b, `document.getElementById("pasted").value`); typed != request {
 		t.Errorf("after following the link, the input is %q, want %q", typed, request)
 	}
+
 	// OffsetDeleteRequest has a single version: group g, no topics.
 	b.decoder(t, "#d=AAFnAAAAAA&m=OffsetDeleteRequest&p=0")
-	b.wantAnswer(t, "a body", "OffsetDeleteRequest message v0", "OffsetDeleteRequest struct", `GroupId string = "g" (int16 len=1)`)
-	for fragment, want := range map[string]string{"#d=!": "corrupt", "#d=AAFnAAAAAA&m=Nothing": `unknown message "Nothing"`, "#d=AAFn": "not a known request"} {
+	b.wantAnswer(t, "a body",
+		"OffsetDeleteRequest message v0", "OffsetDeleteRequest struct", `GroupId string = "g" (int16 len=1)`)
+
+	for fragment, want := range map[string]string{
+		"#d=!":                    "corrupt",
+		"#d=AAFnAAAAAA&m=Nothing": `unknown message "Nothing"`,
+		"#d=AAFn":                 "not a known request",
+	} {
 		b.decoder(t, fragment)
 		if lines, problem := b.answer(t); len(lines) > 0 || !strings.Contains(problem, want) {
 			t.Errorf("%s: result %q, error %q, want only an error with %q", fragment, lines, problem, want)
 		}
 	}
+
 	b.checkPages(t)
 }
 
@@ -134,14 +156,17 @@ func TestDecoderFiles(t *testing.T) {
 			window.dispatchEvent(new DragEvent("drop", {dataTransfer: data, cancelable: true}));
 		})()`))
 	}
+
 	drop("request.bin", request)
 	b.run(t, chromedp.WaitVisible(chromedp.CSS("#answer .tree")))
 	b.wantAnswer(t, "a request", decoded...)
+
 	drop("00000000000000000100.index", "0000000500001000")
 	b.run(t, chromedp.WaitVisible(chromedp.CSS("#answer pre")))
 	if text := eval[string](t, b, `document.querySelector("#answer pre").textContent`); text != "offset 105 at byte 4096" {
 		t.Errorf("the index file is shown as %q", text)
 	}
+
 	named := func() []string {
 		return eval[[]string](t, b, `[...document.getElementById("file").files].map(e => e.name)`)
 	}
@@ -152,6 +177,7 @@ func TestDecoderFiles(t *testing.T) {
 	if got := named(); len(got) > 0 {
 		t.Errorf("after typing bytes, the file field has %q, want none", got)
 	}
+
 	b.checkPages(t)
 }
 
@@ -184,6 +210,7 @@ func TestDecoderSize(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer response.Body.Close()
+
 	var packed bytes.Buffer
 	w := gzip.NewWriter(&packed)
 	if _, err := io.Copy(w, response.Body); err != nil {
@@ -192,6 +219,7 @@ func TestDecoderSize(t *testing.T) {
 	if err := w.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	if packed.Len() >= 3_000_000 || packed.Len() < 100_000 {
 		t.Errorf("the compressed program has %d bytes, want at least 100,000 and less than 3,000,000", packed.Len())
 	}

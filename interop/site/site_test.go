@@ -58,8 +58,10 @@ func open(t *testing.T, flags ...string) *browser {
 	if program == "" {
 		t.Skipf("no browser found, so the site was not tested; install one of %v", browserNames)
 	}
+
 	dir := t.TempDir()
-	docs := exec.Command("go", append([]string{"run", "./cmd/kgen", "docs", "-decoder", "-out", filepath.Join(dir, "site")}, flags...)...)
+	docs := exec.Command("go", append(
+		[]string{"run", "./cmd/kgen", "docs", "-decoder", "-out", filepath.Join(dir, "site")}, flags...)...)
 	docs.Dir = filepath.Join("..", "..") // the main module, which has kgen's dependencies
 	if out, err := docs.CombinedOutput(); err != nil {
 		t.Fatalf("kgen docs: %v\n%s", err, out)
@@ -73,6 +75,7 @@ func open(t *testing.T, flags ...string) *browser {
 	t.Cleanup(stop)
 	ctx, closeTab := chromedp.NewContext(allocator)
 	t.Cleanup(closeTab)
+
 	b := &browser{Context: ctx, url: server.URL + "/"}
 	if err := chromedp.Listen(ctx, b.listen); err != nil {
 		t.Fatal(err)
@@ -80,6 +83,7 @@ func open(t *testing.T, flags ...string) *browser {
 	limited, cancel := context.WithTimeout(ctx, patience)
 	t.Cleanup(cancel)
 	b.Context = limited
+
 	call(t, b, network.Enable, network.EnableParams{})
 	call(t, b, cdplog.Enable, cdp.Empty{})
 	b.run(t, chromedp.EmulateViewport(1280, 900))
@@ -204,19 +208,23 @@ func TestMarks(t *testing.T) {
 			t.Errorf("%s: marked lines (-want +got):\n%s", action, d)
 		}
 	}
+
 	// The offsets come from the documented layout of version 2, with the topic
 	// "orders".
 	b.hover(t, shown(".bytes b")+"[0x20]")
 	check("hovering a byte of Offset", 0, []int{0x1c, 0x1d, 0x1e, 0x1f, 0x20, 0x21, 0x22, 0x23}, "Offset")
 	b.hover(t, shown(".tree li")+`.find(e => e.querySelector("b").textContent === "Name").querySelector("code")`)
 	check("hovering the line of Name", 0, []int{0x10, 0x11, 0x12, 0x13, 0x14, 0x15, 0x16}, "Name")
-	b.hover(t, shown(".tree li")+`.find(e => e.querySelector("b").textContent === "RequestHeader").querySelector("code")`)
+	b.hover(t,
+		shown(".tree li")+`.find(e => e.querySelector("b").textContent === "RequestHeader").querySelector("code")`)
 	check("hovering the line of the header", 0, []int{4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14}, "RequestHeader")
 	b.hover(t, `document.querySelector("h1")`)
 	check("leaving the example", 0, []int{}, []string{}...)
 
 	// With the keyboard, first in the bytes and then in the tree.
-	b.run(t, chromedp.Evaluate[chromedp.Void](shown(".bytes b")+"[0].focus()"), chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.ArrowDown))
+	b.run(t,
+		chromedp.Evaluate[chromedp.Void](shown(".bytes b")+"[0].focus()"),
+		chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.ArrowDown))
 	check("arrows right and down", 0, []int{0x10, 0x11, 0x12, 0x13, 0x14, 0x15, 0x16}, "Name")
 	b.run(t, chromedp.KeyEvent(kb.End))
 	check("End", 0, []int{0x2a}, "tagged_fields")
@@ -232,26 +240,35 @@ func TestVersions(t *testing.T) {
 	b := open(t)
 	b.goTo(t, "DeleteRecords.html")
 	size := func() int {
-		return eval[int](t, b, shown(".version")+`[0].querySelectorAll(".example .bytes")[0].querySelectorAll("b").length`)
+		return eval[int](t, b,
+			shown(".version")+`[0].querySelectorAll(".example .bytes")[0].querySelectorAll("b").length`)
 	}
 	sections := func() []string { return eval[[]string](t, b, shown(".version")+".map(e => e.id)") }
 	current := func() string {
 		return eval[string](t, b, `document.querySelector(".versions [aria-current]").textContent`)
 	}
+
 	if got := sections(); !cmp.Equal(got, []string{"v2"}) || size() != 43 || current() != "2" {
-		t.Errorf("the page starts with the sections %v, %d bytes and version %s, want v2, 43 bytes and version 2", got, size(), current())
+		t.Errorf("the page starts with the sections %v, %d bytes and version %s, want v2, 43 bytes and version 2",
+			got, size(), current())
 	}
+
 	// A separate event updates the marked version in the list.
-	b.run(t, chromedp.Click(chromedp.CSS(`.versions a[href="#v0"]`)), chromedp.WaitVisible(chromedp.CSS(`.versions a[href="#v0"][aria-current]`)))
+	b.run(t,
+		chromedp.Click(chromedp.CSS(`.versions a[href="#v0"]`)),
+		chromedp.WaitVisible(chromedp.CSS(`.versions a[href="#v0"][aria-current]`)))
 	// Version 0 has a header of 14 bytes, lengths of 2 and 4, and no tags: 4 +
 	// 10 + 32.
 	if got := sections(); !cmp.Equal(got, []string{"v0"}) || size() != 46 || current() != "0" {
-		t.Errorf("after choosing version 0, the page shows the sections %v, %d bytes and version %s, want v0, 46 bytes and version 0", got, size(), current())
+		t.Errorf("after choosing version 0, the page shows the sections %v, %d bytes and version %s, want v0, 46 bytes and version 0",
+			got, size(), current())
 	}
+
 	b.goTo(t, "Fetch.html#v12")
 	if got := sections(); !cmp.Equal(got, []string{"v12"}) || current() != "12" {
 		t.Errorf("a link to v12 shows the sections %v and version %s", got, current())
 	}
+
 	b.checkPages(t)
 }
 
@@ -262,6 +279,7 @@ func TestSearch(t *testing.T) {
 		b.run(t, chromedp.SendKeys(chromedp.CSS("#search"), text))
 		return eval[[]string](t, b, shown(".index tbody tr")+".map(e => e.cells[1].textContent)")
 	}
+
 	if got := search("offsetdelete"); !cmp.Equal(got, []string{"OffsetDelete"}) {
 		t.Errorf("offsetdelete finds %q", got)
 	}
@@ -269,6 +287,7 @@ func TestSearch(t *testing.T) {
 	if title := eval[string](t, b, "document.title"); title != "OffsetDelete" {
 		t.Errorf("Enter opens the page %q, want OffsetDelete", title)
 	}
+
 	if got := search("forgottenTopicsData"); !slices.Contains(got, "Fetch") {
 		t.Errorf("the name of a field finds %q, want Fetch among them", got)
 	}
@@ -284,6 +303,7 @@ func TestSearch(t *testing.T) {
 	if got := search("no such thing"); len(got) > 0 {
 		t.Errorf("unknown words find %q, want nothing", got)
 	}
+
 	b.checkPages(t)
 }
 
@@ -294,10 +314,15 @@ func TestWithoutScript(t *testing.T) {
 	call(t, b, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
 	b.goTo(t, "DeleteRecords.html")
 	b.run(t, chromedp.WaitVisible(chromedp.CSS("#v2 .tree")), chromedp.WaitNotVisible(chromedp.CSS("#v2 .status")))
+
 	b.goTo(t, "DeleteRecords.html#v1")
 	b.run(t, chromedp.WaitVisible(chromedp.CSS("#v1 .bytes")), chromedp.WaitNotVisible(chromedp.CSS("#v2")))
+
 	b.goTo(t, "index.html")
-	b.run(t, chromedp.WaitVisible(chromedp.CSS(`a[href="OffsetDelete.html"]`)), chromedp.WaitNotVisible(chromedp.CSS("#search")))
+	b.run(t,
+		chromedp.WaitVisible(chromedp.CSS(`a[href="OffsetDelete.html"]`)),
+		chromedp.WaitNotVisible(chromedp.CSS("#search")))
+
 	b.checkPages(t)
 }
 
@@ -316,6 +341,7 @@ func TestWidths(t *testing.T) {
 					Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: scheme}},
 				})
 				b.goTo(t, page)
+
 				if width := eval[int64](t, b, "document.documentElement.scrollWidth"); width > size.width {
 					t.Errorf("%s has a width of %d pixels, but the %s has %d", page, width, size.name, size.width)
 				}
@@ -327,6 +353,7 @@ func TestWidths(t *testing.T) {
 			}
 		}
 	}
+
 	b.checkPages(t)
 }
 
@@ -338,6 +365,7 @@ func (b *browser) picture(t *testing.T, name string) {
 	if dir == "" {
 		return
 	}
+
 	png, err := chromedp.Run(b, chromedp.CaptureScreenshot())
 	if err != nil {
 		t.Fatal(err)

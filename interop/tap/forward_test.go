@@ -57,15 +57,19 @@ func TestForwarding(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for name, work := range map[string]func(t *testing.T, address string){"kgo": workKgo, "sarama": workSarama} {
 		t.Run(name, func(t *testing.T) {
 			found := &finder{servers: map[string]int{}, calls: map[string]int{}}
-			tapped, err := tap.Start(catalog, "127.0.0.1:0", cluster.ListenAddrs()[0], tap.NewCalls(catalog, found), func(text string) { t.Log(text) })
+			tapped, err := tap.Start(catalog, "127.0.0.1:0", cluster.ListenAddrs()[0], tap.NewCalls(catalog, found),
+				func(text string) { t.Log(text) })
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			work(t, tapped.Addr().String())
 			tapped.Close()
+
 			if found.notes != nil {
 				t.Errorf("the tap reports problems: %q", found.notes)
 			}
@@ -75,29 +79,40 @@ func TestForwarding(t *testing.T) {
 				}
 			}
 			if len(found.servers) != 3 || found.calls["Produce"] == 0 || found.calls["Fetch"] == 0 {
-				t.Errorf("found the calls %v to %v, want Produce and Fetch, and only calls to the three brokers", found.calls, found.servers)
+				t.Errorf("found the calls %v to %v, want Produce and Fetch, and only calls to the three brokers",
+					found.calls, found.servers)
 			}
 		})
 	}
 }
 
 func workKgo(t *testing.T, address string) {
-	client, err := kgo.NewClient(kgo.SeedBrokers(address), kgo.ConsumeTopics(topic),
-		kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()), kgo.FetchMaxWait(100*time.Millisecond))
+	client, err := kgo.NewClient(
+		kgo.SeedBrokers(address),
+		kgo.ConsumeTopics(topic),
+		kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()),
+		kgo.FetchMaxWait(100*time.Millisecond),
+	)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer client.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
+
 	want, got := map[string]bool{}, map[string]bool{}
 	for i := range 60 {
 		value := fmt.Sprintf("kgo %d", i)
 		want[value] = true
-		if err := client.ProduceSync(ctx, &kgo.Record{Topic: topic, Key: []byte(value), Value: []byte(value)}).FirstErr(); err != nil {
+		if err := client.ProduceSync(ctx, &kgo.Record{
+			Topic: topic,
+			Key:   []byte(value),
+			Value: []byte(value),
+		}).FirstErr(); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	for len(got) < len(want) && ctx.Err() == nil {
 		client.PollFetches(ctx).EachRecord(func(r *kgo.Record) {
 			if want[string(r.Value)] {
@@ -105,6 +120,7 @@ func workKgo(t *testing.T, address string) {
 			}
 		})
 	}
+
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("consumed values (-want +got):\n%s", d)
 	}
@@ -116,6 +132,7 @@ func workSarama(t *testing.T, address string) {
 	config.Producer.Return.Successes = true
 	config.Producer.Partitioner = sarama.NewRoundRobinPartitioner
 	config.Consumer.MaxWaitTime = 20 * time.Millisecond
+
 	producer, err := sarama.NewSyncProducer([]string{address}, config)
 	if err != nil {
 		t.Fatal(err)
@@ -126,12 +143,18 @@ func workSarama(t *testing.T, address string) {
 		t.Fatal(err)
 	}
 	defer consumer.Close()
+
 	for i := range partitions {
 		value := fmt.Sprintf("sarama %d", i)
-		partition, offset, err := producer.SendMessage(&sarama.ProducerMessage{Topic: topic, Key: sarama.StringEncoder(value), Value: sarama.StringEncoder(value)})
+		partition, offset, err := producer.SendMessage(&sarama.ProducerMessage{
+			Topic: topic,
+			Key:   sarama.StringEncoder(value),
+			Value: sarama.StringEncoder(value),
+		})
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		c, err := consumer.ConsumePartition(topic, partition, offset)
 		if err != nil {
 			t.Fatal(err)

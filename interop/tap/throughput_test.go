@@ -24,6 +24,7 @@ func BenchmarkThroughput(b *testing.B) {
 		b.Fatalf("%v\n%s", err, out)
 	}
 	server := startServer(b)
+
 	for _, route := range []struct {
 		name    string
 		command func(listen string) []string
@@ -31,11 +32,13 @@ func BenchmarkThroughput(b *testing.B) {
 		{"direct", nil},
 		{"socat", func(listen string) []string {
 			_, port, _ := net.SplitHostPort(listen)
-			return []string{"socat", "-b", "262144", "TCP-LISTEN:" + port + ",fork,reuseaddr,bind=127.0.0.1", "TCP:" + server}
+			return []string{"socat", "-b", "262144",
+				"TCP-LISTEN:" + port + ",fork,reuseaddr,bind=127.0.0.1", "TCP:" + server}
 		}},
 		{"tap", func(listen string) []string { return []string{kgen, "tap", "-listen", listen, "-to", server} }},
 		{"tap-write", func(listen string) []string {
-			return []string{kgen, "tap", "-listen", listen, "-to", server, "-write", filepath.Join(b.TempDir(), "all.pcapng")}
+			return []string{kgen, "tap", "-listen", listen, "-to", server,
+				"-write", filepath.Join(b.TempDir(), "all.pcapng")}
 		}},
 	} {
 		b.Run(route.name, func(b *testing.B) {
@@ -64,6 +67,7 @@ func send(b *testing.B, c net.Conn) {
 	request := frame(size)
 	b.SetBytes(size)
 	b.ResetTimer()
+
 	go func() {
 		for i := range b.N {
 			binary.BigEndian.PutUint32(request[8:], uint32(i))
@@ -87,6 +91,7 @@ func startServer(b *testing.B) string {
 		b.Fatal(err)
 	}
 	b.Cleanup(func() { l.Close() })
+
 	go func() {
 		for {
 			c, err := l.Accept()
@@ -101,6 +106,7 @@ func startServer(b *testing.B) string {
 					if err != nil {
 						return
 					}
+
 					resp := append([]byte("\x00\x00\x00\x04"), head[8:]...)
 					if _, err := r.Discard(4 + int(binary.BigEndian.Uint32(head))); err != nil {
 						return
@@ -132,6 +138,7 @@ func run(b *testing.B, command []string) {
 	if path, err := exec.LookPath("taskset"); err == nil {
 		command = append([]string{path, "-c", strconv.Itoa(0)}, command...)
 	}
+
 	cmd := exec.Command(command[0], command[1:]...)
 	cmd.Env = append(os.Environ(), "GOMAXPROCS=1")
 	if err := cmd.Start(); err != nil {

@@ -24,6 +24,7 @@ func TestMain(m *testing.M) {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
+
 	kgenPath = filepath.Join(dir, "kgen.exe") // Windows needs the extension
 	status := 1
 	// The main module has kgen's dependencies.
@@ -32,6 +33,7 @@ func TestMain(m *testing.M) {
 	} else {
 		status = m.Run()
 	}
+
 	os.RemoveAll(dir)
 	os.Exit(status)
 }

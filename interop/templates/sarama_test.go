@@ -40,6 +40,7 @@ func TestSarama(t *testing.T) {
 	must(t, generate(dir, "-only", only))
 	writeVectors(t, dir)
 	editByHand(t, dir)
+
 	// With -trimpath, the build cache works although the directory differs each time.
 	mustRun(t, dir, "go", "vet", "-trimpath", ".")
 
@@ -99,6 +100,7 @@ func copySarama(t *testing.T) string {
 	var module struct{ Dir string }
 	must(t, json.Unmarshal([]byte(mustRun(t, dir, "go", "mod", "download", "-json", sarama)), &module))
 	must(t, os.CopyFS(dir, os.DirFS(module.Dir)))
+
 	for _, path := range glob(t, dir, "*_test.go") {
 		must(t, os.Remove(path))
 	}
@@ -113,11 +115,13 @@ func editByHand(t *testing.T, dir string) {
 		"the last statement of `allocateResponseBody`": `(?s)(\nfunc allocateResponseBody\(.*?\n\t)return nil`,
 		"a new line after `V4_3_1_0`":                  `(\tV4_3_1_0 +=.*\n)`,
 	}
+
 	row := regexp.MustCompile("(?m)^\\| `(\\w+\\.go)` \\| (.+) \\| `(.+)` \\|")
 	rows := row.FindAllStringSubmatch(read(t, templates+"/README.md"), -1)
 	if len(rows) != len(places) {
 		t.Fatalf("the README lists %d edits, want %d", len(rows), len(places))
 	}
+
 	for _, cells := range rows {
 		file, place, code := cells[1], cells[2], cells[3]
 		path := filepath.Join(dir, file)

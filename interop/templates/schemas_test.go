@@ -33,9 +33,11 @@ func unstableVote(t *testing.T) []string {
 func schemaFlags(t *testing.T, api string, key int, fields string) []string {
 	const schema = `{"name": %q, "type": %q, "apiKey": %d, %s
 		"validVersions": "0-1", "flexibleVersions": "0+", "fields": [%s]}`
+
 	dir := t.TempDir()
 	request, response := api+"Request", api+"Response"
-	write(t, filepath.Join(dir, request+".json"), fmt.Sprintf(schema, request, "request", key, `"listeners": ["broker"],`, fields))
+	write(t, filepath.Join(dir, request+".json"),
+		fmt.Sprintf(schema, request, "request", key, `"listeners": ["broker"],`, fields))
 	write(t, filepath.Join(dir, response+".json"), fmt.Sprintf(schema, response, "response", key, "", ""))
 	return []string{"-schemas", dir}
 }
@@ -125,6 +127,7 @@ func TestUnsupportedSchemasFail(t *testing.T) {
 			"Legacy has its own flexibleVersions",
 		},
 	}
+
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			out := t.TempDir()
@@ -132,6 +135,7 @@ func TestUnsupportedSchemasFail(t *testing.T) {
 			if err == nil {
 				t.Fatalf("kgen %q succeeded, want the error %q", test.flags, test.want)
 			}
+
 			// The error also quotes the template, so look only at what follows.
 			if _, message, _ := strings.Cut(err.Error(), "error calling fail: "); !strings.Contains(message, test.want) {
 				t.Errorf("%v\nwant the error %q", err, test.want)
@@ -157,6 +161,7 @@ func TestCommentsGiveDefaults(t *testing.T) {
 		"Allow": "Kafka's default is true.\n",
 		"Digit": "Kafka's default is \"0\".\n",
 	}
+
 	file, err := parser.ParseFile(token.NewFileSet(), "", source, parser.ParseComments)
 	must(t, err)
 	got := map[string]string{}
@@ -165,6 +170,7 @@ func TestCommentsGiveDefaults(t *testing.T) {
 			got[field.Names[0].Name] = field.Doc.Text()
 		}
 	}
+
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("comments of fields (-want +got):\n%s", diff)
 	}
@@ -184,6 +190,7 @@ func TestSchemaTextStaysText(t *testing.T) {
 		return codeTokens(t, source, text)
 	}
 	want := tokensFor(t, "word")
+
 	for name, text := range map[string]string{
 		"line break":         "a\nInjected int",
 		"carriage return":    "a\rInjected int\r\nOther int",
@@ -219,6 +226,7 @@ func codeTokens(t *testing.T, source, text string) []string {
 	var s scanner.Scanner
 	report := func(position token.Position, message string) { t.Errorf("%v: %s", position, message) }
 	s.Init(token.NewFileSet().AddFile("", -1, len(source)), []byte(source), report, scanner.ScanComments)
+
 	var tokens []string
 	for {
 		_, kind, literal := s.Scan()

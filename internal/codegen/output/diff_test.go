@@ -25,6 +25,7 @@ func TestDiff(t *testing.T) {
 		File{"same.go", []byte(generated(""))},
 		File{"crlf.go", []byte(generated(""))},
 	)
+
 	want := strings.ReplaceAll(`diff a/gen/kafka/changed.go b/gen/kafka/changed.go
 --- a/gen/kafka/changed.go
 +++ b/gen/kafka/changed.go
@@ -62,7 +63,7 @@ diff a/gen/kafka/stale.go /dev/null
 }
 
 // TestDiffApplies: applying the diff with git must have the same result as
-// Write.
+// Apply.
 func TestDiffApplies(t *testing.T) {
 	git, err := exec.LookPath("git")
 	if err != nil {
@@ -86,20 +87,28 @@ func TestDiffApplies(t *testing.T) {
 		{"new.go", []byte(generated("// new\n"))},
 		{"new_no_eol.go", []byte(generated("// new"))},
 	}
+
 	patched := writeTree(t, tree)
 	cmd := exec.Command(git, "apply", "-")
 	cmd.Dir = patched
 	// Ignore the user's settings, and repositories that contain the temporary
 	// directory.
-	cmd.Env = append(os.Environ(), "GIT_CONFIG_GLOBAL="+os.DevNull, "GIT_CONFIG_NOSYSTEM=1", "GIT_CEILING_DIRECTORIES="+filepath.Dir(patched))
+	cmd.Env = append(
+		os.Environ(),
+		"GIT_CONFIG_GLOBAL="+os.DevNull,
+		"GIT_CONFIG_NOSYSTEM=1",
+		"GIT_CEILING_DIRECTORIES="+filepath.Dir(patched),
+	)
 	cmd.Stdin = strings.NewReader(string(compare(t, patched, files...).Diff("")))
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("git apply: %v\n%s", err, out)
 	}
+
 	written := writeTree(t, tree)
 	if err := compare(t, written, files...).write(t.Context()); err != nil {
 		t.Fatal(err)
 	}
+
 	if d := cmp.Diff(readTree(t, written), readTree(t, patched)); d != "" {
 		t.Errorf("files (-written +patched):\n%s", d)
 	}

@@ -18,27 +18,40 @@ func TestEmptyStale(t *testing.T) {
 		"older2.go": header + "\r\n//go:build linux && !generate\r\n\r\npackage p\r\n",
 	})
 	before := len(compare(t, dir, contents(1, "new")...).Before())
+
 	plan, err := Apply(t.Context(), dir, contents(1, "new"), (*Plan).EmptyStale)
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := map[string]Action{"f000.go": Update, "stale.go": Empty, "stale.md": Remove, "older.go": Remove, "older2.go": Remove}
+
+	want := map[string]Action{
+		"f000.go":   Update,
+		"stale.go":  Empty,
+		"stale.md":  Remove,
+		"older.go":  Remove,
+		"older2.go": Remove,
+	}
 	if d := cmp.Diff(want, actions(plan)); d != "" {
 		t.Errorf("actions (-want +got):\n%s", d)
 	}
 	if len(plan.Before()) != before || len(plan.After()) != 1 {
 		t.Errorf("%d files before, want %d; %d after, want 1", len(plan.Before()), before, len(plan.After()))
 	}
+
 	files := readTree(t, dir)
 	if len(files) != 2 || !IsEmptied([]byte(files["stale.go"])) || !IsOwn("stale.go", []byte(files["stale.go"])) {
 		t.Errorf("files: %q", files)
 	}
 
 	// A placeholder, with any line endings, does not make the directory stale.
-	dir = writeTree(t, map[string]string{"f000.go": files["f000.go"], "stale.go": strings.ReplaceAll(files["stale.go"], "\n", "\r\n")})
+	dir = writeTree(t, map[string]string{
+		"f000.go":  files["f000.go"],
+		"stale.go": strings.ReplaceAll(files["stale.go"], "\n", "\r\n"),
+	})
 	if plan := compare(t, dir, contents(1, "new")...); !plan.UpToDate() || len(plan.Before()) != 1 {
 		t.Errorf("actions %v, %d files before", actions(plan), len(plan.Before()))
 	}
+
 	plan, err = Apply(t.Context(), dir, contents(1, "newer"), (*Plan).EmptyStale)
 	if err != nil {
 		t.Fatal(err)
@@ -52,9 +65,15 @@ func TestEmptyStale(t *testing.T) {
 }
 
 func TestNextRunRemovesPlaceholders(t *testing.T) {
-	older := emptiedPrefix + " Otherwise, kgen deletes\n// it together with its next change to this folder.\npackage ignore\n"
+	older := emptiedPrefix +
+		" Otherwise, kgen deletes\n// it together with its next change to this folder.\npackage ignore\n"
 	files := contents(1, "same")
-	dir := writeTree(t, map[string]string{files[0].Name: string(files[0].Content), "a.go": string(emptied), "b.go": older})
+	dir := writeTree(t, map[string]string{
+		files[0].Name: string(files[0].Content),
+		"a.go":        string(emptied),
+		"b.go":        older,
+	})
+
 	if _, err := Apply(t.Context(), dir, files, (*Plan).EmptyStale); err != nil {
 		t.Fatal(err)
 	}

@@ -31,7 +31,10 @@ type comment struct {
 var comments = func() map[string]comment {
 	byExt := map[string]comment{}
 	for c, exts := range map[comment][]string{
-		{"// ", "", "/*", "*/"}:          {".go", ".ts", ".js", ".java", ".kt", ".scala", ".rs", ".c", ".h", ".cc", ".cpp", ".hpp", ".cs", ".swift", ".dart", ".zig", ".proto"},
+		{"// ", "", "/*", "*/"}: {
+			".go", ".ts", ".js", ".java", ".kt", ".scala", ".rs",
+			".c", ".h", ".cc", ".cpp", ".hpp", ".cs", ".swift", ".dart", ".zig", ".proto",
+		},
 		{"-- ", "", "--[[", "]]"}:        {".lua"},
 		{"-- ", "", "/*", "*/"}:          {".sql"},
 		{"-- ", "", "{-", "-}"}:          {".hs"},
@@ -82,6 +85,7 @@ func CutHeader(name string, content []byte) (after []byte, found bool) {
 	if !known {
 		return nil, false
 	}
+
 	inBlock := false
 	for rest := bytes.TrimPrefix(content, byteOrderMark); len(rest) > 0; {
 		var line []byte
@@ -93,6 +97,7 @@ func CutHeader(name string, content []byte) (after []byte, found bool) {
 		if strings.HasPrefix(text, "<<<<<<< ") { // a merge conflict in a file that both sides have added
 			continue
 		}
+
 		var hasCode bool
 		if inBlock, hasCode = c.scanLine(text, inBlock); hasCode {
 			break

@@ -21,6 +21,7 @@ func lock(dir string) (unlock func(), err error) {
 	if real, err := filepath.EvalSymlinks(path); err == nil {
 		path = real
 	}
+
 	name := fmt.Sprintf("kgen-%x.lock", sha256.Sum256([]byte(path)))
 	return lockedfile.MutexAt(filepath.Join(os.TempDir(), name)).Lock()
 }

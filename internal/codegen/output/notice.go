@@ -49,6 +49,7 @@ func disarm(text string) (disarmed string) {
 		if !afterBlock && !isConstraint(line) { // vet objects to any +build here, even in an email address
 			line = strings.ReplaceAll(line, "+build", "+ build")
 		}
+
 		inBlock, _ = comments[".go"].scanLine(line, inBlock)
 		disarmed += line
 	}
@@ -86,6 +87,7 @@ func parseComments(text string) (formatted string, groups []*ast.CommentGroup) {
 	if err != nil {
 		return "", nil
 	}
+
 	var out strings.Builder
 	if err := format.Node(&out, fset, file); err != nil {
 		return "", nil

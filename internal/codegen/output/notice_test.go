@@ -9,9 +9,16 @@ import (
 
 // No license may start a command, move positions, or hide kgen's header.
 func FuzzBelow(f *testing.F) {
-	for _, seed := range []string{"Ours", "/*\n//go:generate x\n*/", "/*\n\t//go:generate x\n\t*/ //line a:1", "/*line a:1*/", "//go:build a"} {
+	for _, seed := range []string{
+		"Ours",
+		"/*\n//go:generate x\n*/",
+		"/*\n\t//go:generate x\n\t*/ //line a:1",
+		"/*line a:1*/",
+		"//go:build a",
+	} {
 		f.Add(seed)
 	}
+
 	f.Fuzz(func(t *testing.T, license string) {
 		source := Below(license, "a.go", []byte("// "+headerText+"\n\npackage p\n"))
 		fset := token.NewFileSet()
@@ -19,6 +26,7 @@ func FuzzBelow(f *testing.F) {
 		if err != nil {
 			return // such as a NUL byte; the generator rejects the file
 		}
+
 		hasCommand := strings.Contains("\n"+string(source), "\n//go:"+"generate")
 		isMoved := fset.Position(file.Package) != fset.PositionFor(file.Package, false)
 		if hasCommand || isMoved || !IsOwn("a.go", source) {

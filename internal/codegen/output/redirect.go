@@ -9,6 +9,9 @@ import (
 
 // makeDir creates and returns the directory to write to. That is dir, unless a check has
 // started this process and dir is outside its sandbox.
+//
+// During a check, it also writes [sandbox.WrittenFile], from which the check learns that kgen
+// has run for the directory. A new directory in the sandbox starts with dir's generated files.
 func makeDir(dir string) (string, error) {
 	sandboxDir := sandbox.Current()
 	if sandboxDir == "" {
@@ -18,10 +21,12 @@ func makeDir(dir string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	var seed []File
 	if _, err := os.Stat(target); err != nil {
 		seed, _ = ReadOwn(dir) // for KeepStale; dir need not exist
 	}
+
 	if err := os.MkdirAll(target, 0o755); err != nil {
 		return "", err
 	}

@@ -33,6 +33,7 @@ func TestWrite(t *testing.T) {
 	if err := os.Chmod(filepath.Join(dir, "changed.go"), 0o666); err != nil {
 		t.Fatal(err)
 	}
+
 	plan := compare(t, dir,
 		File{"changed.go", []byte(generated("// new"))},
 		File{"same.go", []byte(generated("// same\n"))},
@@ -42,6 +43,7 @@ func TestWrite(t *testing.T) {
 	if err := plan.write(t.Context()); err != nil {
 		t.Fatal(err)
 	}
+
 	want := map[string]string{
 		"changed.go":          generated("// new"),
 		"same.go":             generated("// same\n"),
@@ -55,6 +57,7 @@ func TestWrite(t *testing.T) {
 	if d := cmp.Diff(want, readTree(t, dir)); d != "" {
 		t.Errorf("files (-want +got):\n%s", d)
 	}
+
 	for _, name := range []string{"same.go", "crlf.go", "hand.go"} {
 		if info := stat(t, dir, name); !info.ModTime().Equal(longAgo) {
 			t.Errorf("%s was written again", name)
@@ -63,7 +66,8 @@ func TestWrite(t *testing.T) {
 	if mode := stat(t, dir, "changed.go").Mode().Perm(); mode != 0o666 {
 		t.Errorf("changed.go has mode %o, want 666 as before", mode)
 	}
-	if mode := stat(t, dir, "new.go").Mode().Perm(); runtime.GOOS != "windows" && (mode&^0o644 != 0 || mode&0o600 != 0o600) {
+	if mode := stat(t, dir, "new.go").Mode().Perm(); runtime.GOOS != "windows" &&
+		(mode&^0o644 != 0 || mode&0o600 != 0o600) {
 		t.Errorf("new.go has mode %o, want 644 without the bits of the umask", mode)
 	}
 }
@@ -83,6 +87,7 @@ func TestWriteCreatesDirectories(t *testing.T) {
 	if err := compare(t, dir, files...).write(t.Context()); err != nil {
 		t.Fatal(err)
 	}
+
 	if d := cmp.Diff(map[string]string{"a.go": generated("")}, readTree(t, dir)); d != "" {
 		t.Errorf("files (-want +got):\n%s", d)
 	}
@@ -96,20 +101,29 @@ func TestWriteCreatesDirectories(t *testing.T) {
 // been removed.
 func TestWriteFailure(t *testing.T) {
 	dir := writeTree(t, map[string]string{
-		"a.go": generated("// old"), "c.go": generated("// old"), "stale.go": generated(""),
+		"a.go":     generated("// old"),
+		"c.go":     generated("// old"),
+		"stale.go": generated(""),
 	})
 	content := []byte(generated("// new"))
 	plan := compare(t, dir, File{"a.go", content}, File{"b.go", content}, File{"c.go", content})
+
 	// Create a directory with the name of a file after the comparison.
 	if err := os.MkdirAll(filepath.Join(dir, "b.go", "sub"), 0o755); err != nil {
 		t.Fatal(err)
 	}
+
 	err := plan.write(t.Context())
+
 	var cause syscall.Errno
 	if !errors.As(err, &cause) || !strings.Contains(err.Error(), "b.go") || strings.Contains(err.Error(), ".kgen-") {
 		t.Errorf("got error %v, want one that contains b.go but no temporary file", err)
 	}
-	want := map[string]string{"a.go": generated("// new"), "c.go": generated("// old"), "stale.go": generated("")}
+	want := map[string]string{
+		"a.go":     generated("// new"),
+		"c.go":     generated("// old"),
+		"stale.go": generated(""),
+	}
 	if d := cmp.Diff(want, readTree(t, dir)); d != "" {
 		t.Errorf("files (-want +got):\n%s", d)
 	}
@@ -126,12 +140,15 @@ func TestWriteFailsAtTheEnd(t *testing.T) {
 	if err := os.MkdirAll(filepath.Join(dir, "stale.go", "sub"), 0o755); err != nil {
 		t.Fatal(err)
 	}
+
 	if err := plan.write(t.Context()); err == nil || !strings.Contains(err.Error(), filepath.Join(dir, "stale.go")) {
 		t.Errorf("got error %v, want one with the path of stale.go", err)
 	}
+
 	plan = compare(t, dir, File{"nowhere/a.go", []byte(generated(""))})
 	_, cause := os.Open(filepath.Join(dir, "nowhere", "a.go"))
-	want := "cannot write " + filepath.Join(dir, "nowhere", "a.go") + ": " + errors.Unwrap(cause).Error() + "; nothing in that directory was changed"
+	want := "cannot write " + filepath.Join(dir, "nowhere", "a.go") + ": " + errors.Unwrap(cause).Error() +
+		"; nothing in that directory was changed"
 	if err := plan.write(t.Context()); err == nil || err.Error() != want {
 		t.Errorf("got error %v, want %s", err, want)
 	}
@@ -140,10 +157,15 @@ func TestWriteFailsAtTheEnd(t *testing.T) {
 // TestWriteFlushes: if the disk fails while the last file is flushed, no file
 // must have been replaced, and no temporary file must remain.
 func TestWriteFlushes(t *testing.T) {
-	old := map[string]string{"0.go": generated("// new"), "a.go": generated("// old"), "stale.go": generated("")}
+	old := map[string]string{
+		"0.go":     generated("// new"),
+		"a.go":     generated("// old"),
+		"stale.go": generated(""),
+	}
 	dir := writeTree(t, old)
 	content := []byte(generated("// new"))
 	plan := compare(t, dir, File{"0.go", content}, File{"a.go", content}, File{"b.go", content}, File{"c.go", content})
+
 	var flushed []string
 	failure := errors.New("the disk fails")
 	t.Cleanup(func() { flush = (*os.File).Sync })
@@ -156,10 +178,12 @@ func TestWriteFlushes(t *testing.T) {
 		}
 		return nil
 	}
+
 	want := "cannot write " + filepath.Join(dir, "c.go") + ": the disk fails; nothing in that directory was changed"
 	if err := plan.write(t.Context()); !errors.Is(err, failure) || err.Error() != want {
 		t.Errorf("got error %v, want %s", err, want)
 	}
+
 	if want := []string{"a.go", "b.go", "c.go"}; !slices.Equal(flushed, want) {
 		t.Errorf("flushed files %v, want %v", flushed, want)
 	}
@@ -168,14 +192,16 @@ func TestWriteFlushes(t *testing.T) {
 	}
 }
 
-// TestWriteKeepsPermissions: Write must return an error if it cannot set the
+// TestWriteKeepsPermissions: Plan.write must return an error if it cannot set the
 // permissions of a file. Here, this is because the file was removed.
 func TestWriteKeepsPermissions(t *testing.T) {
 	dir := writeTree(t, map[string]string{"a.go": generated("// old")})
 	plan := compare(t, dir, File{"a.go", []byte(generated("// new"))})
 	t.Cleanup(func() { flush = (*os.File).Sync })
 	flush = func(f *os.File) error { return errors.Join(f.Close(), os.Remove(f.Name())) }
-	if err := plan.write(t.Context()); !errors.Is(err, fs.ErrNotExist) || !strings.HasSuffix(err.Error(), "; nothing in that directory was changed") {
+
+	if err := plan.write(t.Context()); !errors.Is(err, fs.ErrNotExist) ||
+		!strings.HasSuffix(err.Error(), "; nothing in that directory was changed") {
 		t.Errorf("got error %v, want %v and that nothing was changed", err, fs.ErrNotExist)
 	}
 }

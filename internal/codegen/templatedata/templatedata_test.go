@@ -18,6 +18,7 @@ func TestDocumented(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, v := range []any{Set{}, Message{}, Struct{}, Field{}, Layout{}, Part{}} {
 		typ := reflect.TypeOf(v)
 		_, table, found := strings.Cut(string(page), "\n| "+typ.Name()+" | |\n")
@@ -25,6 +26,7 @@ func TestDocumented(t *testing.T) {
 		if !found {
 			t.Errorf("docs/templates.md has no table of %s", typ.Name())
 		}
+
 		for i := range typ.NumField() {
 			if name := typ.Field(i).Name; !strings.Contains(table, "`"+name+"`") {
 				t.Errorf("docs/templates.md does not describe %s.%s", typ.Name(), name)
@@ -53,6 +55,7 @@ func TestDescribe(t *testing.T) {
 	if schema.HasErrors(diagnostics) {
 		t.Fatal(diagnostics)
 	}
+
 	want := []*Layout{
 		{Version: 0, HeaderVersion: 1, Fields: []*Part{
 			{Name: "Names", Type: "string", Array: true, Tag: -1, About: "Some names."},
@@ -66,13 +69,16 @@ func TestDescribe(t *testing.T) {
 			{Name: "Late", Type: "int8", Tag: 1, Default: "-1"},
 		}},
 	}
+
 	m := Describe(set, "things").Messages[0]
 	if d := cmp.Diff(want, m.Layouts); d != "" {
 		t.Errorf("layouts (-want +got):\n%s", d)
 	}
-	if m.Go != "ThingRequest" || m.File != "thing_request" || m.Key != 1007 || m.Body.Fields[2].GoType != "ThingRequestPart" {
+	if m.Go != "ThingRequest" || m.File != "thing_request" || m.Key != 1007 ||
+		m.Body.Fields[2].GoType != "ThingRequestPart" {
 		t.Errorf("got message %+v", m)
 	}
+
 	got := []string{m.Body.Fields[0].Condition, m.Body.Fields[1].Condition, m.Structs[0].Fields[0].Condition}
 	if d := cmp.Diff([]string{"", "version >= 1", "version <= 0"}, got); d != "" {
 		t.Errorf("conditions (-want +got):\n%s", d)
@@ -91,6 +97,7 @@ func TestNoNull(t *testing.T) {
 	if schema.HasErrors(diagnostics) {
 		t.Fatal(diagnostics)
 	}
+
 	for _, set := range []*model.Set{set, {}} {
 		if text, err := json.Marshal(Describe(set, "")); err != nil || strings.Contains(string(text), "null") {
 			t.Errorf("%s, %v", text, err)

@@ -21,6 +21,7 @@ func describeKafka(t *testing.T, selection prune.Selection) *Set {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	set, _ := model.Build(files, model.Options{})
 	set, err = prune.Set(set, selection)
 	if err != nil {
@@ -36,7 +37,8 @@ func TestConditionMatchesLayouts(t *testing.T) {
 			for _, m := range describeKafka(t, selection).Messages {
 				for _, layout := range m.Layouts {
 					if c := m.FlexibleCondition(); c == "" || holds(t, c, layout.Version) != layout.Flexible {
-						t.Errorf("%s v%d: FlexibleCondition = %q, want it to be %t", m.Name, layout.Version, c, layout.Flexible)
+						t.Errorf("%s v%d: FlexibleCondition = %q, want it to be %t",
+							m.Name, layout.Version, c, layout.Flexible)
 					}
 					checkConditions(t, m, m.Body, layout.Fields, layout.Version)
 				}
@@ -51,7 +53,8 @@ func checkConditions(t *testing.T, m *Message, s *Struct, parts []*Part, version
 		i := slices.IndexFunc(parts, func(p *Part) bool { return p.Name == f.Name })
 		present := i >= 0
 		if got := holds(t, f.Condition, version); got != present {
-			t.Errorf("%s v%d: the condition %q of %s.%s is %t, want %t", m.Name, version, f.Condition, s.Name, f.Name, got, present)
+			t.Errorf("%s v%d: the condition %q of %s.%s is %t, want %t",
+				m.Name, version, f.Condition, s.Name, f.Name, got, present)
 		}
 		if !present {
 			continue
@@ -72,7 +75,9 @@ func holds(t *testing.T, condition string, version int) bool {
 	if condition == "" {
 		return true
 	}
-	result, err := types.Eval(token.NewFileSet(), nil, token.NoPos, strings.ReplaceAll(condition, "version", strconv.Itoa(version)))
+
+	result, err := types.Eval(token.NewFileSet(), nil, token.NoPos,
+		strings.ReplaceAll(condition, "version", strconv.Itoa(version)))
 	if err != nil {
 		t.Fatalf("Eval(%q): %v", condition, err)
 	}

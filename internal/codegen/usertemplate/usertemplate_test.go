@@ -25,6 +25,7 @@ func renderDir(t *testing.T, dir string) []output.File {
 	if schema.HasErrors(diagnostics) {
 		t.Fatal(diagnostics)
 	}
+
 	templates, err := Load(dir)
 	if err != nil {
 		t.Fatal(err)
@@ -48,6 +49,7 @@ func TestSidecarFilesAreSkipped(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if files := renderDir(t, dir); len(files) != 1 || files[0].Name != ".config.yml" {
 		t.Errorf("generated %s, want only .config.yml", files)
 	}

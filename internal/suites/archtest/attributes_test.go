@@ -19,6 +19,7 @@ func TestGeneratedFilesAreMarked(t *testing.T) {
 	if err != nil {
 		t.Skip("not a git checkout, so .gitattributes is not tested")
 	}
+
 	cmd = exec.Command("git", "check-attr", "--stdin", "linguist-generated")
 	cmd.Dir = "../../.."
 	cmd.Stdin = bytes.NewReader(list)
@@ -26,18 +27,22 @@ func TestGeneratedFilesAreMarked(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	files := 0
 	for line := range strings.Lines(string(out)) {
 		path, value, _ := strings.Cut(strings.TrimSpace(line), ": linguist-generated: ")
-		parsed, err := parser.ParseFile(token.NewFileSet(), "../../../"+path, nil, parser.ParseComments|parser.PackageClauseOnly)
+		parsed, err := parser.ParseFile(token.NewFileSet(), "../../../"+path, nil,
+			parser.ParseComments|parser.PackageClauseOnly)
 		if err != nil {
 			continue // deleted in the working tree, or invalid Go for a test
 		}
+
 		files++
 		if generated := ast.IsGenerated(parsed); generated != (value == "set") {
 			t.Errorf("%s: generated is %v, but linguist-generated in .gitattributes is %s", path, generated, value)
 		}
 	}
+
 	if files < 300 {
 		t.Errorf("git lists only %d Go files, want 300 or more", files)
 	}

@@ -26,6 +26,7 @@ func TestNamesAreDocumented(t *testing.T) {
 		if err != nil || len(paths) == 0 {
 			t.Fatalf("%s: no files, %v", dir, err)
 		}
+
 		var files []*ast.File
 		examples := map[string]bool{}
 		for _, path := range paths {
@@ -37,16 +38,19 @@ func TestNamesAreDocumented(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			if strings.HasSuffix(path, "_test.go") {
 				addUsed(examples, f, dir)
 				continue
 			}
 			files = append(files, f)
 		}
+
 		p, err := doc.NewFromFiles(fset, files, module+"/"+dir)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		d := documented{t, p, examples}
 		for _, f := range p.Funcs {
 			d.mentioned(f.Name) // functions that return a type of the package are in typ.Funcs
@@ -54,6 +58,7 @@ func TestNamesAreDocumented(t *testing.T) {
 		d.functions("", p.Funcs)
 		d.values(p.Consts)
 		d.values(p.Vars)
+
 		for _, typ := range p.Types {
 			d.name(typ.Name, typ.Doc)
 			d.mentioned(typ.Name)
@@ -72,6 +77,7 @@ func addUsed(used map[string]bool, f *ast.File, pkg string) {
 		if !isFunc || !strings.HasPrefix(example.Name.Name, "Example") {
 			continue
 		}
+
 		ast.Inspect(example, func(n ast.Node) bool {
 			if s, ok := n.(*ast.SelectorExpr); ok {
 				if x, ok := s.X.(*ast.Ident); ok && x.Name == pkg {
@@ -117,6 +123,7 @@ func (d documented) functions(receiver string, list []*doc.Func) {
 	d.t.Helper()
 	for _, f := range list {
 		d.name(receiver+f.Name, f.Doc)
+
 		results := f.Decl.Type.Results
 		if results == nil || standard[f.Name] {
 			continue

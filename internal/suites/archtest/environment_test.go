@@ -33,9 +33,11 @@ func TestEnvironmentIsReadInTests(t *testing.T) {
 	if len(byDir) < 30 {
 		t.Errorf("found tests in only %d directories, want 30 or more", len(byDir))
 	}
+
 	for _, list := range byDir {
 		for _, node := range readEarly(list) {
-			t.Errorf("%s: this reads the environment before the tests start; read it in the test", files.Position(node.Pos()))
+			t.Errorf("%s: this reads the environment before the tests start; read it in the test",
+				files.Position(node.Pos()))
 		}
 	}
 }
@@ -53,15 +55,18 @@ func readEarly(list []*ast.File) (found []ast.Node) {
 		})
 		return reads
 	}
+
 	for changed := true; changed; { // iterate to a fixed point
 		changed = false
 		eachDecl(list, func(decl ast.Decl) {
-			if f, isFunc := decl.(*ast.FuncDecl); isFunc && f.Recv == nil && f.Name.Name != "init" && !readers[f.Name.Name] && reads(f) {
+			if f, isFunc := decl.(*ast.FuncDecl); isFunc && f.Recv == nil && f.Name.Name != "init" &&
+				!readers[f.Name.Name] && reads(f) {
 				readers[f.Name.Name] = true
 				changed = true
 			}
 		})
 	}
+
 	eachDecl(list, func(decl ast.Decl) {
 		f, isFunc := decl.(*ast.FuncDecl)
 		early := !isFunc || (f.Recv == nil && f.Name.Name == "init")
@@ -110,6 +115,7 @@ var inner, _ = strconv.Atoi(os.Getenv("A"))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var lines []string
 	for _, node := range readEarly([]*ast.File{file}) {
 		lines = append(lines, fmt.Sprint(files.Position(node.Pos()).Line))

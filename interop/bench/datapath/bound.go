@@ -38,6 +38,7 @@ func boundConsume(w Workload) func() (int, error) {
 		blocks = append(blocks, parts...)
 	}
 	decompress, buf := newDecompressor(w.Codec), make([]byte, 2*valueBytes)
+
 	return func() (size int, err error) {
 		for _, block := range blocks {
 			_ = crc32.Checksum(block, castagnoli)
@@ -57,6 +58,7 @@ func boundProduce(w Workload) func() ([][]byte, error) {
 		plain[i], bufs[i] = w.plainBatch(i).Payload, make([]byte, 2*valueBytes)
 	}
 	compress, out := newCompressor(w.Codec), make([][]byte, Partitions)
+
 	return func() (_ [][]byte, err error) {
 		for i := range Partitions {
 			if out[i], err = compress(bufs[i], plain[i]); err != nil {

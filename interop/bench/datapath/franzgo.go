@@ -29,6 +29,7 @@ const (
 
 func franzConsume(w Workload, r franzReader) func() (int, error) {
 	frame, resp := w.FetchFrame(FetchVersion), &kmsg.FetchResponse{Version: FetchVersion}
+
 	return func() (size int, err error) {
 		if len(r.options.Pools) == 0 {
 			resp = &kmsg.FetchResponse{Version: FetchVersion}
@@ -36,6 +37,7 @@ func franzConsume(w Workload, r franzReader) func() (int, error) {
 		if err := resp.ReadFrom(frame[ResponseHeaderSize:]); err != nil {
 			return 0, err
 		}
+
 		for i := range resp.Topics[0].Partitions {
 			n, err := r.read(&resp.Topics[0].Partitions[i])
 			if err != nil {
@@ -49,11 +51,13 @@ func franzConsume(w Workload, r franzReader) func() (int, error) {
 
 func franzCheck(w Workload) func() error {
 	frame, r := w.ProduceFrame(ProduceVersion), newFranzReader(new(franzPool))
+
 	return func() error {
 		req := kmsg.ProduceRequest{Version: ProduceVersion}
 		if err := req.ReadFrom(frame[RequestHeaderSize:]); err != nil {
 			return err
 		}
+
 		for _, p := range req.Topics[0].Partitions {
 			if _, err := r.read(&kmsg.FetchResponseTopicPartition{RecordBatches: p.Records}); err != nil {
 				return err

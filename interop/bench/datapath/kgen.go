@@ -40,11 +40,13 @@ var (
 // kgenCollect collects the records of each partition in new memory before it visits them.
 func kgenCollect(w Workload) func() (int, error) {
 	frame := w.FetchFrame(FetchVersion)
+
 	return func() (size int, err error) {
 		resp := kafka.NewFetchResponse()
 		if _, err := kafka.DecodeResponse(frame, resp, FetchVersion); err != nil {
 			return 0, err
 		}
+
 		for _, p := range resp.Responses[0].Partitions {
 			recs, err := collectLikeFranzGo(p.Records)
 			if err != nil {
@@ -64,6 +66,7 @@ func collectLikeFranzGo(src []byte) (all []*records.Record, _ error) {
 		if err != nil {
 			return nil, err
 		}
+
 		recs := make([]records.Record, 0, batch.Count)
 		all = slices.Grow(all, cap(recs))
 		for rec, err := range batch.Records() {
@@ -83,10 +86,12 @@ func kgenCollectReused(w Workload) func() (int, error) {
 	frame, resp := w.FetchFrame(FetchVersion), kafka.NewFetchResponse()
 	options := &records.Options{Buffer: new(records.Buffer)}
 	var recs []records.Record
+
 	return func() (size int, err error) {
 		if _, err := kafka.DecodeResponse(frame, resp, FetchVersion); err != nil {
 			return 0, err
 		}
+
 		for _, p := range resp.Responses[0].Partitions {
 			if recs, err = appendRecords(recs[:0], p.Records, options); err != nil {
 				return 0, err
@@ -105,6 +110,7 @@ func appendRecords(dst []records.Record, src []byte, options *records.Options) (
 		if err != nil {
 			return nil, err
 		}
+
 		dst = slices.Grow(dst, int(batch.Count))
 		for rec, err := range batch.Records() {
 			if err != nil {
@@ -119,10 +125,12 @@ func appendRecords(dst []records.Record, src []byte, options *records.Options) (
 func kgenStream(w Workload) func() (int, error) {
 	frame, resp := w.FetchFrame(FetchVersion), kafka.NewFetchResponse()
 	options := &records.Options{Buffer: new(records.Buffer)}
+
 	return func() (size int, err error) {
 		if _, err := kafka.DecodeResponse(frame, resp, FetchVersion); err != nil {
 			return 0, err
 		}
+
 		for _, p := range resp.Responses[0].Partitions {
 			for rec, err := range records.Iterate(p.Records, options) {
 				if err != nil {
@@ -157,6 +165,7 @@ func kgenProduce(w Workload, kind frameKind) func() ([][]byte, error) {
 	builder := must(records.NewBuilder(nil, &records.BuilderOptions{ForProduce: true, Codec: w.Codec}))
 	req, frame := newProduceRequest(), make([][]byte, 1)
 	var vector kwire.Vector
+
 	return func() (_ [][]byte, err error) {
 		for i := range recs {
 			p := &req.TopicData[0].PartitionData[i]
@@ -170,6 +179,7 @@ func kgenProduce(w Workload, kind frameKind) func() ([][]byte, error) {
 				return nil, err
 			}
 		}
+
 		if kind == vectoredFrame {
 			return kafka.RequestBuffers(&vector, 1, ClientID, req, ProduceVersion)
 		}
@@ -182,6 +192,7 @@ func kgenProduce(w Workload, kind frameKind) func() ([][]byte, error) {
 func kgenProduceNew(w Workload) func() ([][]byte, error) {
 	recs := recordsByPartition(w)
 	options := &records.BuilderOptions{ForProduce: true, Codec: w.Codec}
+
 	return func() (_ [][]byte, err error) {
 		req := newProduceRequest()
 		for i := range recs {
@@ -190,6 +201,7 @@ func kgenProduceNew(w Workload) func() ([][]byte, error) {
 				return nil, err
 			}
 		}
+
 		frame, err := kafka.AppendRequest(nil, 1, ClientID, req, ProduceVersion)
 		return [][]byte{frame}, err
 	}
@@ -205,11 +217,13 @@ func recordsByPartition(w Workload) [][]records.Record {
 
 func kgenCheck(w Workload) func() error {
 	frame := w.ProduceFrame(ProduceVersion)
+
 	return func() error {
 		_, req, err := kafka.DecodeRequest(frame)
 		if err != nil {
 			return err
 		}
+
 		for _, p := range req.(*kafka.ProduceRequest).TopicData[0].PartitionData {
 			if _, err := records.CheckProduce(p.Records); err != nil {
 				return err

@@ -76,6 +76,7 @@ func (w Workload) Records(partition int) []records.Record {
 				value[j] = 'a' + byte(random.IntN(26))
 			}
 		}
+
 		recs[i] = records.Record{
 			Offset:    int64(i),
 			Timestamp: 1_700_000_000_000 + int64(i),
@@ -117,6 +118,7 @@ func (w Workload) FetchFrame(version int16) []byte {
 		p := kwire.Add(&topic.Partitions)
 		p.PartitionIndex, p.Records = int32(i), w.javaBatch(i)
 	}
+
 	resp := kafka.NewFetchResponse()
 	resp.Responses = append(resp.Responses, topic)
 	return must(kafka.AppendResponse(nil, 1, resp, version))[sizePrefix:]

@@ -13,6 +13,7 @@ func TestWalk(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, c := range cases {
 		walk := Walk(c)
 		if c.Small || c.Version != c.Versions[0] {
@@ -21,6 +22,7 @@ func TestWalk(t *testing.T) {
 			}
 			continue
 		}
+
 		if walk == nil {
 			t.Errorf("%v: Walk returns nil", c)
 			continue

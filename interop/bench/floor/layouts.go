@@ -11,6 +11,7 @@ func metadataV12(b []byte) int {
 		i = skipString(b, i+4) // port, rack
 		i = skipTags(b, i)
 	}
+
 	i = skipString(b, i) + 4 // cluster ID, controller ID
 	topics, i := array(b, i)
 	for range topics {

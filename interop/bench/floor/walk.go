@@ -16,6 +16,7 @@ func Walk(c workload.Case) func(b []byte) int {
 	if c.Small || c.Version != c.Versions[0] {
 		return nil
 	}
+
 	switch c.Message.Info().Name {
 	case "ProduceRequest":
 		return produceV9

@@ -41,6 +41,7 @@ func Load(c workload.Case) (peer.Codec, error) {
 	if highest, ok := newest[info.Name]; !ok || c.Version > highest {
 		return peer.Codec{}, peer.ErrUnsupported
 	}
+
 	frame, err := appendFrame(c)
 	if err != nil {
 		return peer.Codec{}, err
@@ -49,6 +50,7 @@ func Load(c workload.Case) (peer.Codec, error) {
 	if err != nil {
 		return peer.Codec{}, err
 	}
+
 	codec := peer.Codec{
 		Decode: func(src []byte) error {
 			m, err := read(src, info, c.Version)
@@ -60,6 +62,7 @@ func Load(c workload.Case) (peer.Codec, error) {
 		Input:   frame,
 		Header:  len(frame) - len(c.Wire),
 	}
+
 	write := writer(c, m)
 	if write == nil {
 		return codec, nil
@@ -104,6 +107,7 @@ func writer(c workload.Case, m protocol.Message) func(io.Writer) error {
 			return protocol.WriteRequest(w, c.Version, 1, "", raw)
 		}
 	}
+
 	if c.Message.Info().Kind == kwire.KindRequest {
 		return func(w io.Writer) error { return protocol.WriteRequest(w, c.Version, 1, "", m) }
 	}

@@ -55,6 +55,7 @@ func rawProduce(m *produce.Request, original *kafka.ProduceRequest) (raw *rawpro
 	raw = &rawproduce.Request{TransactionalID: m.TransactionalID, Acks: m.Acks, Timeout: m.Timeout}
 	var readers []*bytes.Reader
 	var contents [][]byte
+
 	for i, topic := range m.Topics {
 		t := rawproduce.RequestTopic{Topic: topic.Topic}
 		for j, partition := range topic.Partitions {
@@ -70,6 +71,7 @@ func rawProduce(m *produce.Request, original *kafka.ProduceRequest) (raw *rawpro
 		}
 		raw.Topics = append(raw.Topics, t)
 	}
+
 	return raw, func() {
 		for i, r := range readers {
 			r.Reset(contents[i])

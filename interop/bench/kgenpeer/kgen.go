@@ -56,6 +56,7 @@ func LoadByKey(c workload.Case) (peer.Codec, error) {
 	if err != nil {
 		return peer.Codec{}, peer.ErrUnsupported
 	}
+
 	return peer.Codec{
 		Encode:    func(dst []byte) []byte { return must(m.Encode(dst, version)) },
 		EncodeNew: func() []byte { return must(m.Encode(nil, version)) },
@@ -80,6 +81,7 @@ func load[T any, M message[T]](c workload.Case) (peer.Codec, error) {
 	if err := m.Decode(c.Wire, version); err != nil {
 		return peer.Codec{}, err
 	}
+
 	codec := peer.Codec{
 		Encode: func(dst []byte) []byte {
 			return must(m.Encode(dst, version))
@@ -103,6 +105,7 @@ func load[T any, M message[T]](c workload.Case) (peer.Codec, error) {
 		Message: m,
 		Input:   c.Wire,
 	}
+
 	if v, ok := any(m).(vectored); ok {
 		var buffers kwire.Vector
 		codec.EncodeVectored = func() [][]byte {

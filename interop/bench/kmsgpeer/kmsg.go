@@ -52,6 +52,7 @@ func LoadByKey(c workload.Case) (peer.Codec, error) {
 	if request := kmsg.RequestForKey(key); request == nil || version > request.MaxVersion() {
 		return peer.Codec{}, peer.ErrUnsupported
 	}
+
 	// The two cases repeat code, because converting to a common interface would take time.
 	var m anyMessage = kmsg.ResponseForKey(key)
 	decode := func(src []byte) error {
@@ -69,6 +70,7 @@ func LoadByKey(c workload.Case) (peer.Codec, error) {
 			return m.ReadFrom(src)
 		}
 	}
+
 	m.SetVersion(version)
 	return peer.Codec{
 		Encode:    func(dst []byte) []byte { return m.AppendTo(dst) },
@@ -99,6 +101,7 @@ func load[T any, M message[T]](c workload.Case) (peer.Codec, error) {
 	if err := m.ReadFrom(c.Wire); err != nil {
 		return peer.Codec{}, err
 	}
+
 	return peer.Codec{
 		Encode:    func(dst []byte) []byte { return m.AppendTo(dst) },
 		EncodeNew: func() []byte { return m.AppendTo(nil) },

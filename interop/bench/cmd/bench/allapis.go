@@ -21,8 +21,15 @@ func allAPIsTable(res results, base ...string) *table {
 				ratios = append(ratios, r)
 			}
 		}
+
 		ninetieth := combine(func(v []float64) float64 { return quantile(v, 0.9) }, ratios...)
-		t.row(g.name, len(ratios), ratioFigure(combine(median, ratios...)), ratioFigure(ninetieth), wholeFigure(combine(countBehind, ratios...)))
+		t.row(
+			g.name,
+			len(ratios),
+			ratioFigure(combine(median, ratios...)),
+			ratioFigure(ninetieth),
+			wholeFigure(combine(countBehind, ratios...)),
+		)
 	}
 	return t
 }

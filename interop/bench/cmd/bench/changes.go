@@ -23,6 +23,7 @@ func regressionsTable(res results) *table {
 		if k.codec != "before" {
 			continue
 		}
+
 		now := k.with("kgen")
 		ratio := ratioFigure(res.ratio(now, "before"))
 		if ratio.exceeds(1.05) || res.allocations(now).value > res.allocations(k).value {

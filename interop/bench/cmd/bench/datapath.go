@@ -60,6 +60,7 @@ func pathTable(res results, name string, columns []comparison) *table {
 	for _, c := range columns {
 		t.headings = append(t.headings, c.heading)
 	}
+
 	for label, codecs := range eachRow {
 		cells := []any{label}
 		for _, c := range columns {
@@ -75,6 +76,7 @@ func pathTable(res results, name string, columns []comparison) *table {
 func produceTable(res results) *table {
 	t := pathTable(res, "produce", produce)
 	t.headings = append(t.headings, "size")
+
 	size := func(k key) series { return res.series(k, "frame-bytes") }
 	row := 0
 	for _, codecs := range eachRow {
@@ -91,12 +93,15 @@ func produceTable(res results) *table {
 
 // batchesTable shows how the size of values and headers affect the means.
 func batchesTable(res results) *table {
-	t := newTable("batches", "consume", "consume, both reuse", "produce", "check, only kgen streams", "consume time", "produce time")
+	t := newTable("batches",
+		"consume", "consume, both reuse", "produce", "check, only kgen streams",
+		"consume time", "produce time")
 	for _, w := range datapath.Workloads(datapath.Codecs...) {
 		cells := []any{w}
 		for _, c := range []comparison{consume[0], consumeReused[0], produce[0], check[0]} {
 			cells = append(cells, ratioFigure(res.ratio(c.key(w), c.other)).boldAbove(1))
 		}
+
 		perRecord := func(ns []float64) float64 { return ns[0] / float64(datapath.Partitions*w.BatchLen()) }
 		for _, c := range []comparison{consume[0], produce[0]} {
 			cells = append(cells, timeFigure(combine(perRecord, res.times(c.key(w)))))

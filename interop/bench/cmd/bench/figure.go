@@ -47,6 +47,7 @@ func timeFigure(s series) figure {
 				f.value, f.noise, unit = f.value/1000, f.noise/1000, larger
 			}
 		}
+
 		first := firstDigit(f.value)
 		return round(f.value, min(f.lastDigit(first-1), first)) + " " + unit
 	})

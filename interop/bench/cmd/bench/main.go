@@ -80,7 +80,8 @@ func parseFlags(args []string) (options, error) {
 	flags.IntVar(&o.passes, "passes", 6, "number of passes; each runs all benchmarks once")
 	flags.DurationVar(&o.benchtime, "benchtime", 150*time.Millisecond, "time for each benchmark in a pass")
 	flags.StringVar(&o.pattern, "bench", ".", "benchmarks to run, as for go test")
-	flags.StringVar(&o.before, "before", "", "also measure the generated code of this `commit`, and list what became slower or faster")
+	flags.StringVar(&o.before, "before", "",
+		"also measure the generated code of this `commit`, and list what became slower or faster")
 	flags.StringVar(&o.raw, "raw", "", "write the samples to this `file` instead of bench/samples-TIME.out")
 	flags.StringVar(&o.from, "from", "", "report on a `file` of samples instead of running benchmarks")
 	flags.StringVar(&o.out, "out", "", "write the results to this `file` instead of bench/RESULTS.md")
@@ -90,6 +91,7 @@ func parseFlags(args []string) (options, error) {
 	if err := flags.Parse(args); err != nil {
 		return o, err
 	}
+
 	var implied []string
 	if *quick {
 		implied = quickFlags
@@ -99,6 +101,7 @@ func parseFlags(args []string) (options, error) {
 	if err := flags.Parse(slices.Concat(implied, args)); err != nil { // explicit flags win
 		return o, err
 	}
+
 	if o.publish && o.passes < minPasses {
 		return o, fmt.Errorf("-publish needs at least %d passes", minPasses)
 	}
@@ -110,6 +113,7 @@ func run(args []string, progress io.Writer) error {
 	if err != nil {
 		return err
 	}
+
 	dir, err := goCommand("", "list", "-m", "-f", "{{.Dir}}")
 	if err != nil {
 		return err
@@ -120,12 +124,14 @@ func run(args []string, progress io.Writer) error {
 	if o.raw == "" {
 		o.raw = filepath.Join(dir, "bench", time.Now().Format("samples-20060102-150405.out"))
 	}
+
 	if o.from == "" {
 		if err := measure(dir, o, progress); err != nil {
 			return err
 		}
 		o.from = o.raw
 	}
+
 	samples, err := os.ReadFile(o.from)
 	if err != nil {
 		return err
@@ -134,12 +140,18 @@ func run(args []string, progress io.Writer) error {
 	if err != nil {
 		return err
 	}
+
 	if err := os.WriteFile(o.out, []byte(report(res)), 0o666); err != nil {
 		return err
 	}
 	fmt.Printf("\n%s\nAll results are in %s, and the samples in %s.\n", summary(res), o.out, o.from)
+
 	if o.publish {
-		return publish(filepath.Join(dir, "..", "docs", "performance.md"), filepath.Join(dir, "bench", "README.md"), res)
+		return publish(
+			filepath.Join(dir, "..", "docs", "performance.md"),
+			filepath.Join(dir, "bench", "README.md"),
+			res,
+		)
 	}
 	return nil
 }
@@ -150,6 +162,7 @@ func goCommand(dir string, args ...string) (string, error) {
 	cmd.Dir = dir
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
+
 	out, err := cmd.Output()
 	if err != nil {
 		return "", fmt.Errorf("go %s: %w\n%s%s", strings.Join(args, " "), err, out, &stderr)

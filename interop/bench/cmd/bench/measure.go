@@ -25,6 +25,7 @@ func measure(dir string, o options, progress io.Writer) error {
 		return err
 	}
 	defer os.RemoveAll(temp)
+
 	fmt.Fprintln(progress, "building the codecs and checking that they agree")
 	s, err := build(dir, temp, o.before)
 	if err != nil {
@@ -34,6 +35,7 @@ func measure(dir string, o options, progress io.Writer) error {
 	if err != nil {
 		return err
 	}
+
 	raw, err := os.Create(o.raw)
 	if err != nil {
 		return err
@@ -43,6 +45,7 @@ func measure(dir string, o options, progress io.Writer) error {
 		return err
 	}
 	fmt.Fprintln(progress, "saving the samples in", o.raw)
+
 	for pass := range o.passes {
 		passStart := time.Now()
 		fmt.Fprintf(progress, "%s pass %d\n", passStart.Format(time.TimeOnly), pass+1)
@@ -53,6 +56,7 @@ func measure(dir string, o options, progress io.Writer) error {
 		if _, err := raw.Write(out); err != nil {
 			return err
 		}
+
 		if o.isLastPass(pass, time.Since(start)+time.Since(passStart)) {
 			break
 		}
@@ -75,6 +79,7 @@ func describe(dir string, o options) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	peers := []string{"kmsg " + oldKmsg}
 	for _, module := range []string{kmsgModule, franzModule, saramaModule, "github.com/segmentio/kafka-go"} {
 		version, err := moduleVersion(dir, module)
@@ -86,8 +91,14 @@ func describe(dir string, o options) (string, error) {
 	if o.before != "" {
 		peers = append(peers, "kgen "+o.before)
 	}
-	return fmt.Sprintf("date: %s\ngo: %s\nbenchtime: %v\npeers: %s\n", time.Now().Format(time.DateOnly),
-		strings.Join(strings.Fields(toolchain), " "), o.benchtime, strings.Join(peers, ", ")), nil
+
+	return fmt.Sprintf(
+		"date: %s\ngo: %s\nbenchtime: %v\npeers: %s\n",
+		time.Now().Format(time.DateOnly),
+		strings.Join(strings.Fields(toolchain), " "),
+		o.benchtime,
+		strings.Join(peers, ", "),
+	), nil
 }
 
 // build compiles the suite into temp and checks that all codecs read and write the
@@ -97,10 +108,12 @@ func build(dir, temp, before string) (suite, error) {
 	if err != nil {
 		return suite{}, err
 	}
+
 	s := suite{binary: filepath.Join(temp, "bench.test"), overlay: overlay}
 	if err := s.link(dir, 0); err != nil {
 		return suite{}, err
 	}
+
 	if out, err := exec.Command(s.binary).CombinedOutput(); err != nil {
 		return suite{}, fmt.Errorf("the codecs read or write different values: %w\n%s", err, out)
 	}
@@ -121,16 +134,20 @@ func (s suite) run(dir string, pass int, o options) ([]byte, error) {
 	if err := s.link(dir, pass); err != nil {
 		return nil, err
 	}
+
 	cmd := exec.Command(s.binary, "-test.run", "^$", "-test.bench", o.pattern, "-test.cpu", "1",
 		"-test.benchtime", o.benchtime.String(), "-test.timeout", "2h")
 	// The collections between samples make the runtime return memory that a busy program
 	// would keep. madvdontneed=0 lets Linux leave it mapped, so that the codec that allocates
 	// more does not pay for page faults.
-	cmd.Env = append(os.Environ(), "GOMAXPROCS=1", "GOGC=100", "GODEBUG=madvdontneed=0", fmt.Sprintf("KGEN_BENCH_PASS=%d", pass))
+	cmd.Env = append(os.Environ(),
+		"GOMAXPROCS=1", "GOGC=100", "GODEBUG=madvdontneed=0",
+		fmt.Sprintf("KGEN_BENCH_PASS=%d", pass))
 	out, err := cmd.CombinedOutput()
 	if err != nil || !o.publish {
 		return out, err
 	}
+
 	// Requests use all cores and the network, so they need longer samples.
 	requests, err := goCommand(dir, "test", "-vet=off", "-run", "^$", "-bench", "^BenchmarkAsk$",
 		"-benchtime", (4 * o.benchtime).String(), "./franzgo")

@@ -77,6 +77,7 @@ func casesTable(res results, heading string, cases []workload.Case, compare func
 		t.headings = append(t.headings, o.name)
 	}
 	t.headings = append(t.headings, "decode time", "allocations", "encode time")
+
 	for _, c := range cases {
 		cells := []any{c.Name, c.Version, len(c.Wire)}
 		for _, o := range mainOps {
@@ -97,7 +98,11 @@ func floorTable(res results) *table {
 	for _, k := range res.keysOf("Floor", "walk") {
 		walk, allocate := res.times(k), res.times(k.with("allocate"))
 		decode, again := res.times(key{"Decode", k.name, "kgen"}), res.times(key{"DecodeAgain", k.name, "kgen"})
-		t.row(k.name, ratioFigure(combine(quotient, decode, combine(sum, walk, allocate))), ratioFigure(combine(quotient, again, walk)))
+		t.row(
+			k.name,
+			ratioFigure(combine(quotient, decode, combine(sum, walk, allocate))),
+			ratioFigure(combine(quotient, again, walk)),
+		)
 	}
 	return t
 }

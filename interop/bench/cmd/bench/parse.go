@@ -42,10 +42,12 @@ func parse(output string) (results, error) {
 		if name, ok := strings.CutSuffix(fields[0], ":"); ok {
 			res.conditions[name] = strings.Join(fields[1:], " ")
 		}
+
 		m := benchmarkName.FindStringSubmatch(fields[0])
 		if m == nil {
 			continue
 		}
+
 		k := key{m[1], m[2], m[3]}
 		if res.samples[k] == nil {
 			res.samples[k] = map[string][]float64{}
@@ -56,6 +58,7 @@ func parse(output string) (results, error) {
 		}
 		res.passes = max(res.passes, len(res.samples[k]["ns/op"]))
 	}
+
 	if res.passes == 0 {
 		return res, errors.New("the output has no benchmarks; check the flag -bench")
 	}

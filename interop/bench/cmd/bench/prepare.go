@@ -48,12 +48,15 @@ func prepare(dir, temp, before string) (file string, err error) {
 		return "", err
 	}
 	kmsgCopy := copied{
-		from: kmsg, to: filepath.Join(bench, "thirdparty", "kmsg114"), temp: temp,
+		from:    kmsg,
+		to:      filepath.Join(bench, "thirdparty", "kmsg114"),
+		temp:    temp,
 		imports: strings.NewReplacer(kmsgModule, benchPackage+"/thirdparty/kmsg114"),
 	}
 	if err := kmsgCopy.addTo(o); err != nil {
 		return "", err
 	}
+
 	// Package kmsgpeer works with both versions of kmsg.
 	peer := kmsgCopy
 	peer.from, peer.to = filepath.Join(bench, "kmsgpeer"), filepath.Join(bench, "kmsg114peer")
@@ -70,10 +73,12 @@ func prepare(dir, temp, before string) (file string, err error) {
 	if err := addExporting(o, dir, temp, franzModule, "pkg/kgo"); err != nil {
 		return "", err
 	}
+
 	o.Replace[filepath.Join(bench, "saramapeer", "sarama.go")] = filepath.Join(extra, "sarama.go")
 	o.Replace[filepath.Join(bench, "saramapeer", "datapath.go")] = filepath.Join(extra, "sarama_datapath.go")
 	o.Replace[filepath.Join(bench, "kgopeer", "kgo.go")] = filepath.Join(extra, "kgo.go")
 	o.Replace[filepath.Join(bench, "peers_extra.go")] = filepath.Join(extra, "peers.go")
+
 	if before != "" {
 		if err := addBefore(o, dir, temp, before); err != nil {
 			return "", err
@@ -99,10 +104,13 @@ func addExporting(o overlay, dir, temp, module, subdir string) error {
 	if err != nil {
 		return err
 	}
+
 	pkg := path.Join(module, subdir)
 	name, bench := path.Base(pkg), filepath.Join(dir, "bench")
 	c := copied{
-		from: filepath.Join(root, subdir), to: filepath.Join(bench, "thirdparty", name), temp: temp,
+		from:    filepath.Join(root, subdir),
+		to:      filepath.Join(bench, "thirdparty", name),
+		temp:    temp,
 		imports: strings.NewReplacer(pkg, benchPackage+"/thirdparty/"+name),
 	}
 	o.Replace[filepath.Join(c.to, "bench_export.go")] = filepath.Join(bench, "testdata", "extra", name+"_export.go")
@@ -147,6 +155,7 @@ func (c copied) addTo(o overlay) error {
 		if err != nil {
 			return err
 		}
+
 		if d.IsDir() {
 			if rel != "." && !strings.HasPrefix(rel, "internal") {
 				return fs.SkipDir
@@ -156,6 +165,7 @@ func (c copied) addTo(o overlay) error {
 		if !strings.HasSuffix(rel, ".go") || strings.HasSuffix(rel, "_test.go") {
 			return nil
 		}
+
 		content, err := os.ReadFile(path)
 		if err != nil {
 			return err

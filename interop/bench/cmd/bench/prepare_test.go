@@ -28,12 +28,14 @@ func TestCopied(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	to := filepath.Join("some", "new")
 	c := copied{from: from, to: to, temp: temp, imports: strings.NewReplacer("example.com/old", "example.com/new")}
 	o := overlay{map[string]string{}}
 	if err := c.addTo(o); err != nil {
 		t.Fatal(err)
 	}
+
 	got := map[string]string{}
 	for seen, file := range o.Replace {
 		content, err := os.ReadFile(file)
@@ -42,6 +44,7 @@ func TestCopied(t *testing.T) {
 		}
 		got[seen] = string(content)
 	}
+
 	want := map[string]string{
 		filepath.Join(to, "a.go"):                  "package old\n\nimport \"example.com/new/internal/b\"\n",
 		filepath.Join(to, "internal", "b", "b.go"): "package b\n",

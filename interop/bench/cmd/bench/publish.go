@@ -15,8 +15,11 @@ func headlineTables(res results) []*table {
 // secondaryTables returns the tables of bench/README.md, except those of single workloads.
 func secondaryTables(res results) []*table {
 	return []*table{
-		pathTable(res, "consume with reuse", consumeReused), pathTable(res, "check", check),
-		allAPIsTable(res, bothKmsg...), fieldsTable(res), requestsTable(res),
+		pathTable(res, "consume with reuse", consumeReused),
+		pathTable(res, "check", check),
+		allAPIsTable(res, bothKmsg...),
+		fieldsTable(res),
+		requestsTable(res),
 	}
 }
 
@@ -30,6 +33,7 @@ func publish(performance, readme string, res results) error {
 	if res.passes < minPasses {
 		return fmt.Errorf("cannot publish: got %d passes, want at least %d", res.passes, minPasses)
 	}
+
 	headlines := headlineTables(res)
 	details := append(secondaryTables(res), batchesTable(res), smallTable(res), largeTable(res))
 	for _, t := range slices.Concat(headlines, details) {
@@ -37,6 +41,7 @@ func publish(performance, readme string, res results) error {
 			return fmt.Errorf("cannot publish: the table %q lacks figures", t.headings[0])
 		}
 	}
+
 	if err := rewrite(performance, join(headlines...)+conditions(res)); err != nil {
 		return err
 	}
@@ -50,6 +55,7 @@ func rewrite(path, measured string) error {
 	if err != nil {
 		return err
 	}
+
 	old := paragraphs(string(page))
 	for _, part := range paragraphs(measured) {
 		start, _, isTable := strings.Cut(part, " | ")
@@ -58,12 +64,14 @@ func rewrite(path, measured string) error {
 		} else {
 			start = strings.Join(strings.Fields(part)[:2], " ")
 		}
+
 		i := slices.IndexFunc(old, func(p string) bool { return strings.HasPrefix(p, start) })
 		if i < 0 {
 			return fmt.Errorf("%s has no paragraph that starts with %q", path, start)
 		}
 		old[i] = part
 	}
+
 	return os.WriteFile(path, []byte(strings.Join(old, "\n\n")+"\n"), 0o666)
 }
 

@@ -39,6 +39,7 @@ func TestParse(t *testing.T) {
 		conditions: map[string]string{"cpu": "Some CPU @ 2.30GHz"},
 		passes:     2,
 	}
+
 	if diff := cmp.Diff(want, mustParse(t, twoPasses), cmp.AllowUnexported(results{}, key{})); diff != "" {
 		t.Errorf("parse (-want +got):\n%s", diff)
 	}
@@ -114,6 +115,7 @@ BenchmarkDecode/wasteful/v=3/codec=before 1 100 ns/op 2 allocs/op
 BenchmarkFloor/slower/v=3/codec=walk 1 50 ns/op
 BenchmarkFloor/slower/v=3/codec=allocate 1 150 ns/op
 `))
+
 	for _, want := range []string{
 		"| Decode | 2 | **2.00 ±?** |",
 		"| Decode/slower/v=3 | 4.00 ±? | 2 | 2 |",
@@ -141,6 +143,7 @@ func TestPublishRunsTenPasses(t *testing.T) {
 	if _, err := parseFlags([]string{"-publish", "-passes=9"}); err == nil {
 		t.Error("parseFlags accepts -publish with 9 passes")
 	}
+
 	o := options{publish: true, limit: time.Minute}
 	if o.isLastPass(8, time.Hour) {
 		t.Error("isLastPass stops after 9 passes")

@@ -24,6 +24,7 @@ func combine(f func([]float64) float64, inputs ...series) series {
 	if len(inputs) == 0 || slices.ContainsFunc(inputs, func(s series) bool { return s == nil }) {
 		return nil
 	}
+
 	result, values := make(series, len(inputs[0])), make([]float64, len(inputs))
 	for pass := range result {
 		for i, s := range inputs {
@@ -59,6 +60,7 @@ func quantile(values []float64, q float64) float64 {
 	if len(values) == 0 {
 		return math.NaN()
 	}
+
 	sorted := slices.Sorted(slices.Values(values))
 	at := q * float64(len(sorted)-1)
 	below := int(at)

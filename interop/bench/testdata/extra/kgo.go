@@ -30,9 +30,11 @@ func Produce(w datapath.Workload) func() ([][]byte, error) {
 			partitions[i] = append(partitions[i], r)
 		}
 	}
+
 	compressor, err := kgo.DefaultCompressor(codecs[w.Codec])
 	encode := kgo.BenchProducer(datapath.ClientID, datapath.Topic, datapath.TopicID, datapath.ProduceVersion, partitions, compressor)
 	frame := make([][]byte, 1)
+
 	return func() ([][]byte, error) {
 		frame[0] = encode()
 		return frame, err

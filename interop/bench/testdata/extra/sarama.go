@@ -48,6 +48,7 @@ func load[T any, M message[T]](c workload.Case) (peer.Codec, error) {
 	if err := sarama.BenchDecode(c.Wire, m, c.Version); err != nil {
 		return peer.Codec{}, err
 	}
+
 	return peer.Codec{
 		EncodeNew: func() []byte {
 			b, err := sarama.BenchEncode(m)

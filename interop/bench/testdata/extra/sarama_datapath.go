@@ -24,6 +24,7 @@ func consume(w datapath.Workload) func() (int, error) {
 		if err := sarama.BenchDecode(frame[datapath.ResponseHeaderSize:], &resp, fetchVersion); err != nil {
 			return 0, err
 		}
+
 		for _, p := range resp.Blocks[datapath.Topic] {
 			for _, rec := range p.RecordsSet[0].RecordBatch.Records {
 				size += len(rec.Key) + len(rec.Value)
@@ -51,6 +52,7 @@ func produce(w datapath.Workload) func() ([][]byte, error) {
 			ProducerEpoch:    -1,
 			FirstSequence:    -1,
 		}
+
 		for _, rec := range recs {
 			delta := time.UnixMilli(rec.Timestamp).Sub(batch.FirstTimestamp)
 			r := &sarama.Record{TimestampDelta: delta, OffsetDelta: rec.Offset, Key: rec.Key, Value: rec.Value}
@@ -61,6 +63,7 @@ func produce(w datapath.Workload) func() ([][]byte, error) {
 		}
 		batches[i] = batch
 	}
+
 	return func() ([][]byte, error) {
 		req := &sarama.ProduceRequest{Version: produceVersion, RequiredAcks: sarama.WaitForAll, Timeout: 30_000}
 		for i, batch := range batches { // a copy, because sarama caches the compressed records in it

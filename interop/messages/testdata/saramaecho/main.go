@@ -19,6 +19,7 @@ func main() {
 	in.Buffer(nil, 1<<20)
 	out := bufio.NewWriter(os.Stdout)
 	defer out.Flush()
+
 	for in.Scan() {
 		var request bool
 		var key, version int16
@@ -37,6 +38,7 @@ func echo(request bool, key, version int16, text string) (output string) {
 			output = fmt.Sprintf("error panic: %v", r)
 		}
 	}()
+
 	body, err := hex.DecodeString(text)
 	if err != nil {
 		return "error " + err.Error()

@@ -34,6 +34,7 @@ func readModel(t *testing.T, path string) []*message {
 	must(t, err)
 	var model struct{ Messages []*message }
 	must(t, json.Unmarshal(text, &model))
+
 	messages := slices.DeleteFunc(model.Messages, func(m *message) bool { return m.Type == "header" })
 	if len(messages) == 0 {
 		t.Fatalf("%s has no messages", path)

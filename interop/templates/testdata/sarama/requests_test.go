@@ -17,6 +17,7 @@ func TestTwinsRequireTheSameRelease(t *testing.T) {
 			if m.Type != "request" || !byHand.isValidVersion() {
 				continue
 			}
+
 			want := byHand.requiredVersion()
 			switch {
 			case !want.IsAtLeast(V2_3_0_0):

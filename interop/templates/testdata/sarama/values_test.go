@@ -45,6 +45,7 @@ func (c comparison) fields(path string, f field, got reflect.Value, want any) er
 	if !got.IsValid() {
 		return fmt.Errorf("%s has no Go field", path)
 	}
+
 	// A nil slice means null only if the field is nullable. Otherwise, it is empty.
 	isNull := (f.isNullable() || got.Kind() == reflect.Pointer) && got.IsNil()
 	if isNull != (want == nil) {
@@ -53,6 +54,7 @@ func (c comparison) fields(path string, f field, got reflect.Value, want any) er
 	if isNull {
 		return nil
 	}
+
 	if !f.Array {
 		return c.values(path, f, reflect.Indirect(got), want)
 	}

@@ -36,6 +36,7 @@ func readVectors(t *testing.T) []vector {
 	defer file.Close()
 	text, err := gzip.NewReader(file)
 	must(t, err)
+
 	lines := json.NewDecoder(text)
 	lines.UseNumber()
 	var vectors []vector
@@ -81,6 +82,7 @@ func checkVectors(t *testing.T, messages []*message, allocate allocator) {
 		key := messageVersion{v.Message, v.Version}
 		vectors[key] = append(vectors[key], v)
 	}
+
 	var versions, decoded, encoded int
 	for _, m := range messages {
 		for version := m.Lowest; version <= m.Highest; version++ {
@@ -92,6 +94,7 @@ func checkVectors(t *testing.T, messages []*message, allocate allocator) {
 			if len(list) == 0 {
 				t.Errorf("%s v%d has no vectors", m.Name, version)
 			}
+
 			versions++
 			checkZeroValue(t, newBody)
 			reused := newBody()
@@ -112,6 +115,7 @@ func checkVectors(t *testing.T, messages []*message, allocate allocator) {
 			}
 		}
 	}
+
 	t.Logf("%d messages in %d versions: decoded %d vectors, and encoded the %d without unknown tags",
 		len(messages), versions, decoded, encoded)
 }
