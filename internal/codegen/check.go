@@ -12,6 +12,12 @@ import (
 	"github.com/kgen-go/kgen/internal/schema"
 )
 
+// IDs of the rules for the generated package.
+const (
+	ClashRule   = "go-name-clash"
+	PartialRule = "go-partial-build" // some builds, or kgen itself, miss a part of the package
+)
+
 // checkHeaders returns an error if an override has left a file without kgen's header.
 func checkHeaders(files []output.File) error {
 	for _, f := range files {

@@ -17,7 +17,8 @@ import (
 // onlyTemplateFiles returns the output of -templates-only.
 func (cfg Config) onlyTemplateFiles(set *model.Set) ([]output.File, error) {
 	if len(cfg.Templates.Overrides) > 0 {
-		return nil, errors.New("the templates in override change kgen's own code, which -templates-only omits; remove them or the flag")
+		return nil, errors.New("the templates in override change kgen's own code, which -templates-only omits; " +
+			"remove them or the flag")
 	}
 
 	files, _, err := cfg.Templates.Render(set, cfg.Package)
@@ -52,8 +53,8 @@ func CheckNoCodec(dir string, old []output.File) error {
 	if len(names) > maxNames {
 		names = append(names[:maxNames-1], fmt.Sprintf("%d other files with kgen's header", len(names)-maxNames+1))
 	}
-	return fmt.Errorf("directory %s holds a codec from kgen, which -templates-only would remove; choose another -out, or delete %s",
-		dir, phrase.And(names))
+	return fmt.Errorf("directory %s holds a codec from kgen, which -templates-only would remove; "+
+		"choose another -out, or delete %s", dir, phrase.And(names))
 }
 
 // checkSkipped returns an error if the user's templates have skipped a file with the name of one of
@@ -73,7 +74,8 @@ func checkNoMixture(kept, files []output.File) error {
 	templatesOnly := slices.ContainsFunc(files, output.IsTemplatesOnly)
 	for _, f := range kept {
 		if output.IsTemplatesOnly(f) != templatesOnly {
-			return fmt.Errorf("-keep-stale would keep %s, and mix files generated with and without -templates-only; regenerate once without -keep-stale", f.Name)
+			return fmt.Errorf("-keep-stale would keep %s, and mix files generated with and without -templates-only; "+
+				"regenerate once without -keep-stale", f.Name)
 		}
 	}
 	return nil
