@@ -112,13 +112,13 @@ func TestLeaves(t *testing.T) {
 		Yes     bool
 		Numbers []int32
 	}{
-		12,
-		[]nested{{&text, true}, {}},
-		[]byte{9},
-		[2]byte{7, 8},
-		map[uint32][]byte{5: {6}},
-		true,
-		[]int32{3, 0, -1},
+		Version: 12,
+		List:    []nested{{&text, true}, {}},
+		Data:    []byte{9},
+		ID:      [2]byte{7, 8},
+		Tags:    map[uint32][]byte{5: {6}},
+		Yes:     true,
+		Numbers: []int32{3, 0, -1},
 	})
 
 	want := leafList{

@@ -58,7 +58,9 @@ func TestClient(t *testing.T) {
 	}
 
 	found := map[string]int{}
-	line := regexp.MustCompile(`^\d\d:\d\d:\d\d\.\d{6} 127\.0\.0\.1:\d+ -> 127\.0\.0\.1:\d+ #\d+ (\w+) v\d+, \d+ bytes, (?:answered after .* with \d+ bytes(?:: [A-Z_]+(?:, [A-Z_]+)*)?|no response)$`)
+	line := regexp.MustCompile(`^\d\d:\d\d:\d\d\.\d{6} 127\.0\.0\.1:\d+ -> 127\.0\.0\.1:\d+ ` +
+		`#\d+ (\w+) v\d+, \d+ bytes, ` +
+		`(?:answered after .* with \d+ bytes(?:: [A-Z_]+(?:, [A-Z_]+)*)?|no response)$`)
 	for text := range strings.Lines(stdout) {
 		match := line.FindStringSubmatch(strings.TrimSuffix(text, "\n"))
 		if match == nil {

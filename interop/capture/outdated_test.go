@@ -57,10 +57,11 @@ func TestOutdatedClient(t *testing.T) {
 	}
 
 	for i := range 3 {
-		if _, _, err := producer.SendMessage(&sarama.ProducerMessage{
+		message := &sarama.ProducerMessage{
 			Topic: topic,
 			Value: sarama.StringEncoder(fmt.Sprint("message ", i)),
-		}); err != nil {
+		}
+		if _, _, err := producer.SendMessage(message); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -105,13 +106,14 @@ func TestOutdatedClient(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := strings.Fields(strings.ReplaceAll(strings.TrimSpace(tshark(t, p.path,
+	listed := tshark(t, p.path,
 		"-d", "tcp.port=="+port+",kafka", "-o", "kafka.tcp.port:"+port,
 		"-Y", "kafka.api_key && tcp.dstport=="+port,
 		"-T", "fields", "-E", "separator=,",
-		"-e", "kafka.api_key", "-e", "kafka.api_version", "-e", "kafka.correlation_id")), ",", "_"))
+		"-e", "kafka.api_key", "-e", "kafka.api_version", "-e", "kafka.correlation_id")
+	want := strings.Fields(listed)
 	for i := range want {
-		want[i] = strings.ReplaceAll(want[i], "_", " ")
+		want[i] = strings.ReplaceAll(want[i], ",", " ")
 	}
 
 	slices.Sort(want)

@@ -141,13 +141,8 @@ func (c *tappedConn) segment(fromClient bool, tcp layers.TCP, data []byte) {
 		c.tap.t.Error(err)
 	}
 	b := gopacket.NewSerializeBuffer()
-	if err := gopacket.SerializeLayers(
-		b,
-		gopacket.SerializeOptions{FixLengths: true, ComputeChecksums: true},
-		ip,
-		&tcp,
-		gopacket.Payload(data),
-	); err != nil {
+	options := gopacket.SerializeOptions{FixLengths: true, ComputeChecksums: true}
+	if err := gopacket.SerializeLayers(b, options, ip, &tcp, gopacket.Payload(data)); err != nil {
 		c.tap.t.Error(err)
 	}
 

@@ -82,16 +82,20 @@ func compareDissectors(t *testing.T, capture, port string) {
 
 	// tshark's own dissector does not know all versions, but it reads the
 	// header of every request.
-	found := map[string]int{}
-	for line := range strings.Lines(tshark(t, capture, "-d", "tcp.port=="+port+",kafka", "-o", "kafka.tcp.port:"+port,
+	headers := tshark(t, capture, "-d", "tcp.port=="+port+",kafka", "-o", "kafka.tcp.port:"+port,
 		"-Y", "kafka.api_key && tcp.dstport=="+port,
 		"-T", "fields", "-E", "aggregator=|",
-		"-e", "kafka.api_key", "-e", "kafka.api_version", "-e", "kafka.correlation_id")) {
+		"-e", "kafka.api_key", "-e", "kafka.api_version", "-e", "kafka.correlation_id")
+	found := map[string]int{}
+	for line := range strings.Lines(headers) {
 		columns := strings.Split(strings.TrimSpace(line), "\t")
 		if len(columns) != 3 {
 			t.Fatalf("tshark prints %q", line)
 		}
-		keys, versions, ids := strings.Split(columns[0], "|"), strings.Split(columns[1], "|"), strings.Split(columns[2], "|")
+
+		keys := strings.Split(columns[0], "|")
+		versions := strings.Split(columns[1], "|")
+		ids := strings.Split(columns[2], "|")
 		for i := range ids {
 			found[fmt.Sprintf("%s v%s #%s", keys[min(i, len(keys)-1)], versions[min(i, len(versions)-1)], ids[i])]++
 		}

@@ -115,11 +115,12 @@ func franz(t *testing.T, addr, topic string) {
 	for i := range count {
 		key := fmt.Sprint(i)
 		want[key] = true
-		if err := cl.ProduceSync(ctx, &kgo.Record{
+		record := &kgo.Record{
 			Topic: topic,
 			Key:   []byte(key),
 			Value: []byte("v"),
-		}).FirstErr(); err != nil {
+		}
+		if err := cl.ProduceSync(ctx, record).FirstErr(); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -211,10 +212,11 @@ func consume(t *testing.T, addr string, version sarama.KafkaVersion) {
 	for i := range count {
 		value := fmt.Sprint(i)
 		want["orders/"+value] = true
-		if _, _, err := p.SendMessage(&sarama.ProducerMessage{
+		message := &sarama.ProducerMessage{
 			Topic: "orders",
 			Value: sarama.StringEncoder(value),
-		}); err != nil {
+		}
+		if _, _, err := p.SendMessage(message); err != nil {
 			t.Fatal(err)
 		}
 	}

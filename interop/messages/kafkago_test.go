@@ -41,11 +41,8 @@ func TestKafkaGo(t *testing.T) {
 			if err != nil {
 				return nil, err
 			}
-			if _, again, err = protocol.ReadResponse(
-				bytes.NewReader(whole),
-				protocol.ApiKey(info.APIKey),
-				m.Version,
-			); err != nil {
+			key := protocol.ApiKey(info.APIKey)
+			if _, again, err = protocol.ReadResponse(bytes.NewReader(whole), key, m.Version); err != nil {
 				return nil, err
 			}
 			if err := protocol.WriteResponse(&frame, m.Version, 1, again); err != nil {

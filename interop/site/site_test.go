@@ -260,7 +260,8 @@ func TestVersions(t *testing.T) {
 	// Version 0 has a header of 14 bytes, lengths of 2 and 4, and no tags: 4 +
 	// 10 + 32.
 	if got := sections(); !cmp.Equal(got, []string{"v0"}) || size() != 46 || current() != "0" {
-		t.Errorf("after choosing version 0, the page shows the sections %v, %d bytes and version %s, want v0, 46 bytes and version 0",
+		t.Errorf("after choosing version 0, the page shows the sections %v, %d bytes and version %s, "+
+			"want v0, 46 bytes and version 0",
 			got, size(), current())
 	}
 

@@ -104,11 +104,12 @@ func workKgo(t *testing.T, address string) {
 	for i := range 60 {
 		value := fmt.Sprintf("kgo %d", i)
 		want[value] = true
-		if err := client.ProduceSync(ctx, &kgo.Record{
+		record := &kgo.Record{
 			Topic: topic,
 			Key:   []byte(value),
 			Value: []byte(value),
-		}).FirstErr(); err != nil {
+		}
+		if err := client.ProduceSync(ctx, record).FirstErr(); err != nil {
 			t.Fatal(err)
 		}
 	}
