@@ -188,12 +188,14 @@ func (r *records) put(v any) error {
 				}
 				continue
 			}
+
 			if len(r.contents) == 0 {
 				return fmt.Errorf("%s: more records fields than contents", f.Name)
 			}
 			if (v.Fields[i] == nil) != (r.contents[0] == nil) {
 				return fmt.Errorf("%s: null in only one of the JSON and the contents", f.Name)
 			}
+
 			if r.contents[0] != nil {
 				v.Fields[i] = []byte(*r.contents[0])
 			}
