@@ -1,5 +1,8 @@
 package directive
 
+// This file recognizes make targets that may start a wrapper: a program of the user's that runs kgen
+// out of sight. A check tries such targets as a last resort, if a generated package has no other directive.
+
 import (
 	"os/exec"
 	"regexp"
@@ -17,25 +20,51 @@ import (
 //	go tool wiregen                   through go tool
 //	for s in bin/*; do $$s; done      through a shell variable
 //	wiregen                           from a PATH that the makefile sets
+//
+// A plain "bin/wiregen" is not among them, because avoidsKgen deals with that.
 func (t *Target) MayWrapKgen() bool {
-	var recipes strings.Builder
-	for line := range strings.Lines(t.goalText) {
-		if strings.HasPrefix(line, "\t") {
-			recipes.WriteString(recipeToShell.Replace(strings.TrimLeft(line, " \t@+-")))
-		}
-	}
-	scripts := append(t.inspect(t.goalText).shellScripts, recipes.String())
+	scripts := append(t.scan(t.goalText).shellScripts, recipesAsScript(t.goalText))
+
+	// Search goalText too, because "go tool" may be in the value of a variable.
 	return goTool.MatchString(t.goalText) || slices.ContainsFunc(scripts, t.startsWrapper)
 }
 
-var (
-	// recipeToShell turns $$x into a shell variable, and keeps make's own ${X} from looking like one.
-	recipeToShell = strings.NewReplacer("$$", "$", "${", "{", "$<", "./prerequisite")
+// recipesAsScript returns the recipe lines in text, roughly as make would pass them to the shell.
+func recipesAsScript(text string) string {
+	var script strings.Builder
+	for line := range strings.Lines(text) {
+		if strings.HasPrefix(line, "\t") {
+			command := strings.TrimLeft(line, " \t@+-") // these prefixes are for make
+			script.WriteString(recipeToShell.Replace(command))
+		}
+	}
+	return script.String()
+}
 
-	goTool          = regexp.MustCompile(`(\bgo[\d.]*|[)}])"?[ \t]+(-C[\s=]+\S+\s+)?tool\s`)
-	shellToken      = regexp.MustCompile("(?:\"[^\"\n]*\"|'[^'\n]*'|`[^`\n]*`|\\$\\([^()\n]*\\)|[<>]&|[^\\s;&|])+|[\n;&|]")
+var recipeToShell = strings.NewReplacer(
+	"$$", "$", // $$x is a shell variable
+	"${", "{", // make's own ${X} must not look like one
+	"$<", "./prerequisite", // any path will do
+)
+
+// commandSeparators are the characters that end a shell command.
+const commandSeparators = "\n;&|"
+
+// shellWordPart matches one piece of a word. Spaces and separators inside a piece do not end the word.
+const shellWordPart = `"[^"\n]*"` + // "a b"
+	`|'[^'\n]*'` + // 'a b'
+	"|`[^`\n]*`" + // `a b`
+	`|\$\([^()\n]*\)` + // $(a b)
+	`|[<>]&` + // as in 2>&1
+	`|[^\s;&|]` // an ordinary character
+
+var (
+	shellToken = regexp.MustCompile(`(?:` + shellWordPart + `)+|[` + commandSeparators + `]`)
+	joinLines  = strings.NewReplacer("\\\n", " ", "\\\r\n", " ")
+
+	goTool          = regexp.MustCompile(goProgram + `[ \t]+` + goChdir + `tool\s`)
 	shellAssignment = regexp.MustCompile(`^\w+=`)
-	shellVariable   = regexp.MustCompile(`^\$[\w{@]`)
+	shellVariable   = regexp.MustCompile(`^\$[\w{@]`) // $x, ${x} or $@
 	plainName       = regexp.MustCompile(`^\w[\w.-]*$`)
 
 	// A program can follow one of the commandPrefixes, as in "do env X=1 bin/wiregen".
@@ -45,34 +74,60 @@ var (
 )
 
 // startsWrapper reports whether a shell script starts a program in one of the ways of MayWrapKgen.
+// It finds the program of each command by classifying the tokens:
+//
+//	cd       wire      ;          env     A='x y'     ../bin/gen  -v
+//	program  argument  separator  prefix  assignment  program     argument
 func (t *Target) startsWrapper(script string) bool {
-	script = strings.NewReplacer("\\\n", " ", "\\\r\n", " ").Replace(script)
-	setsPath, atProgram, afterAssignment := t.setsPath, true, false
+	script = joinLines.Replace(script)
+
+	var (
+		setsPath        = t.setsPath // once set, it holds for the rest of the script
+		inArguments     bool         // the current command has had its program
+		afterAssignment bool         // the current command has had an assignment
+	)
 	for _, token := range shellToken.FindAllString(script, -1) {
-		word := strings.Trim(token, `(){"'`)
+		word := strings.Trim(token, `(){"'`) // without grouping and quotes
+		isSeparator := strings.Contains(commandSeparators, token)
+
 		switch {
-		case strings.Contains("\n;&|", token):
-			atProgram, afterAssignment = true, false
-		case !atProgram || word == "" || slices.Contains(commandPrefixes, word):
+		case isSeparator:
+			inArguments, afterAssignment = false, false
+		case inArguments || word == "" || slices.Contains(commandPrefixes, word):
+			// The word is not a program.
 		case shellAssignment.MatchString(word):
 			afterAssignment = true
 			setsPath = setsPath || strings.HasPrefix(word, "PATH=")
-		case afterAssignment && strings.Contains(word, "/"), shellVariable.MatchString(word), setsPath && t.needsOwnPath(word):
+		case t.mayBeWrapper(word, afterAssignment, setsPath):
 			return true
-		default:
-			atProgram = false
+		default: // an ordinary program
+			inArguments = true
 		}
 	}
+
 	return goTool.MatchString(script)
 }
 
-// needsOwnPath reports whether word names a program that is not installed on the user's PATH.
+// mayBeWrapper reports whether the program of a command is started by a path after an
+// assignment, through a shell variable, or from a changed PATH.
+func (t *Target) mayBeWrapper(program string, afterAssignment, setsPath bool) bool {
+	byPath := afterAssignment && strings.Contains(program, "/")
+	byVariable := shellVariable.MatchString(program)
+	return byPath || byVariable || (setsPath && t.needsChangedPath(program))
+}
+
+// needsChangedPath reports whether word names a program that is not installed on the user's PATH.
 // A program in the repository does not count as installed: under "make check", kgen
 // itself has the makefile's PATH.
-func (t *Target) needsOwnPath(word string) bool {
+func (t *Target) needsChangedPath(word string) bool {
 	if !plainName.MatchString(word) || slices.Contains(shellBuiltins, word) {
 		return false
 	}
+
 	path, err := exec.LookPath(word)
-	return err != nil || ospath.Contains(gomod.RepositoryRoot(ospath.Real(t.dir)), ospath.Real(path))
+	if err != nil {
+		return true
+	}
+	repository := gomod.RepositoryRoot(ospath.Real(t.dir))
+	return ospath.Contains(repository, ospath.Real(path))
 }

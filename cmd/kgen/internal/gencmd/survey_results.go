@@ -1,0 +1,110 @@
+package gencmd
+
+// This file turns what directives did in a replica into jobs, warnings and errors. If "sh gen.sh"
+// has generated the replica's directory wire, the job for the user's wire gets those files as its
+// output. If the script has failed, that is an error when it concerns kgen, and otherwise a warning.
+
+import (
+	"errors"
+	"regexp"
+	"strings"
+
+	"github.com/kgen-go/kgen/cmd/kgen/internal/recipe"
+	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/gotool/directive"
+	"github.com/kgen-go/kgen/internal/gotool/ospath"
+)
+
+// acceptResults adds the results of a completed round of directives to the survey.
+func (s *survey) acceptResults(r *repository, round []*candidate) {
+	for _, c := range round {
+		if c.action == leaveAlone {
+			c.action = runAsOptional
+		}
+		s.addResults(r, c)
+	}
+}
+
+// addResults reports the failure of c, if any, and adds the jobs for the packages that it generated.
+// It reads them after the whole round, so they include the edits of later directives.
+func (s *survey) addResults(r *repository, c *candidate) {
+	fatal := false
+	if c.err != nil {
+		fatal = s.reportFailure(c, c.err)
+	}
+
+	for _, mirror := range c.generated {
+		dir := r.replica.Original(mirror) // the user's counterpart of mirror
+		files, err := output.ReadOwn(mirror)
+
+		switch {
+		case fatal:
+			s.broken[ospath.Real(dir)] = true // the output may be half done
+		case !ospath.IsDir(mirror):
+			// A later "mv stage wire" has removed it.
+		case err != nil:
+			s.reportFailure(c, err)
+		case s.countsAsOutput(c, dir):
+			s.addOutput(c, dir, files)
+		}
+	}
+}
+
+// countsAsOutput reports whether to check dir, in whose mirror c has left generated files.
+// "cp -r wire dist" leaves the same traces in dist as kgen would. So a target that shows no
+// way to start kgen counts only where generated files are expected.
+func (s *survey) countsAsOutput(c *candidate, dir string) bool {
+	mayOnlyCopy := c.action == runAsOptional && !c.Target.MayWrapKgen()
+	return !mayOnlyCopy || s.hasUnclaimedOutput(dir) || isInRuntime(dir)
+}
+
+// addOutput adds the job for files that c has generated for dir.
+func (s *survey) addOutput(c *candidate, dir string, files []output.File) {
+	if len(files) == 0 {
+		return
+	}
+	if other := s.job(dir); other != nil {
+		warnf(s.std, "%s: not verified: it generates %s, which is compared with %s instead",
+			c.Pos(), dir, other.directive.Pos())
+		return
+	}
+
+	job := &packageJob{dir: dir, origin: fromDirective, directive: c, files: files}
+	if isRuntime(files) {
+		job.origin = fromRuntime
+	}
+
+	// Another version of kgen may record flags that this one cannot parse. The files are enough.
+	job.recipe, _ = recipe.RegistryIn(files).Recipe(dir, nil)
+	s.add(job)
+}
+
+// kgenFailure matches an error from kgen, or from a program that could not start it.
+var kgenFailure = regexp.MustCompile(`(?m)^kgen: ` +
+	`|\bkgen'?: ((command )?not found|No such file)` + // from a shell, env or make
+	`|no such tool "kgen"`) // from go tool
+
+// isKgenFailure reports whether err, which has the output of a directive, shows that kgen failed.
+// A warning does not count.
+func isKgenFailure(err error) bool {
+	return kgenFailure.MatchString(strings.ReplaceAll(err.Error(), warningPrefix, ""))
+}
+
+// reportFailure reports a directive that could not be run or that failed. That is fatal
+// for a kgen directive, and a warning for another tool's.
+func (s *survey) reportFailure(c *candidate, err error) (fatal bool) {
+	if c.Evidence != directive.RunsKgen && !isKgenFailure(err) {
+		s.warnFailure(c, err)
+		return false
+	}
+
+	// Package main starts each line with "kgen: " again.
+	text := strings.ReplaceAll(strings.TrimSpace(err.Error()), "\nkgen: ", "\n")
+	s.fail(c, errors.New(text))
+	return true
+}
+
+func (s *survey) warnFailure(c *candidate, err error) {
+	indented := strings.ReplaceAll(strings.TrimSpace(err.Error()), "\n", "\n\t")
+	warnf(s.std, "%s: not verified: %s", c.Pos(), indented)
+}
