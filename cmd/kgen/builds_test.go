@@ -27,13 +27,42 @@ var (
 		"é 1.go", "js.go", "wire_js.go", "wire_mips.gen.go", "+wire.go", "~wire.go", "_wire.go", "wire_test.go",
 	}
 	randomLicenses = []string{
-		"", "", "", "Ours", "Ours\n+build ignore\nor +build", "/* Ours */", "//go:build kafka", "/* Ours */\n// +build kafka",
-		"//go:build a &&", "//go:build a\n//go:build b", "/*\n//go:build ignore\n//go:generate false\n*/", "Ours \ufeff",
-		"//go:generate false", "//line nowhere.go:1", "//go:debug panicnil=1\n//go:embed x\n//go:noinline", "//kgen:generate -no",
+		"",
+		"",
+		"",
+		"Ours",
+		"Ours\n+build ignore\nor +build",
+		"/* Ours */",
+		"//go:build kafka",
+		"/* Ours */\n// +build kafka",
+		"//go:build a &&",
+		"//go:build a\n//go:build b",
+		"/*\n//go:build ignore\n//go:generate false\n*/",
+		"Ours \ufeff",
+		"//go:generate false",
+		"//line nowhere.go:1",
+		"//go:debug panicnil=1\n//go:embed x\n//go:noinline",
+		"//kgen:generate -no",
 	}
-	randomNeighbors = []string{"doc.go", "mine.go", "mine_test.go", "mine_js.go", "_mine.go", "Registry.go", "Note.go", "wire.go", "KGEN_test.go"}
-	randomHeaders   = []string{"", "", "", "//go:build kafka", "//go:build integration", "//go:build ignore"}
-	randomBodies    = []string{"", "", "func NewNotePart() *NotePart { return nil }", "func SplitRequest() {}", "type Note int"}
+	randomNeighbors = []string{
+		"doc.go",
+		"mine.go",
+		"mine_test.go",
+		"mine_js.go",
+		"_mine.go",
+		"Registry.go",
+		"Note.go",
+		"wire.go",
+		"KGEN_test.go",
+	}
+	randomHeaders = []string{"", "", "", "//go:build kafka", "//go:build integration", "//go:build ignore"}
+	randomBodies  = []string{
+		"",
+		"",
+		"func NewNotePart() *NotePart { return nil }",
+		"func SplitRequest() {}",
+		"type Note int",
+	}
 )
 
 // TestRandomPackages regenerates packages with random file names, layouts, licenses and files of
@@ -45,6 +74,7 @@ func TestRandomPackages(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
+
 	cases, err := strconv.Atoi(cmp.Or(os.Getenv("KGEN_PACKAGES"), "60"))
 	if err != nil {
 		t.Fatalf("KGEN_PACKAGES: %v", err)
@@ -53,6 +83,7 @@ func TestRandomPackages(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	m := sourceModule{t, t.TempDir()}
 	if err := writeKgenModule(m.root); err != nil {
 		t.Fatal(err)
@@ -64,34 +95,44 @@ func TestRandomPackages(t *testing.T) {
 		m.write("schemas/Ping"+kind+".json", fmt.Sprintf(`{"apiKey": 901, "type": %q, "name": "Ping%s",
 			"validVersions": "0", "flexibleVersions": "0+", "fields": []}`, strings.ToLower(kind), kind))
 	}
+
 	m.must(".", "kgen", "-schemas=schemas,embedded:headers", "-only=Note,Ping", "-out=plain")
 	uses := usesOfAPI(t, filepath.Join(m.root, "plain"))
 
 	patterns := map[string][]string{} // by build tag
 	histories := map[string]string{}
 	for i := range cases {
-		p := &randomPackage{sourceModule: m, rand: rand.New(rand.NewPCG(seed, uint64(i))), dir: fmt.Sprint("case", i)}
+		p := &randomPackage{
+			sourceModule: m,
+			rand:         rand.New(rand.NewPCG(seed, uint64(i))),
+			dir:          fmt.Sprint("case", i),
+		}
 		clean := false
 		for range 1 + p.rand.IntN(3) {
 			p.addNeighbor()
 			clean = p.generate()
 		}
+
 		if clean {
-			m.write(p.dir+"/importer.go", fmt.Sprintf("package importer\n\nimport \"example.com/downstream/%s/wire\"\n\n%s", p.dir, uses))
+			m.write(p.dir+"/importer.go", fmt.Sprintf("package importer\n\nimport \"example.com/downstream/%s/wire\"\n\n%s",
+				p.dir, uses))
 			patterns[p.tag] = append(patterns[p.tag], "./"+p.dir+"/...")
 			histories[p.dir] = p.history
 		}
 	}
+
 	t.Logf("%d of %d cases end without an error or a warning", len(histories), cases)
 	if len(histories) == 0 {
 		t.Fatal("no package to vet")
 	}
+
 	for tag, list := range patterns {
 		for _, command := range [][]string{{"vet"}, {"generate", "-skip=^//go:generate kgen"}} {
 			out, err := m.run(".", "go", append(append(command, "-tags="+tag), list...)...)
 			if err == nil {
 				continue
 			}
+
 			t.Errorf("go %s: %v\n%s", command[0], err, out)
 			for dir, history := range histories {
 				if strings.Contains(out, dir+"/") {
@@ -109,7 +150,7 @@ type randomPackage struct {
 	dir      string
 	tag      string // the build tag that the latest license names
 	history  string
-	declared bool // one of them declares something
+	declared bool // one of the user's files declares something
 }
 
 func (p *randomPackage) pick(choices ...string) string { return choices[p.rand.IntN(len(choices))] }
@@ -120,10 +161,12 @@ func (p *randomPackage) addNeighbor() {
 	if p.rand.IntN(2) == 0 {
 		return
 	}
+
 	if p.declared {
 		body = ""
 	}
 	p.declared = p.declared || body != ""
+
 	p.write(p.dir+"/wire/"+name, header+"\n\npackage wire\n\n"+body+"\n")
 	p.history += fmt.Sprintf("write %s: %q %q\n", name, header, body)
 }
@@ -134,6 +177,7 @@ func (p *randomPackage) generate() (clean bool) {
 	if name := p.pick(randomFileNames...); name != "" {
 		args = append(args, "-file="+name)
 	}
+
 	license := p.pick(randomLicenses...)
 	p.write(p.dir+"/license", license)
 	if license != "" {
@@ -143,16 +187,19 @@ func (p *randomPackage) generate() (clean bool) {
 	if strings.Contains(license, "kafka") {
 		p.tag = "kafka"
 	}
+
 	for _, flag := range []string{"-tests", "-keep-stale"} {
 		if p.rand.IntN(3) == 0 {
 			args = append(args, flag)
 		}
 	}
+
 	directive := "//go:" + "generate kgen"
 	for _, arg := range args[1:] {
 		directive += " " + strconv.Quote(arg)
 	}
 	p.write(p.dir+"/wire/directive.go", "package wire\n\n"+directive+"\n")
+
 	switch p.rand.IntN(3) {
 	case 0:
 		args = []string{"kgen", "-update", "."}
@@ -163,6 +210,7 @@ func (p *randomPackage) generate() (clean bool) {
 	before := checksums(p.t, filepath.Join(p.root, p.dir))
 	out, err := p.run(p.dir+"/wire", args[0], args[1:]...)
 	p.history += fmt.Sprintf("license %q\n%s\n%v: %v\n%s", license, directive, args[:2], err, out)
+
 	if err != nil && !maps.Equal(before, checksums(p.t, filepath.Join(p.root, p.dir))) {
 		p.t.Errorf("%s: kgen failed, but changed files:\n%s", p.dir, p.history)
 	}
@@ -179,6 +227,7 @@ func usesOfAPI(t *testing.T, dir string) string {
 			t.Fatal(err)
 		}
 		ast.FileExports(file)
+
 		ast.Inspect(file, func(node ast.Node) bool {
 			switch node := node.(type) {
 			case *ast.File, *ast.GenDecl:

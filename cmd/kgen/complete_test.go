@@ -36,6 +36,7 @@ func TestCandidates(t *testing.T) {
 		"decode -no-such-flag ":                      nil,
 		"layout -schemas no-such-directory DeleteRe": nil,
 	}
+
 	for line, want := range tests {
 		var got []string
 		for _, c := range candidates(strings.Split(line, " ")) {
@@ -55,12 +56,14 @@ func TestFlagsHaveCandidates(t *testing.T) {
 		if c.Options == nil {
 			continue
 		}
+
 		flags := base.NewFlagSet(c.Name())
 		c.Options().AddFlags(flags)
 		flags.VisitAll(func(f *flag.Flag) {
 			if b, ok := f.Value.(interface{ IsBoolFlag() bool }); ok && b.IsBoolFlag() {
 				return
 			}
+
 			has := len(flagCandidates(flags, f.Name, "e")) > 0
 			if has == slices.Contains(free, f.Name) {
 				t.Errorf("kgen %s -%s: has candidates: %t", c.Name(), f.Name, has)

@@ -17,10 +17,18 @@ import (
 // with a tab at the end. The function kgen then prints the completed line to $OUT.
 // Fish prints its candidates for the last word.
 func TestCompletionScripts(t *testing.T) {
-	lines := []string{"layout DeleteRecordsReq", "-schemas embedded:raf", "layout -kind=coordinator-k", "-out complete_t", "-out=complete_t"}
+	lines := []string{
+		"layout DeleteRecordsReq",
+		"-schemas embedded:raf",
+		"layout -kind=coordinator-k",
+		"-out complete_t",
+		"-out=complete_t",
+	}
 	want := "layout DeleteRecordsRequest\n-schemas embedded:raft\nlayout -kind=coordinator-key\n-out complete_test.go\n-out=complete_test.go\n"
+
 	function := `kgen() { if [ "$1" = __complete ]; then command kgen "$@"; else echo "$*" >>$OUT; fi; }`
 	keys := "kgen " + strings.Join(lines, "\t\nkgen ") + "\t\nexit\n"
+
 	tests := map[string]struct {
 		args  []string
 		stdin string
@@ -39,11 +47,13 @@ func TestCompletionScripts(t *testing.T) {
 				echo (string replace -r '\S+$' '' -- $line)(complete -C "kgen $line" | string replace -r '\t.*' '') >>$OUT
 			end`}, strings.Join(lines, "\n") + "\n"},
 	}
+
 	for shell, test := range tests {
 		t.Run(shell, func(t *testing.T) {
 			if _, err := exec.LookPath(shell); err != nil {
 				t.Skipf("%s is missing, so its completion was not tested", shell)
 			}
+
 			output := filepath.Join(t.TempDir(), "output")
 			cmd := exec.Command(shell, test.args...)
 			cmd.Env = append(os.Environ(), "OUT="+output)
@@ -53,6 +63,7 @@ func TestCompletionScripts(t *testing.T) {
 			if err != nil {
 				t.Error(err)
 			}
+
 			got, err := os.ReadFile(output)
 			if err != nil {
 				t.Error(err)

@@ -32,6 +32,7 @@ func offsetsSegment(t *testing.T) string {
 	if err := os.Mkdir(dir, 0o755); err != nil {
 		t.Fatal(err)
 	}
+
 	b, err := records.NewBuilder(nil, &records.BuilderOptions{Codec: records.Gzip, BaseOffset: 40})
 	if err != nil {
 		t.Fatal(err)
@@ -40,7 +41,12 @@ func offsetsSegment(t *testing.T) string {
 	for _, rec := range []records.Record{
 		{Timestamp: 1_700_000_000_000, Key: []byte(key), Value: []byte(value)},
 		{Timestamp: 1_700_000_000_001, Key: []byte(key)},
-		{Timestamp: 1_700_000_000_002, Key: []byte("\xff\xff?"), Value: []byte("text"), Headers: []records.Header{{Key: "h", Value: []byte{1}}}},
+		{
+			Timestamp: 1_700_000_000_002,
+			Key:       []byte("\xff\xff?"),
+			Value:     []byte("text"),
+			Headers:   []records.Header{{Key: "h", Value: []byte{1}}},
+		},
 	} {
 		if err := b.Append(rec); err != nil {
 			t.Fatal(err)
@@ -50,6 +56,7 @@ func offsetsSegment(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	path := filepath.Join(dir, "00000000000000000040.log")
 	if err := os.WriteFile(path, segment, 0o644); err != nil {
 		t.Fatal(err)
@@ -59,10 +66,12 @@ func offsetsSegment(t *testing.T) string {
 
 func TestDecodeLog(t *testing.T) {
 	path := offsetsSegment(t)
+
 	stdout, stderr, code := runHere("decode", "-log", path)
 	if code != 0 || stderr != "" {
 		t.Errorf("exits with %d: %s", code, stderr)
 	}
+
 	_, got, _ := strings.Cut(stdout, "\n") // the batch's size depends on the compressor
 	want := `  #40 2023-11-14T22:13:20.000Z key OffsetCommitKey v0 {"group":"g","topic":"t","partition":3} value OffsetCommitValue v1 {"offset":5,"metadata":"m","commitTimestamp":1,"expireTimestamp":2}
   #41 2023-11-14T22:13:20.001Z key OffsetCommitKey v0 {"group":"g","topic":"t","partition":3} value null
@@ -79,6 +88,7 @@ func TestDecodeLog(t *testing.T) {
 	if code != 0 || !strings.Contains(trees, `group string = "g" (int16 len=1)`) || !strings.Contains(trees, "RecordBatch[0] v2") {
 		t.Errorf("with -v it exits with %d and prints:\n%s", code, trees)
 	}
+
 	// The records of other topics must not be opened.
 	segment, err := os.ReadFile(path)
 	if err != nil {
@@ -88,10 +98,12 @@ func TestDecodeLog(t *testing.T) {
 	if err := os.WriteFile(elsewhere, segment[:len(segment)-1], 0o644); err != nil {
 		t.Fatal(err)
 	}
+
 	stdout, stderr, code = runHere("decode", "-log", elsewhere)
 	if code != 1 || stdout != "" || !strings.Contains(stderr, "at byte 0: the segment ends within a batch") {
 		t.Errorf("a cut segment exits with %d, %s%s", code, stdout, stderr)
 	}
+
 	if err := os.WriteFile(elsewhere, segment, 0o644); err != nil {
 		t.Fatal(err)
 	}
@@ -113,21 +125,25 @@ func captureOf(t *testing.T, packets string) string {
 	client, server := netip.MustParseAddrPort("127.0.0.1:5000"), netip.MustParseAddrPort("127.0.0.1:9092")
 	seq := map[string]uint32{}
 	at := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
+
 	for line := range strings.Lines(strings.TrimSpace(packets)) {
 		way, digits, _ := strings.Cut(strings.TrimSpace(line), " ")
 		data, err := hex.DecodeString(strings.ReplaceAll(digits, " ", ""))
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		tcp := packet.Segment{From: client, To: server, Seq: seq[way], ACK: true, Data: data}
 		if way == "<" {
 			tcp.From, tcp.To = server, client
 		}
+
 		seq[way] += uint32(len(data))
 		at = at.Add(250 * time.Microsecond)
 		whole := packet.Append(nil, tcp)
 		w.Write(pcap.Packet{Link: pcap.RawIP, Time: at, Data: whole, Size: len(whole)})
 	}
+
 	if err := w.Flush(); err != nil {
 		t.Fatal(err)
 	}
@@ -146,6 +162,7 @@ func TestDecodeCapture(t *testing.T) {
 		> 00000016 000c 0000 00000002 0002 6d65 0001 67 00000007 0001 6d
 		< 00000006 00000002 0000
 		> 00000016 000c 0000 00000003 0002 6d65 0001 67 00000007 0001 6d`)
+
 	stdout, stderr, code := runHere("decode", "-pcap", path)
 	want := `03:04:05.000250 127.0.0.1:5000 -> 127.0.0.1:9092 #1 ApiVersions v99, 17 bytes, answered after 250µs with 14 bytes: UNSUPPORTED_VERSION
 03:04:05.000750 127.0.0.1:5000 -> 127.0.0.1:9092 #2 Heartbeat v0, 26 bytes, answered after 250µs with 10 bytes
@@ -157,15 +174,23 @@ func TestDecodeCapture(t *testing.T) {
 	if code != 1 || !strings.Contains(stderr, "unknown version 99 of ApiVersionsRequest (known: 0-") {
 		t.Errorf("exits with %d: %s", code, stderr)
 	}
+
 	if _, stderr, code = runHere("decode", "-pcap", "-v", path); code != 2 || !strings.Contains(stderr, "-pcap needs a value, but -v follows it") {
 		t.Errorf("-pcap -v exits with %d: %s", code, stderr)
 	}
+
 	trees, _, _ := runHere("decode", "-pcap", path, "-v")
-	for _, want := range []string{"ApiVersionsResponse message v0", "ErrorCode int16 = 35", "GenerationId int32 = 7", "HeartbeatResponse message v0"} {
+	for _, want := range []string{
+		"ApiVersionsResponse message v0",
+		"ErrorCode int16 = 35",
+		"GenerationId int32 = 7",
+		"HeartbeatResponse message v0",
+	} {
 		if !strings.Contains(trees, want) {
 			t.Errorf("-v does not print %q:\n%s", want, trees)
 		}
 	}
+
 	calls, _, _ := runHere("decode", "-pcap", path, "-format", "json")
 	if strings.Count(calls, "\n") != 3 || !strings.Contains(calls, `"body":{"groupId":"g","generationId":7,"memberId":"m"}`) {
 		t.Errorf("as JSON:\n%s", calls)

@@ -17,7 +17,8 @@ import (
 // writeSchema adds the schema of a data message with the given fields to dir.
 func writeSchema(t *testing.T, dir, name, fields string) {
 	t.Helper()
-	text := fmt.Sprintf(`{"type": "data", "name": %q, "validVersions": "0-1", "flexibleVersions": "1+", "fields": [%s]}`, name, fields)
+	text := fmt.Sprintf(`{"type": "data", "name": %q, "validVersions": "0-1", "flexibleVersions": "1+", "fields": [%s]}`,
+		name, fields)
 	writeFile(t, filepath.Join(dir, name+".json"), text)
 }
 
@@ -38,6 +39,7 @@ func readFiles(t *testing.T, dir string) map[string]string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	files := map[string]string{}
 	for name, f := range state {
 		files[name] = f.Content
@@ -68,7 +70,9 @@ func determinismModule(t *testing.T) (dir string, schemas []string) {
 	t.Helper()
 	dir = t.TempDir()
 	writeFile(t, filepath.Join(dir, "go.mod"), "module example.com/downstream\n\ngo 1.24.0\n")
-	writeFile(t, filepath.Join(dir, "out", "doc.go"), "// Package out is for the test.\npackage out\n\n//go:generate kgen -schemas ../schemas\n")
+	writeFile(t, filepath.Join(dir, "out", "doc.go"),
+		"// Package out is for the test.\npackage out\n\n//go:generate kgen -schemas ../schemas\n")
+
 	schemaDir := filepath.Join(dir, "schemas")
 	writeFile(t, filepath.Join(schemaDir, "ManyRequest.json"), `{
   "apiKey": 930, "type": "request", "listeners": ["broker"], "name": "ManyRequest",
@@ -96,6 +100,7 @@ func determinismModule(t *testing.T) (dir string, schemas []string) {
 		writeSchema(t, schemaDir, name, `{"name": "S", "type": "[]Item", "versions": "0+", "fields": [
 			{"name": "Key", "type": "string", "versions": "0+", "nullableVersions": "1+"}]}`)
 	}
+
 	for _, name := range []string{"ManyRequest", "ManyResponse", "Beta", "Omega", "Iota"} {
 		schemas = append(schemas, filepath.Join(schemaDir, name+".json"))
 	}
@@ -108,15 +113,18 @@ func TestDeterministic(t *testing.T) {
 	t.Parallel()
 	module, schemas := determinismModule(t)
 	out := filepath.Join(module, "out")
+
 	// Single files first: the registry records them, sorted.
 	kgen(t, module, "-schemas", strings.Join(schemas, ","), "-out", "out")
 	want := readFiles(t, out)
+
 	check := func(how string) {
 		t.Helper()
 		if d := cmp.Diff(want, readFiles(t, out)); d != "" {
 			t.Fatalf("%s (-want +got):\n%s", how, d)
 		}
 	}
+
 	// Each run must start without output, or it would write nothing.
 	clean := func() {
 		t.Helper()
@@ -136,6 +144,7 @@ func TestDeterministic(t *testing.T) {
 		if i%2 == 0 {
 			env = []string{"GOMAXPROCS=8", "TZ=America/Caracas", "LC_ALL=C", "USER=somebody"}
 		}
+
 		clean()
 		runQuietly(t, module, env, "kgen", "-schemas", strings.Join(schemas, ","), "-out", out)
 		check(fmt.Sprintf("run %d: absolute paths, shuffled", i+1))
@@ -144,9 +153,11 @@ func TestDeterministic(t *testing.T) {
 	clean()
 	kgen(t, module, "-schemas", "schemas", "-out", "out")
 	want = readFiles(t, out)
+
 	clean()
 	kgen(t, out, "-schemas", "../schemas")
 	check("from the package's directory")
+
 	if !testing.Short() { // it starts the go command
 		clean()
 		runQuietly(t, module, []string{"GOWORK=off", "GOFLAGS="}, "go", "generate", "./...")
@@ -158,12 +169,15 @@ func TestDeterministic(t *testing.T) {
 func TestNothingOfTheMachine(t *testing.T) {
 	module, _ := determinismModule(t)
 	env := []string{"USER=zaphod", "LOGNAME=zaphod", "USERNAME=zaphod", "HOSTNAME=magrathea", "HOME=/betelgeuse"}
-	runQuietly(t, module, env, "kgen", "-schemas", filepath.Join(module, "schemas"), "-out", filepath.Join(module, "out"))
+	runQuietly(t, module, env, "kgen",
+		"-schemas", filepath.Join(module, "schemas"), "-out", filepath.Join(module, "out"))
+
 	forbidden := regexp.MustCompile(strings.Join([]string{
 		regexp.QuoteMeta(filepath.ToSlash(module)), regexp.QuoteMeta(module), `schemas[/\\]`,
 		"zaphod", "magrathea", "betelgeuse",
 		`\b\d{4}-\d\d-\d\d\b`, `\b\d\d:\d\d\b`,
 	}, "|"))
+
 	for name, content := range readFiles(t, filepath.Join(module, "out")) {
 		if name == "doc.go" {
 			continue // hand-written, for go generate

@@ -61,12 +61,14 @@ func newRandomRepo(t *testing.T, r *rand.Rand, w wrapper) *randomRepo {
 	repo.top = top
 	repo.root = filepath.Join(top, repo.pick("root", "app", "my app", "kgen"))
 	repo.wd = repo.root
+
 	repo.write("../tmp/keep", "")
 	repo.addModules()
 	if repo.pick("working directory", "root", "link") == "link" {
 		repo.wd = filepath.Join(top, "link")
 		repo.check(os.Symlink(repo.root, repo.wd))
 	}
+
 	repo.addSchemas()
 	repo.addDirective(w)
 	return repo
@@ -78,6 +80,7 @@ func (repo *randomRepo) addModules() {
 	repo.write("app.go", "package app\n\nimport _ \"example.com/lib\"\n")
 	const module = "module example.com/app\n\ngo 1.24.0\n"
 	repo.write("go.mod", module+"require example.com/lib v0.0.0\nreplace example.com/lib => ../lib\n")
+
 	switch repo.pick("dependency", "replaced", "vendored", "workspace") {
 	case "vendored":
 		repo.must("go", "mod", "vendor")
@@ -85,6 +88,7 @@ func (repo *randomRepo) addModules() {
 		repo.write("go.mod", module)
 		repo.write("go.work", "go 1.24.0\nuse .\nuse ../lib\n")
 	}
+
 	if repo.pick("version control", "git", "none") == "git" {
 		repo.must("git", "init", "--quiet", "--template=")
 	}
@@ -104,6 +108,7 @@ func (repo *randomRepo) addSchemas() {
 	if dir == "linked" {
 		repo.check(os.Symlink("../lib", repo.path(dir)))
 	}
+
 	for _, release := range []int{1, 2} {
 		for _, name := range []string{"Ping", "Note"} {
 			repo.write(fmt.Sprintf("%s/release%d/%s.json", dir, release, name), fmt.Sprintf(schema, name, release))
@@ -120,17 +125,20 @@ func (repo *randomRepo) addDirective(w wrapper) {
 	if out == "wire" {
 		pkg = repo.pick("directive in", "wire", "gen")
 	}
+
 	repo.directiveFile = repo.path(pkg + "/" + repo.pick("directive file", "doc.go", "doc_test.go"))
 	dir := repo.path(pkg)
 	if w.dir != "" {
 		dir = repo.path(w.dir)
 	}
+
 	args := fmt.Sprintf("-only Ping -schemas %q -out %q", repo.spell(dir, repo.schemas), repo.spell(dir, repo.out))
 	expand := strings.NewReplacer(
 		"ARGS", args,
 		"ESCAPED", strings.ReplaceAll(args, `"`, `\"`),
 		"DIR", repo.rel(repo.path(pkg), dir),
 	).Replace
+
 	repo.t.Logf("directive: %s\n%s", expand(w.directive), expand(w.script))
 	repo.write(repo.directiveFile, "package "+pkg+"\n\n//go:generate "+expand(w.directive)+"\n")
 	repo.commandFile = repo.directiveFile
@@ -156,6 +164,7 @@ func (repo *randomRepo) addDistractions() {
 	case "tools":
 		repo.write(repo.out+"/tools.go", "//go:build tools\n\npackage tools\n")
 	}
+
 	const other = "package other\n\n//go:generate "
 	switch repo.pick("other tool", "none", "missing", "writes", "names kgen", "fetches schemas") {
 	case "missing":
@@ -174,6 +183,7 @@ func (repo *randomRepo) addDistractions() {
 func (repo *randomRepo) generated() map[string]string {
 	entries, err := os.ReadDir(repo.out)
 	repo.check(err)
+
 	files := map[string]string{}
 	for _, e := range entries {
 		if !e.Type().IsRegular() {
@@ -197,6 +207,7 @@ func (repo *randomRepo) run(program string, args ...string) (code int, output st
 	cmd := exec.Command(program, args...)
 	cmd.Dir = repo.wd
 	cmd.Env = append(cmd.Environ(), "ROOT="+repo.wd, "TMPDIR="+repo.path("../tmp"), "GOFLAGS=-trimpath")
+
 	out, err := cmd.CombinedOutput()
 	if cmd.ProcessState == nil {
 		repo.t.Fatal(err)

@@ -31,6 +31,7 @@ func TestRandomEdits(t *testing.T) {
 			t.Skip(err)
 		}
 	}
+
 	cases := len(wrappers)
 	if text := os.Getenv("KGEN_EDITS"); text != "" {
 		var err error
@@ -45,12 +46,14 @@ func TestRandomEdits(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for i := range cases {
 		t.Run(strconv.Itoa(i), func(t *testing.T) {
 			repo := newRandomRepo(t, rand.New(rand.NewPCG(seed, uint64(i))), wrappers[i%len(wrappers)])
 			repo.must("go", "generate", "./...")
 			repo.addDistractions()
 			repo.edit()
+
 			if checkPredictsGenerate(t, repo) {
 				checkNothingIsLost(t, repo)
 			}
@@ -68,6 +71,7 @@ func checkPredictsGenerate(t *testing.T, repo *randomRepo) bool {
 	if d := cmp.Diff(before, checksums(t, repo.top)); d != "" {
 		t.Fatalf("the check wrote files (-before +after):\n%s", d)
 	}
+
 	code, generateOutput := repo.run("go", "generate", "-skip", otherTools, "./...")
 	want := 0
 	switch {
@@ -76,6 +80,7 @@ func checkPredictsGenerate(t *testing.T, repo *randomRepo) bool {
 	case !maps.Equal(before, checksums(t, repo.top)):
 		want = 1
 	}
+
 	if got != want {
 		t.Fatalf("the check exited with %d, want %d\n%s\ngo generate:\n%s", got, want, checkOutput, generateOutput)
 	}
@@ -112,6 +117,7 @@ func checkNothingIsLost(t *testing.T, repo *randomRepo) {
 func (repo *randomRepo) edit() {
 	schema := filepath.Join(repo.schemas, "Ping.json")
 	generated := filepath.Join(repo.out, repo.pick("generated file", "ping.go", "registry.go"))
+
 	edits := []struct {
 		name  string
 		apply func()
@@ -142,6 +148,7 @@ func (repo *randomRepo) edit() {
 		}},
 		{"stale file", func() { repo.write(filepath.Join(repo.out, "stale.go"), repo.read(generated)) }},
 	}
+
 	edit := edits[repo.rand.IntN(len(edits))]
 	repo.t.Logf("edit: %s", edit.name)
 	edit.apply()

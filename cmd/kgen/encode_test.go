@@ -9,6 +9,7 @@ import (
 func TestEncodeText(t *testing.T) {
 	inUTF16 := func(text string) string { return "\xff\xfe" + strings.Join(strings.Split(text, ""), "\x00") + "\x00" }
 	const text = `{"groupId":"g","topics":[]}`
+
 	for _, test := range []struct {
 		input, stdout, stderr string
 	}{
@@ -21,6 +22,7 @@ func TestEncodeText(t *testing.T) {
 	} {
 		var out, err strings.Builder
 		run([]string{"encode", "-message", "OffsetDeleteRequest"}, strings.NewReader(test.input), &out, &err)
+
 		if out.String() != test.stdout || err.String() != test.stderr {
 			t.Errorf("%q: got %q, %q, want %q, %q", test.input, &out, &err, test.stdout, test.stderr)
 		}

@@ -33,6 +33,7 @@ func TestEncodings(t *testing.T) {
 func (m *{{.Go}}) SetDefaults() { *m = {{.Go}}{} }{{end}}`,
 		"templates/message/MESSAGE_extra.go.tmpl": "package {{.Package}}\n\n// ä\nconst Extra{{.Name}} = 1\n",
 	}
+
 	inUTF16 := func(order binary.AppendByteOrder) func(string) string {
 		return func(text string) string {
 			var b []byte
@@ -52,10 +53,15 @@ func (m *{{.Go}}) SetDefaults() { *m = {{.Go}}{} }{{end}}`,
 		{"UTF-16, little endian", inUTF16(binary.LittleEndian)},
 		{"UTF-16, big endian", func(text string) string { return inUTF16(binary.BigEndian)(windows(text)) }},
 	}
+
 	commands := []string{
-		"lint schemas", "model -schemas schemas", "layout -schemas schemas Note", "compare schemas embedded:storage",
+		"lint schemas",
+		"model -schemas schemas",
+		"layout -schemas schemas Note",
+		"compare schemas embedded:storage",
 		"generate -schemas schemas -out wire -licence LICENSE -templates templates",
 	}
+
 	var want []string
 	for i, encoding := range encodings {
 		saved := map[string]string{}
@@ -68,6 +74,7 @@ func (m *{{.Go}}) SetDefaults() { *m = {{.Go}}{} }{{end}}`,
 			t.Fatal(err)
 		}
 		t.Chdir(dir)
+
 		for n, command := range commands {
 			var out strings.Builder
 			code := run(strings.Fields(command), strings.NewReader(""), &out, &out)
@@ -75,6 +82,7 @@ func (m *{{.Go}}) SetDefaults() { *m = {{.Go}}{} }{{end}}`,
 			for _, name := range slices.Sorted(maps.Keys(generated)) {
 				out.WriteString(name + "\n" + generated[name])
 			}
+
 			if i == 0 {
 				want = append(want, out.String())
 			}

@@ -57,6 +57,7 @@ func printOverview(w io.Writer) error {
 	var b strings.Builder
 	b.WriteString(intro)
 	b.WriteString("\nUsage:\n\n\tkgen COMMAND [flags]\n\nCommands:\n\n")
+
 	list := func(topics bool) {
 		for _, c := range commands() {
 			if (c.Options == nil) == topics {
@@ -67,6 +68,7 @@ func printOverview(w io.Writer) error {
 	list(false)
 	b.WriteString("\nTopics:\n\n")
 	list(true)
+
 	b.WriteString(`
 "kgen help COMMAND" describes a command or a topic, and "kgen help all" prints
 the whole manual. If the first argument is a flag, the command is generate.
@@ -83,6 +85,7 @@ Exit codes:
 "go tool kgen" preserves the exit code; go generate and go run report every failure
 as 1.
 `)
+
 	_, err := io.WriteString(w, b.String())
 	return err
 }
@@ -93,6 +96,7 @@ func printManual(w io.Writer) error {
 	if err := printOverview(w); err != nil {
 		return err
 	}
+
 	for _, c := range commands() {
 		if _, err := fmt.Fprintf(w, "\n# %s%s\n\n", strings.ToUpper(c.Short[:1]), c.Short[1:]); err != nil {
 			return err

@@ -15,6 +15,7 @@ func TestInspectEscapesControlCodes(t *testing.T) {
 		raw    = "\x1b[2J\u009b\u202e"
 		quoted = `"\u001b[2J\u009b\u202e\n::error::"`
 	)
+
 	builder, err := records.NewBuilder(nil, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -26,6 +27,7 @@ func TestInspectEscapesControlCodes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Chdir(t.TempDir())
 	for name, content := range map[string]string{
 		"Hello.json": `{"type": "data", "name": "Hello", "validVersions": "0", "flexibleVersions": "none",
@@ -41,6 +43,7 @@ func TestInspectEscapesControlCodes(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	for _, command := range []string{
 		"layout Hello",
 		"layout Hello -format json",
@@ -56,6 +59,7 @@ func TestInspectEscapesControlCodes(t *testing.T) {
 	} {
 		var out strings.Builder
 		run(strings.Fields(command+" -schemas Hello.json"), strings.NewReader(""), &out, &out)
+
 		got := out.String()
 		if !strings.Contains(got, "[2J") || strings.ContainsAny(got, "\x1b\u009b\u202e") || strings.Contains(got, "\n::") {
 			t.Errorf("kgen %s printed %q, want the text escaped", command, got)

@@ -21,17 +21,20 @@ func TestKilled(t *testing.T) {
 		t.Skip("starts kgen many times")
 	}
 	t.Parallel()
+
 	schemas, packages, whole := twoPackages(t)
 	dir := filepath.Join(t.TempDir(), "out")
 	kgen(t, "", "-schemas", schemas, "-out", dir, "-package", packages[0])
 	kill := func(run int, after time.Duration) (writing time.Duration) {
 		return signalWhileWriting(t, dir, os.Kill, after, "-schemas", schemas, "-out", dir, "-package", packages[run%2])
 	}
+
 	// The first run is not killed. It shows how long writing takes.
 	writing := max(kill(1, time.Minute), time.Millisecond)
 	interrupted := 0
 	for run := 2; run <= 40 && interrupted < 8; run++ {
 		kill(run, rand.N(writing))
+
 		isMixed := false
 		for name, content := range readFiles(t, dir) {
 			switch {
@@ -43,6 +46,7 @@ func TestKilled(t *testing.T) {
 				isMixed = true
 			}
 		}
+
 		if isMixed {
 			interrupted++
 		} else {
@@ -69,13 +73,16 @@ func TestInterrupted(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("no way to interrupt another process")
 	}
+
 	schemas, packages, whole := twoPackages(t)
 	dir := filepath.Join(t.TempDir(), "out")
 	kgen(t, "", "-schemas", schemas, "-out", dir, "-package", packages[0])
+
 	current, interrupted := 0, 0
 	for run := 0; run < 100 && interrupted < 3; run++ {
 		next := 1 - current
 		signalWhileWriting(t, dir, os.Interrupt, 0, "-schemas", schemas, "-out", dir, "-package", packages[next])
+
 		files := readFiles(t, dir)
 		if cmp.Equal(whole[next], files) {
 			current = next // it was too late to stop
@@ -86,6 +93,7 @@ func TestInterrupted(t *testing.T) {
 		}
 		interrupted++
 	}
+
 	if interrupted == 0 {
 		t.Error("no run was interrupted while it wrote; the test shows nothing")
 	}
@@ -100,6 +108,7 @@ func twoPackages(t *testing.T) (schemas string, packages []string, whole []map[s
 		name := fmt.Sprintf("Message%03d", i)
 		writeSchema(t, schemas, name, `{"name": "A", "type": "string", "versions": "0+", "about": "Text."}`)
 	}
+
 	packages = []string{"north", "south"}
 	for _, name := range packages {
 		dir := filepath.Join(t.TempDir(), "out")
@@ -120,6 +129,7 @@ func signalWhileWriting(t *testing.T, dir string, signal os.Signal, after time.D
 	}
 	done := make(chan error, 1)
 	go func() { done <- cmd.Wait() }()
+
 	for lastChange(t, dir) == before {
 		select {
 		case err := <-done:
@@ -130,6 +140,7 @@ func signalWhileWriting(t *testing.T, dir string, signal os.Signal, after time.D
 		case <-time.After(100 * time.Microsecond):
 		}
 	}
+
 	began := time.Now()
 	select {
 	case err := <-done:

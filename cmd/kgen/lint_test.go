@@ -20,6 +20,7 @@ func TestGuideLintsIncompleteVersions(t *testing.T) {
 	if command == nil {
 		t.Fatal(`docs/schemas.md has no lint command under "Change a protocol safely"`)
 	}
+
 	const schema = `{"apiKey": 1000, "type": %q, "name": "Put%s", "validVersions": %q, "flexibleVersions": "0+",
 		"fields": [{"name": "Key", "type": "string", "versions": %q}]}`
 	for name, test := range map[string]struct {
@@ -39,6 +40,7 @@ func TestGuideLintsIncompleteVersions(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
+
 			var out strings.Builder
 			if got := run(append(strings.Fields(command[1]), dir), nil, &out, &out); got != test.want {
 				t.Errorf("kgen %s exits with %d, want %d; output:\n%s", command[1], got, test.want, &out)

@@ -21,6 +21,7 @@ func nestedStructs(typ, versions string) string {
 		structs = append(structs, fmt.Sprintf(`{"name": "S%d", "versions": "0+", "fields": [
 			{"name": "A", "type": %[2]s, "versions": "0+"}, {"name": "B", "type": %[2]s, "versions": "0+"}]}`, i, next))
 	}
+
 	return fmt.Sprintf(`"commonStructs": [%s], "fields": [
 		{"name": "Name", "type": "string", "versions": "0+"},
 		{"name": "Root", "type": "S0", "versions": %q},
@@ -39,16 +40,22 @@ func TestCommonStructsAreNotRevisited(t *testing.T) {
 			dir := t.TempDir()
 			schema, out, templates := filepath.Join(dir, "Tree.json"), filepath.Join(dir, "wire"), filepath.Join(dir, "templates")
 			writeFile(t, filepath.Join(templates, "message", "MESSAGE.md.tmpl"), "{{.Name}}\n")
+
 			for _, step := range []struct{ valid, want string }{{"0-1", ""}, {"0-2", "Tree differs"}} {
-				writeFile(t, schema, fmt.Sprintf(`{"type": "data", "name": "Tree", "validVersions": %q, "flexibleVersions": %q, %s}`,
+				writeFile(t, schema, fmt.Sprintf(
+					`{"type": "data", "name": "Tree", "validVersions": %q, "flexibleVersions": %q, %s}`,
 					step.valid, test.flexible, nestedStructs(test.typ, "1+")))
-				stdout, stderr, code := runHere("-schemas", schema, "-accept", "struct-expansion", "-templates", templates, "-out", out, "-report", "text")
+
+				stdout, stderr, code := runHere("-schemas", schema, "-accept", "struct-expansion",
+					"-templates", templates, "-out", out, "-report", "text")
 				if code != 0 || !strings.Contains(stdout, step.want) {
-					t.Fatalf("generating versions %s: exit code %d, want 0 and a report with %q\n%s%s", step.valid, code, step.want, stdout, stderr)
+					t.Fatalf("generating versions %s: exit code %d, want 0 and a report with %q\n%s%s",
+						step.valid, code, step.want, stdout, stderr)
 				}
 			}
 		})
 	}
+
 	t.Run("record keys", func(t *testing.T) {
 		const format = `{%s, "name": "Tree%s", "validVersions": "0", "flexibleVersions": "none", %s}`
 		from, to, fields := t.TempDir(), t.TempDir(), nestedStructs(`"[]%s"`, "0+")
@@ -57,6 +64,7 @@ func TestCommonStructsAreNotRevisited(t *testing.T) {
 			writeFile(t, filepath.Join(from, file), fmt.Sprintf(format, `"type": "data"`, part, fields))
 			writeFile(t, filepath.Join(to, file), fmt.Sprintf(format, record, part, fields))
 		}
+
 		if stdout, stderr, code := runHere("compare", "-accept", "struct-expansion", "-breaking", "wire", from, to); code != 0 {
 			t.Errorf("kgen compare: exit code %d, want 0\n%s%s", code, stdout, stderr)
 		}

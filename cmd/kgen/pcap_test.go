@@ -22,17 +22,25 @@ func writeCapture(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) != 2 {
 		ts.Fatalf("usage: pcap capture text")
 	}
+
 	f, err := os.Create(ts.MkAbs(args[0]))
 	ts.Check(err)
 	defer f.Close()
+
 	w := tap.NewPacketWriter(f)
 	at := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
-	w.Connect(1, &net.TCPAddr{IP: net.IPv4(10, 0, 0, 1), Port: 4000}, &net.TCPAddr{IP: net.IPv4(10, 0, 0, 2), Port: 9092})
+	w.Connect(
+		1,
+		&net.TCPAddr{IP: net.IPv4(10, 0, 0, 1), Port: 4000},
+		&net.TCPAddr{IP: net.IPv4(10, 0, 0, 2), Port: 9092},
+	)
+
 	for line := range strings.Lines(ts.ReadFile(args[1])) {
 		mark, digits, _ := strings.Cut(strings.TrimSpace(line), " ")
 		digits = strings.ReplaceAll(digits, " ", "")
 		byClient := strings.HasSuffix(mark, ">")
 		at = at.Add(time.Millisecond)
+
 		switch mark {
 		case "":
 		case ">", "<":
@@ -47,6 +55,7 @@ func writeCapture(ts *testscript.TestScript, neg bool, args []string) {
 			ts.Fatalf("unknown mark %q", mark)
 		}
 	}
+
 	w.Close(1)
 	ts.Check(w.Flush())
 	ts.Check(f.Close())

@@ -17,6 +17,7 @@ func TestStandalonePinSurvivesABot(t *testing.T) {
 		t.Skip("starts the go command")
 	}
 	t.Parallel()
+
 	const oldVersion, newVersion = "v1.999.0", "v1.999.1"
 	root, repository, app := filepath.Join("..", ".."), t.TempDir(), t.TempDir()
 	gitrepo.Publish(t, root, repository)
@@ -35,6 +36,7 @@ func TestStandalonePinSurvivesABot(t *testing.T) {
 		}
 		return strings.TrimSpace(string(out))
 	}
+
 	run(app, "go", "mod", "init", "example.com/app")
 	run(root, "kgen", "init", filepath.Join(app, "wire"), "-standalone", "-only", "Heartbeat")
 	tool := filepath.Join(app, "internal", "kgen", "tool")
@@ -52,8 +54,15 @@ func TestStandalonePinSurvivesABot(t *testing.T) {
 		gitrepo.FileURL(filepath.Join(run(app, "go", "env", "GOMODCACHE"), "cache", "download")),
 		run(app, "go", "env", "GOPROXY"),
 	}
-	env = []string{"GOPROXY=" + strings.Join(proxies, ","), "GOMODCACHE=" + t.TempDir(),
-		"GOFLAGS=-modcacherw", "GOSUMDB=off", "GOPRIVATE=", "GONOPROXY=", "GOWORK=off"}
+	env = []string{
+		"GOPROXY=" + strings.Join(proxies, ","),
+		"GOMODCACHE=" + t.TempDir(),
+		"GOFLAGS=-modcacherw",
+		"GOSUMDB=off",
+		"GOPRIVATE=",
+		"GONOPROXY=",
+		"GOWORK=off",
+	}
 	run(tool, "go", "mod", "edit", "-dropreplace", gomod.KgenModule, "-require", gomod.KgenModule+"@"+oldVersion)
 	run(tool, "go", "mod", "tidy")
 
@@ -62,6 +71,7 @@ func TestStandalonePinSurvivesABot(t *testing.T) {
 	if err := os.Remove(filepath.Join(tool, "go.sum")); err != nil {
 		t.Fatal(err)
 	}
+
 	run(tool, "go", "get", "-t", "./...")
 	run(tool, "go", "list", "-mod=readonly", "-deps", "tool") // as the launcher loads it
 }

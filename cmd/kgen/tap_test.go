@@ -18,11 +18,13 @@ func TestTap(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("a test cannot interrupt another process")
 	}
+
 	broker, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer broker.Close()
+
 	// Heartbeat v0 and FindCoordinator v0, with their responses.
 	calls := [][2]string{
 		{"00000016000c0000000000010002" + "6d65" + "000167" + "00000007" + "00016d", "00000006" + "00000001" + "0000"},
@@ -54,11 +56,13 @@ func TestTap(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer cmd.Process.Kill()
+
 	line, err := bufio.NewReader(stderr).ReadString('\n')
 	address, _, found := strings.Cut(line, " leads to broker ")
 	if err != nil || !found {
 		t.Fatalf("tap begins with %q, %v", line, err)
 	}
+
 	client, err := net.Dial("tcp", address)
 	if err != nil {
 		t.Fatal(err)
@@ -73,11 +77,13 @@ func TestTap(t *testing.T) {
 			t.Fatalf("response %x, %v, want %s", response, err, call[1])
 		}
 	}
+
 	client.Close()
 	cmd.Process.Signal(os.Interrupt)
 	if err := cmd.Wait(); err != nil {
 		t.Error(err)
 	}
+
 	if got := stdout.String(); strings.Count(got, "\n") != 1 || !strings.Contains(got, "#1 Heartbeat v0, 26 bytes, answered after ") {
 		t.Errorf("tap prints %q, want only the Heartbeat call", got)
 	}

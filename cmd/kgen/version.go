@@ -36,6 +36,7 @@ func (*versionOptions) Run(std base.Stdio) error {
 			module.Version = origin.Version
 		}
 	}
+
 	_, err := fmt.Fprintln(std.Out, cmp.Or(module.Path, "kgen"), cmp.Or(module.Version, "(devel)"), runtime.Version())
 	return err
 }

@@ -13,6 +13,7 @@ import (
 func TestWhichWarningsArePrinted(t *testing.T) {
 	const note = `{ "type": "data", "name": "Note", "validVersions": "0", "flexibleVersions": "none", "future": 1, "fields": [
 		{ "name": "Text", "type": "string", "versions": "1+" } ] }`
+
 	var jar bytes.Buffer
 	w := zip.NewWriter(&jar)
 	f, err := w.Create("common/message/Note.json")
@@ -25,11 +26,13 @@ func TestWhichWarningsArePrinted(t *testing.T) {
 	if err := w.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	dir := t.TempDir()
 	writeFile(t, filepath.Join(dir, "go.mod"), "module example.com/m\n")
 	writeFile(t, filepath.Join(dir, "schemas", "Note.json"), note)
 	writeFile(t, filepath.Join(dir, "kafka-acme-1.0.jar"), jar.String())
 	writeFile(t, filepath.Join(dir, "kafka-clients-9.0.0.jar"), jar.String())
+
 	for _, test := range []struct {
 		args          string
 		flaw, unknown int
@@ -50,6 +53,7 @@ func TestWhichWarningsArePrinted(t *testing.T) {
 			if err != nil {
 				t.Fatalf("kgen %s: %v\n%s", test.args, err, out)
 			}
+
 			for rule, want := range map[string]int{"[field-never-valid]": test.flaw, "[unknown-key]": test.unknown} {
 				if got := bytes.Count(out, []byte(rule)); got != want {
 					t.Errorf("kgen %s printed %s %d times, want %d:\n%s", test.args, rule, got, want, out)

@@ -22,10 +22,12 @@ func TestWholeProtocol(t *testing.T) {
 	if stdout.Len() > 0 {
 		t.Errorf("standard output: %s", &stdout)
 	}
+
 	want := goFiles(t, filepath.Join("..", "..", "gen", "kafka"), true)
 	if d := cmp.Diff(want, goFiles(t, out, false)); d != "" {
 		t.Errorf("differs from gen/kafka (-want +got):\n%.5000s", d)
 	}
+
 	// Fewer files than this mean that APIs are missing.
 	if len(want) < 190 {
 		t.Errorf("only %d files", len(want))
@@ -40,6 +42,7 @@ func goFiles(t *testing.T, dir string, generatedOnly bool) map[string]string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	files := map[string]string{}
 	for _, name := range names {
 		text, err := os.ReadFile(name)

@@ -42,8 +42,16 @@ func TestMayWrapKgen(t *testing.T) {
 		}
 	}
 	t.Setenv("PATH", bin)
+
 	for _, test := range wrapperTests {
-		writeTree(t, map[string]string{"go.mod": "", "Makefile": test.makefile, "tool.sh": "$GEN\n", "docs.py": "import os\n", "wire/doc.go": ""})
+		writeTree(t, map[string]string{
+			"go.mod":      "",
+			"Makefile":    test.makefile,
+			"tool.sh":     "$GEN\n",
+			"docs.py":     "import os\n",
+			"wire/doc.go": "",
+		})
+
 		if got := inWire("make -C .. all").Inspect().Target.MayWrapKgen(); got != test.want {
 			t.Errorf("MayWrapKgen(%q) = %v, want %v", test.makefile, got, test.want)
 		}
@@ -55,6 +63,7 @@ func FuzzStartsWrapper(f *testing.F) {
 	for _, test := range wrapperTests {
 		f.Add(test.makefile)
 	}
+
 	f.Fuzz(func(t *testing.T, script string) {
 		if !new(Target).startsWrapper(script + " \n$GEN\n") {
 			t.Errorf("missed $GEN after %q", script)

@@ -13,6 +13,7 @@ func TestParseTree(t *testing.T) {
 	if want := []Entry{{"a b.json", 0, "0001"}, {"dir", fs.ModeDir, "20ff"}}; err != nil || !slices.Equal(got, want) {
 		t.Errorf("parseTree() = %v, %v, want %v", got, err, want)
 	}
+
 	if got, err := parseTree([]byte(twoEntries[:len(twoEntries)-1]), 2); err == nil {
 		t.Errorf("truncated: parseTree() = %v, want an error", got)
 	}

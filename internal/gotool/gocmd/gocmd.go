@@ -28,6 +28,7 @@ func (c Command) Run(ctx context.Context, args ...string) ([]byte, error) {
 	cmd.Env = append(cmd.Environ(), c.Env...)
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
+
 	out, err := cmd.Output()
 	switch {
 	case err == nil:
@@ -58,6 +59,7 @@ func Stream[T any](ctx context.Context, c Command, args ...string) ([]*T, error)
 	if err != nil {
 		return nil, err
 	}
+
 	var all []*T
 	for decoder := json.NewDecoder(bytes.NewReader(out)); decoder.More(); {
 		all = append(all, new(T))

@@ -39,6 +39,7 @@ func (h Header) IsIgnored() bool {
 		}
 		expr = and.X
 	}
+
 	tag, isTag := expr.(*constraint.TagExpr)
 	return isTag && tag.Tag == "ignore"
 }
@@ -48,6 +49,7 @@ func goBuildLine(text string) string {
 	for startsLine := true; ; {
 		rest := strings.TrimLeftFunc(text, unicode.IsSpace)
 		startsLine = startsLine || strings.Contains(text[:len(text)-len(rest)], "\n")
+
 		switch {
 		case strings.HasPrefix(rest, "/*"):
 			_, text, _ = strings.Cut(rest[len("/*"):], "*/")
@@ -78,6 +80,7 @@ func plusBuild(text string) constraint.Expr {
 		if !strings.HasPrefix(line, "//") {
 			break
 		}
+
 		expr, err := constraint.Parse(line)
 		if err != nil {
 			continue
@@ -95,7 +98,13 @@ func plusBuild(text string) constraint.Expr {
 func InDefaultBuild(content []byte) bool {
 	platforms := [][2]string{{"linux", "amd64"}, {"darwin", "arm64"}, {"windows", "amd64"}}
 	return slices.ContainsFunc(platforms, func(p [2]string) bool {
-		ctxt := build.Context{GOOS: p[0], GOARCH: p[1], Compiler: "gc", CgoEnabled: true, ReleaseTags: build.Default.ReleaseTags}
+		ctxt := build.Context{
+			GOOS:        p[0],
+			GOARCH:      p[1],
+			Compiler:    "gc",
+			CgoEnabled:  true,
+			ReleaseTags: build.Default.ReleaseTags,
+		}
 		matches, err := match(ctxt, "p.go", content)
 		return matches || err != nil // the go command fails too
 	})

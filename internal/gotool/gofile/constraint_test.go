@@ -32,16 +32,19 @@ func FuzzConstraintAgreesWithGoBuild(f *testing.F) {
 	} {
 		f.Add([]byte(header + clause))
 	}
+
 	f.Fuzz(func(t *testing.T, content []byte) {
 		expr := Constraint(content)
 		if _, err := parser.ParseFile(token.NewFileSet(), "p.go", content, 0); err != nil {
 			return
 		}
+
 		for _, tags := range [][]string{nil, {"a"}, {"b"}, {"a", "b"}} {
 			want, err := match(build.Context{BuildTags: tags}, "p.go", content)
 			got := expr == nil || expr.Eval(func(tag string) bool { return slices.Contains(tags, tag) })
 			if err == nil && got != want {
-				t.Errorf("Constraint(%q) = %v, which is %t with tags %q, but go/build says %t", content, expr, got, tags, want)
+				t.Errorf("Constraint(%q) = %v, which is %t with tags %q, but go/build says %t",
+					content, expr, got, tags, want)
 			}
 		}
 	})

@@ -23,6 +23,7 @@ func goList(t *testing.T, packages []map[string]string) []listed {
 	if testing.Short() || runtime.GOOS != "linux" {
 		t.Skip("needs the go command, and a file system that accepts any name")
 	}
+
 	root := t.TempDir()
 	write := func(name, content string) {
 		path := filepath.Join(root, name)
@@ -30,6 +31,7 @@ func goList(t *testing.T, packages []map[string]string) []listed {
 			t.Fatal(err)
 		}
 	}
+
 	write("go.mod", "module example.com/m\n")
 	args := []string{"list", "-e", "-json"}
 	for i, files := range packages {
@@ -38,6 +40,7 @@ func goList(t *testing.T, packages []map[string]string) []listed {
 			write(fmt.Sprint("p", i, "/", name), content)
 		}
 	}
+
 	cmd := exec.Command("go", args...)
 	cmd.Dir = root
 	cmd.Env = append(cmd.Environ(), "GOOS=aix", "GOARCH=ppc64", "GOFLAGS=", "GOWORK=off")
@@ -45,6 +48,7 @@ func goList(t *testing.T, packages []map[string]string) []listed {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	results := make([]listed, len(packages))
 	decoder := json.NewDecoder(strings.NewReader(string(out)))
 	for i := range results {
@@ -65,10 +69,12 @@ func TestNamesAgreeWithGoList(t *testing.T) {
 			names = append(names, string(c)+"a.go")
 		}
 	}
+
 	var packages []map[string]string
 	for _, name := range names {
 		packages = append(packages, map[string]string{name: clause, "doc.go": clause})
 	}
+
 	for i, p := range goList(t, packages) {
 		name := names[i]
 		if got, want := IsSource(name), len(p.GoFiles)+len(p.TestGoFiles)+len(p.IgnoredGoFiles) == 2; got != want {
@@ -77,6 +83,7 @@ func TestNamesAgreeWithGoList(t *testing.T) {
 		if !IsSource(name) {
 			continue
 		}
+
 		if err := Check(name, []byte(clause)); (err != nil) != (p.Error != nil) {
 			t.Errorf("Check(%q) = %v, but go list reports %v", name, err, p.Error)
 		}
@@ -91,13 +98,23 @@ func TestNamesAgreeWithGoList(t *testing.T) {
 
 func TestCollideAgreesWithGoList(t *testing.T) {
 	pairs := [][2]string{
-		{"a.go", "a.go"}, {"a.go", "A.go"}, {"a.go", "a.GO"}, {"a.go", "b.go"}, {"_a.go", "_A.go"}, {"a_test.go", "a_Test.go"},
-		{"a_js.go", "a_JS.go"}, {"é.go", "É.go"}, {"s.go", "ſ.go"}, {"k.go", "\u212a.go"}, {"i.go", "İ.go"},
+		{"a.go", "a.go"},
+		{"a.go", "A.go"},
+		{"a.go", "a.GO"},
+		{"a.go", "b.go"},
+		{"_a.go", "_A.go"},
+		{"a_test.go", "a_Test.go"},
+		{"a_js.go", "a_JS.go"},
+		{"é.go", "É.go"},
+		{"s.go", "ſ.go"},
+		{"k.go", "\u212a.go"},
+		{"i.go", "İ.go"},
 	}
 	var packages []map[string]string
 	for _, pair := range pairs {
 		packages = append(packages, map[string]string{pair[0]: clause, pair[1]: clause, "doc.go": clause})
 	}
+
 	for i, p := range goList(t, packages) {
 		if got := Collide(pairs[i][0], pairs[i][1]); got != (p.Error != nil) {
 			t.Errorf("Collide(%q) = %t, but go list reports %v", pairs[i], got, p.Error)
@@ -114,6 +131,7 @@ func TestHeadersAgreeWithGoList(t *testing.T) {
 	for _, header := range headers {
 		packages = append(packages, map[string]string{"a_aix.go": header + "\n\n" + clause, "doc.go": clause})
 	}
+
 	for i, p := range goList(t, packages) {
 		if err := Check("a_aix.go", []byte(packages[i]["a_aix.go"])); (err != nil) != (p.Error != nil) {
 			t.Errorf("Check(%q) = %v, but go list reports %v", headers[i], err, p.Error)

@@ -12,7 +12,12 @@ func (m *Module) ToolModule(ctx context.Context, dir string) (*Module, error) {
 	if err != nil {
 		return nil, err
 	}
-	tool := &Module{Dir: filepath.Join(m.Dir, dir), Path: m.Path + "/" + dir, Repository: m.Repository}
+
+	tool := &Module{
+		Dir:        filepath.Join(m.Dir, dir),
+		Path:       m.Path + "/" + dir,
+		Repository: m.Repository,
+	}
 	tool.env = ToolEnv(tool.Dir, strings.TrimSpace(string(flags)))
 	return tool, nil
 }

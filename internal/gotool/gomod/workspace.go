@@ -16,10 +16,12 @@ func WorkspaceModules(ctx context.Context, dir string) ([]string, error) {
 	if !filepath.IsAbs(env.GOWORK) {
 		return nil, nil
 	}
+
 	work, err := ReadFile(ctx, command, "work")
 	if err != nil {
 		return nil, err
 	}
+
 	var roots []string
 	for _, use := range work.Use {
 		root := ospath.In(filepath.Dir(env.GOWORK), use.DiskPath)

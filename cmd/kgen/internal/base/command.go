@@ -50,10 +50,12 @@ func Suggest(word string, known []string) string {
 			longer = append(longer, k)
 		}
 	}
+
 	similar := cmp.Or(model.Nearest(word, sameLetter), model.Nearest(word, known))
 	if similar == "" && len(longer) > 0 {
 		similar = longer[0]
 	}
+
 	if similar == "" {
 		return ""
 	}
@@ -70,6 +72,7 @@ func (c *Command) Start(args []string, std Stdio) error {
 	if err == nil {
 		err = opts.Run(std)
 	}
+
 	var usage *UsageError
 	if errors.As(err, &usage) {
 		usage.Command = c.Name()
@@ -82,10 +85,12 @@ func (c *Command) Start(args []string, std Stdio) error {
 func Parse(name string, opts Options, args []string) error {
 	flags := NewFlagSet(name)
 	opts.AddFlags(flags)
+
 	others, err := ParseMixed(flags, args)
 	if err == nil {
 		err = opts.Complete(others)
 	}
+
 	if err == nil || errors.Is(err, flag.ErrHelp) {
 		return err
 	}
@@ -114,6 +119,7 @@ func ParseMixed(flags *flag.FlagSet, args []string) ([]string, error) {
 	if err := missingValue(flags, args); err != nil {
 		return nil, err
 	}
+
 	var others []string
 	for {
 		if err := flags.Parse(args); err != nil {
@@ -136,6 +142,7 @@ func missingValue(flags *flag.FlagSet, args []string) error {
 		}
 		return flags.Lookup(strings.TrimPrefix(arg[1:], "-"))
 	}
+
 	for i := 0; i+1 < len(args) && args[i] != "--"; i++ {
 		f := known(args[i])
 		if f == nil {
@@ -144,6 +151,7 @@ func missingValue(flags *flag.FlagSet, args []string) error {
 		if b, ok := f.Value.(interface{ IsBoolFlag() bool }); ok && b.IsBoolFlag() {
 			continue
 		}
+
 		i++
 		if next, _, _ := strings.Cut(args[i], "="); known(next) != nil {
 			return fmt.Errorf("-%s needs a value, but %s follows it", f.Name, args[i])
@@ -158,6 +166,7 @@ func explainFlag(flags *flag.FlagSet, err error) error {
 	if !found {
 		return err
 	}
+
 	var names []string
 	flags.VisitAll(func(f *flag.Flag) { names = append(names, "-"+f.Name) })
 	return fmt.Errorf("unknown flag -%s%s", unknown, Suggest("-"+unknown, names))

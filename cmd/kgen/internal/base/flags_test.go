@@ -18,6 +18,7 @@ func TestSplitAfterDirs(t *testing.T) {
 		`more,a\,b`:                 "more|a,b",
 	} {
 		got := splitAfterDirs(strings.ReplaceAll(text, `\,`, comma), func(path string) bool { return slices.Contains(dirs, path) })
+
 		if got = strings.NewReplacer(",", "|", comma, ",").Replace(got); got != want {
 			t.Errorf("%s: got %s, want %s", text, got, want)
 		}

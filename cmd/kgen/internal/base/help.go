@@ -19,6 +19,7 @@ func (c *Command) PrintHelp(w io.Writer) error {
 		}
 		b.WriteString("\n")
 	}
+
 	b.WriteString(c.Long)
 	if c.Options != nil {
 		flags := NewFlagSet(c.Name())
@@ -27,6 +28,7 @@ func (c *Command) PrintHelp(w io.Writer) error {
 			b.WriteString("\nFlags:\n\n" + text)
 		}
 	}
+
 	_, err := io.WriteString(w, b.String())
 	return err
 }
@@ -44,6 +46,7 @@ func describeFlags(flags *flag.FlagSet) string {
 			}
 		}
 		fmt.Fprintf(&b, "\t%s\n", strings.TrimSpace("-"+f.Name+" "+value))
+
 		if f.DefValue != "" && f.DefValue != "false" {
 			usage += " (default " + f.DefValue + ")"
 		}

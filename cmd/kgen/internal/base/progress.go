@@ -12,6 +12,7 @@ import (
 func Announce(w io.Writer, work string) (done func()) {
 	timer := time.NewTimer(time.Second)
 	finished, stopped := make(chan struct{}), make(chan struct{})
+
 	go func() {
 		defer close(stopped)
 		select {
@@ -21,6 +22,7 @@ func Announce(w io.Writer, work string) (done func()) {
 			timer.Stop()
 		}
 	}()
+
 	return func() {
 		close(finished)
 		<-stopped
@@ -33,10 +35,12 @@ func IsTerminal(w io.Writer) bool {
 	if !isFile {
 		return false
 	}
+
 	info, err := f.Stat()
 	if err != nil || info.Mode()&os.ModeCharDevice == 0 {
 		return false
 	}
+
 	null, err := os.Stat(os.DevNull)
 	return err != nil || !os.SameFile(info, null)
 }

@@ -78,9 +78,11 @@ func (opts ReadOptions) parse(sources, overlay []schema.Source) (schema.Loaded, 
 	if opts.History {
 		loaded.Diagnostics = append(loaded.Diagnostics, history.Restore(loaded.Files)...)
 	}
+
 	if len(overlay) == 0 {
 		return loaded, nil
 	}
+
 	over, err := schema.LoadAll(overlay, BuiltIn)
 	if err != nil {
 		return loaded, err

@@ -91,6 +91,7 @@ func (opts *options) Run(std base.Stdio) error {
 	if err != nil {
 		return err
 	}
+
 	var list []schema.Diagnostic
 	for _, d := range diagnostics {
 		list = append(list, asDiagnostic(d, dir))
@@ -98,6 +99,7 @@ func (opts *options) Run(std base.Stdio) error {
 	if err := diagfmt.PrintWithRules(std.Out, list, opts.format, vet.Rules()); err != nil {
 		return err
 	}
+
 	if len(list) > 0 {
 		return base.ErrFound
 	}
@@ -110,6 +112,7 @@ func (opts *options) check(dir string, stderr io.Writer) ([]vet.Diagnostic, erro
 	if err != nil || !opts.fix {
 		return diagnostics, err
 	}
+
 	fixed, err := vet.Fix(diagnostics)
 	for _, d := range fixed {
 		fmt.Fprintln(stderr, "fixed", asDiagnostic(d, dir))
