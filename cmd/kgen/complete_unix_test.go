@@ -24,7 +24,11 @@ func TestCompletionScripts(t *testing.T) {
 		"-out complete_t",
 		"-out=complete_t",
 	}
-	want := "layout DeleteRecordsRequest\n-schemas embedded:raft\nlayout -kind=coordinator-key\n-out complete_test.go\n-out=complete_test.go\n"
+	want := "layout DeleteRecordsRequest\n" +
+		"-schemas embedded:raft\n" +
+		"layout -kind=coordinator-key\n" +
+		"-out complete_test.go\n" +
+		"-out=complete_test.go\n"
 
 	function := `kgen() { if [ "$1" = __complete ]; then command kgen "$@"; else echo "$*" >>$OUT; fi; }`
 	keys := "kgen " + strings.Join(lines, "\t\nkgen ") + "\t\nexit\n"

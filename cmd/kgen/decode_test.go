@@ -37,7 +37,9 @@ func offsetsSegment(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	key, value := "\x00\x01\x00\x01g\x00\x01t\x00\x00\x00\x03", "\x00\x01\x00\x00\x00\x00\x00\x00\x00\x05\x00\x01m\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x02"
+	key := "\x00\x01\x00\x01g\x00\x01t\x00\x00\x00\x03"
+	value := "\x00\x01\x00\x00\x00\x00\x00\x00\x00\x05\x00\x01m" +
+		"\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x02"
 	for _, rec := range []records.Record{
 		{Timestamp: 1_700_000_000_000, Key: []byte(key), Value: []byte(value)},
 		{Timestamp: 1_700_000_000_001, Key: []byte(key)},
@@ -110,7 +112,9 @@ func TestDecodeLog(t *testing.T) {
 	if stdout, _, _ = runHere("decode", "-log", elsewhere); strings.Contains(stdout, "OffsetCommit") {
 		t.Errorf("records of an unknown topic are opened:\n%s", stdout)
 	}
-	if stdout, _, _ = runHere("decode", "-log", elsewhere, "-topic", "__consumer_offsets"); !strings.Contains(stdout, "OffsetCommit") {
+
+	stdout, _, _ = runHere("decode", "-log", elsewhere, "-topic", "__consumer_offsets")
+	if !strings.Contains(stdout, "OffsetCommit") {
 		t.Errorf("-topic has no effect:\n%s", stdout)
 	}
 }
@@ -175,7 +179,8 @@ func TestDecodeCapture(t *testing.T) {
 		t.Errorf("exits with %d: %s", code, stderr)
 	}
 
-	if _, stderr, code = runHere("decode", "-pcap", "-v", path); code != 2 || !strings.Contains(stderr, "-pcap needs a value, but -v follows it") {
+	_, stderr, code = runHere("decode", "-pcap", "-v", path)
+	if code != 2 || !strings.Contains(stderr, "-pcap needs a value, but -v follows it") {
 		t.Errorf("-pcap -v exits with %d: %s", code, stderr)
 	}
 

@@ -38,7 +38,9 @@ func TestCommonStructsAreNotRevisited(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
-			schema, out, templates := filepath.Join(dir, "Tree.json"), filepath.Join(dir, "wire"), filepath.Join(dir, "templates")
+			schema := filepath.Join(dir, "Tree.json")
+			out := filepath.Join(dir, "wire")
+			templates := filepath.Join(dir, "templates")
 			writeFile(t, filepath.Join(templates, "message", "MESSAGE.md.tmpl"), "{{.Name}}\n")
 
 			for _, step := range []struct{ valid, want string }{{"0-1", ""}, {"0-2", "Tree differs"}} {
@@ -65,7 +67,8 @@ func TestCommonStructsAreNotRevisited(t *testing.T) {
 			writeFile(t, filepath.Join(to, file), fmt.Sprintf(format, record, part, fields))
 		}
 
-		if stdout, stderr, code := runHere("compare", "-accept", "struct-expansion", "-breaking", "wire", from, to); code != 0 {
+		stdout, stderr, code := runHere("compare", "-accept", "struct-expansion", "-breaking", "wire", from, to)
+		if code != 0 {
 			t.Errorf("kgen compare: exit code %d, want 0\n%s%s", code, stdout, stderr)
 		}
 	})

@@ -84,7 +84,8 @@ func TestTap(t *testing.T) {
 		t.Error(err)
 	}
 
-	if got := stdout.String(); strings.Count(got, "\n") != 1 || !strings.Contains(got, "#1 Heartbeat v0, 26 bytes, answered after ") {
+	got := stdout.String()
+	if strings.Count(got, "\n") != 1 || !strings.Contains(got, "#1 Heartbeat v0, 26 bytes, answered after ") {
 		t.Errorf("tap prints %q, want only the Heartbeat call", got)
 	}
 }
