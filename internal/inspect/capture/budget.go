@@ -10,7 +10,8 @@ import (
 
 const (
 	// maxHeld limits the memory for incomplete frames, unanswered requests and
-	// early packets of all connections together, in bytes. Beyond it, data is dropped and reported.
+	// out-of-order packets of all connections together, in bytes.
+	// Beyond it, data is dropped and reported.
 	maxHeld = 512 << 20
 	// The memory overhead of a call, a TCP segment and a packet boundary, in
 	// bytes.
@@ -58,7 +59,7 @@ func (c *conversation) dropHeld() {
 	for i := range c.sides {
 		s := &c.sides[i]
 		s.gaps++
-		if _, known := s.rest(); s.synced && known {
+		if _, inFrame := s.restOfFrame(); inFrame {
 			c.abandonFrame(s, 0)
 		} else {
 			if len(s.data) > 0 {
@@ -68,5 +69,5 @@ func (c *conversation) dropHeld() {
 		}
 	}
 	c.endCalls(GivenUp)
-	c.dropEarly(len(c.early))
+	c.removeUnmatched(0, len(c.unmatched))
 }

@@ -161,3 +161,17 @@ func (o *output) note(format string, args ...any) {
 		o.err = o.handler.Note(fmt.Sprintf(format, args...))
 	}
 }
+
+// message returns the request with the given API key, or nil.
+func (o *output) message(key int16) *model.Message {
+	if o.messages == nil {
+		o.messages = map[int16]*model.Message{}
+	}
+
+	m, found := o.messages[key]
+	if !found {
+		m = o.catalog.ByKey(model.Request, key)
+		o.messages[key] = m
+	}
+	return m
+}

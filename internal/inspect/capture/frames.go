@@ -2,255 +2,152 @@ package capture
 
 import (
 	"bytes"
-	"encoding/binary"
-	"slices"
 	"time"
-
-	"github.com/kgen-go/kgen/internal/inspect/layout"
-	"github.com/kgen-go/kgen/internal/model"
 )
+
+// This file splits the bytes of a side into frames. A frame is a four-byte size and that
+// many bytes, wherever the packets begin and end:
+//
+//	packet                           result
+//	00000006 00000001                buffered, because two bytes are still to come
+//	0000 00000006 00000002 0000      responses #1 and #2, both with this packet's time
+//
+// That works while the side is synced, which means that its buffer begins with a frame. At
+// the start of a capture, and after a gap or an invalid size, resync must first find one.
 
 const (
 	// maxFrame limits the size of a frame. Larger sizes are taken for corruption.
 	// Brokers reject requests above 100 MiB, unless configured otherwise.
 	maxFrame = 256 << 20
-	// minRequest is the size of a request header v0.
-	minRequest = 8
-	// minResponse is the size of a response header v0.
+	// minRequest and minResponse are the sizes of the headers in version 0.
+	minRequest  = 8
 	minResponse = 4
-	// requestPrefix is the number of bytes that identify a request: the size, the
-	// API key, the version and the correlation ID.
-	requestPrefix = 12
-	// requestStart also includes the length of the client ID.
-	requestStart = 14
-	// responsePrefix is the number of bytes that identify a response: the size and
-	// the correlation ID.
-	responsePrefix = 8
-	// minCopy is the number of consumed bytes above which a buffer is
-	// compacted.
-	minCopy = 4 << 10
 )
 
-// receive adds the next bytes that s has sent and reads the frames that are now
+// receive adds the next bytes that s has sent, and reads the frames that are now
 // complete. at is when the bytes were captured.
 func (c *conversation) receive(s *side, sent []byte, at time.Time) {
 	if !s.begun {
-		s.begun, s.kind = true, protocol(sent)
+		s.begun = true
+		s.protocol = protocol(sent)
 	}
-	n := min(s.ignore, len(sent))
-	s.ignore -= n
-	sent = sent[n:]
+
+	// Skip the rest of a frame that was abandoned because a part of it is missing.
+	ignored := min(s.ignore, len(sent))
+	s.ignore -= ignored
+	sent = sent[ignored:]
 	if len(sent) == 0 {
 		return
 	}
-	if !s.synced || len(s.starts) > 0 {
-		s.starts = append(s.starts, packetStart{len(s.data), at})
-		c.addHeld(startCost)
-	}
-	s.data = append(s.data, sent...)
-	s.last = at
-	c.addHeld(len(sent))
+
+	trackPackets := !s.synced // the search uses their boundaries as evidence
+	before := s.cost()
+	s.add(sent, at, trackPackets)
+	c.addHeld(s.cost() - before)
+
 	c.readFrames(s)
 }
 
-// readFrames reads all complete frames in the data of s.
+// readFrames reads all complete frames in the buffer of s.
 func (c *conversation) readFrames(s *side) {
 	for len(s.data) > 0 {
-		if !s.synced && !c.sync(s) {
-			break // no frame begins in the data so far
+		if !s.synced && !c.resync(s) {
+			break // no frame begins in the bytes so far
 		}
-		if !c.readFrame(s) {
+		if len(s.data) < sizeEnd {
+			break // the rest of the size has not arrived
+		}
+		if size := sizeField(s.data); size < c.minSize(s) || size > maxFrame {
+			c.skipInvalidSize(s, size)
+			continue
+		}
+		if len(s.data) < frameSize(s.data) {
 			break // the rest of the frame has not arrived
 		}
+
+		frame, at := c.takeFrame(s)
+		c.dispatch(s, frame, at)
 	}
+
 	if len(s.data) == 0 {
-		s.data = nil
+		s.data = nil // an idle connection needs no buffer
 	}
 }
 
-// readFrame reads one frame. It returns false if no complete frame is left.
-func (c *conversation) readFrame(s *side) bool {
-	if len(s.data) < 4 {
-		return false
+// minSize returns the smallest valid size field that s may send now.
+func (c *conversation) minSize(s *side) int64 {
+	switch {
+	case s == c.client && c.sasl:
+		return 0 // a raw SASL token has no header
+	case s == c.client:
+		return minRequest
+	case len(c.tokens) > 0:
+		return 0 // nor has the reply to one
 	}
-	size := int64(int32(binary.BigEndian.Uint32(s.data)))
-	if size < c.minFrame(s) || size > maxFrame {
-		switch {
-		case s.gaps > 0:
-		case s.kind == "":
-			c.out.note("%s: invalid frame size %d; skipping to the next valid frame", c.name(s), size)
-		case s == c.client:
-			c.out.note("%s: this is %s, so no calls can be found", c.name(s), s.kind)
-		}
-		s.synced = false
-		c.discard(s, 1)
-		return true
+	return minResponse
+}
+
+// skipInvalidSize reports that the buffer of s does not begin with a frame after all, and
+// starts the search for one at the next byte.
+func (c *conversation) skipInvalidSize(s *side, size int64) {
+	switch {
+	case s.gaps > 0:
+		// The gap is the likely cause, and has its own note.
+	case s.protocol == "":
+		c.out.note("%s: invalid frame size %d; skipping to the next valid frame", c.name(s), size)
+	case s == c.client: // one note is enough for both sides
+		c.out.note("%s: this is %s, so no calls can be found", c.name(s), s.protocol)
 	}
-	whole := 4 + int(size)
-	if len(s.data) < whole {
-		return false
-	}
-	frame := s.data[:whole:whole]
-	if whole < len(s.data) {
+
+	s.synced = false
+	c.discard(s, 1)
+}
+
+// takeFrame removes the complete frame at the start of the buffer of s. at is when its
+// last byte was captured.
+func (c *conversation) takeFrame(s *side) (frame []byte, at time.Time) {
+	size := frameSize(s.data)
+	frame = s.data[:size:size]
+	if size < len(s.data) {
 		frame = bytes.Clone(frame) // so that the rest of the buffer can be freed
 	}
-	at := s.captured(whole - 1)
-	c.consume(s, whole)
+	at = s.capturedAt(size - 1)
+
+	c.consume(s, size)
+	return frame, at
+}
+
+// dispatch handles a frame from s as a request, a response or a part of a raw SASL exchange.
+func (c *conversation) dispatch(s *side, frame []byte, at time.Time) {
 	switch {
 	case s == c.client && c.isToken(frame):
 		c.token(frame, at)
 	case s == c.client:
 		s.clientID = clientID(frame)
-		c.request(c.newCall(frame, whole), at)
-	case len(c.tokens) > 0 && (whole < responsePrefix || c.pending[correlationID(frame)] == nil):
+		c.addRequest(c.newCall(frame), at)
+	case c.isTokenReply(frame):
 		c.completeToken(frame, at)
 	default:
-		c.response(frame, at)
+		c.addResponse(response{frame: frame, at: at})
 	}
-	return true
 }
 
-// minFrame returns the size of the smallest valid frame that s may send now.
-func (c *conversation) minFrame(s *side) int64 {
-	switch {
-	case s == c.client && c.sasl, s != c.client && len(c.tokens) > 0:
-		return 0
-	case s == c.client:
-		return minRequest
-	}
-	return minResponse
-}
-
-// captured returns when the byte at the given offset in data was captured.
-func (s *side) captured(offset int) time.Time {
-	i, found := s.findStart(offset)
-	switch {
-	case found:
-		return s.starts[i].at
-	case i > 0:
-		return s.starts[i-1].at
-	}
-	return s.last
-}
-
-// findStart returns the index of the packet that begins at the given offset in
-// data, or of the next packet if none does.
-func (s *side) findStart(offset int) (i int, found bool) {
-	return slices.BinarySearchFunc(s.starts, offset, func(p packetStart, offset int) int { return p.offset - offset })
-}
-
-// consume removes the first n bytes from the data of s.
+// consume removes the first n bytes from the buffer of s, and returns their memory to the budget.
 func (c *conversation) consume(s *side, n int) {
-	s.data = s.data[n:]
-	s.consumed += n
-	c.addHeld(-n)
-	if s.consumed > max(len(s.data), minCopy) {
-		s.data, s.consumed = bytes.Clone(s.data), 0 // frees the start of the buffer
-	}
-	gone := 0
-	for i := range s.starts {
-		s.starts[i].offset -= n
-		if s.starts[i].offset <= 0 {
-			gone = i // only the last packet that begins before data has bytes in it
-		}
-	}
-	if len(s.data) == 0 {
-		gone = len(s.starts)
-	}
-	c.addHeld(-gone * startCost)
-	s.starts = slices.Delete(s.starts, 0, gone)
+	before := s.cost()
+	s.remove(n)
+	c.addHeld(s.cost() - before)
 }
 
-// discard removes the first n bytes from the data of s, because they are not
-// part of a complete frame.
+// discard is like consume for bytes that are not read as a frame. It counts them for a later note.
 func (c *conversation) discard(s *side, n int) {
-	c.followOrphans(s, n)
+	c.extendOrphanRun(s, n) // they may be whole responses, so look at them before they go
 	c.consume(s, n)
+	s.scanned = max(s.scanned-n, 0) // an offset in the buffer
+
 	if s.gap != nil {
 		s.gap.discarded += n
 	} else {
 		s.discarded += n
 	}
-	s.scanned = max(s.scanned-n, 0)
-}
-
-// followOrphans extends the run of responses without a request at the start of s to those that
-// begin in the next n bytes. They may be too large to keep, so only their sizes are followed.
-func (c *conversation) followOrphans(s *side, n int) {
-	end := min(n, len(s.data)-responsePrefix+1)
-	for at := s.orphanBytes - s.discarded; 0 <= at && at < end; at = s.orphanBytes - s.discarded {
-		size, id := layout.ClaimedSize(s.data[at:]), correlationID(s.data[at:])
-		if size < responsePrefix || size > maxFrame || c.pending[id] != nil || s.gaps > 0 {
-			return
-		}
-		s.orphans = append(s.orphans[:min(len(s.orphans), maxListed)], id)
-		s.orphanBytes += int(size)
-	}
-}
-
-// correlationID returns the correlation ID of a response.
-func correlationID(frame []byte) int32 { return int32(binary.BigEndian.Uint32(frame[4:])) }
-
-// clientID returns the client ID of a request with its length prefix, or "" if
-// there is none.
-func clientID(frame []byte) string {
-	if len(frame) < requestStart {
-		return ""
-	}
-	length := int(int16(binary.BigEndian.Uint16(frame[requestPrefix:])))
-	if length <= 0 || requestStart+length > len(frame) {
-		return ""
-	}
-	return string(frame[requestPrefix : requestStart+length])
-}
-
-// newCall returns a call for the request at the start of frame. frame may be
-// incomplete but must have at least requestPrefix bytes. size is the size of
-// the whole request.
-func (c *conversation) newCall(frame []byte, size int) *Call {
-	call := &Call{RequestSize: size, CorrelationID: int32(binary.BigEndian.Uint32(frame[8:]))}
-	call.APIKey, call.Version = keyAndVersion(frame)
-	if len(frame) == size {
-		call.Request = frame
-	}
-	if m := c.out.message(call.APIKey); m != nil && m.Valid.Contains(call.Version) {
-		call.Message = m
-	}
-	if isFireAndForget(c.out.catalog, call, frame) {
-		call.Outcome = NotExpected
-	}
-	return call
-}
-
-// acksPrefix is the number of bytes of a Produce request that are read to find
-// its acks. The fields before it are always shorter.
-const acksPrefix = 1 << 17
-
-// isFireAndForget reports whether the call is a Produce request with acks=0,
-// which brokers do not answer.
-func isFireAndForget(catalog *layout.Catalog, call *Call, frame []byte) bool {
-	const produce, transactions = 0, 3 // before version 3, acks follows the client ID
-	isOldProduce := call.APIKey == produce && call.Version >= 0 && call.Version < transactions
-	if isOldProduce && call.Message == nil { // there is no schema to decode it with
-		at := requestPrefix + max(2, len(clientID(frame)))
-		return len(frame) >= at+2 && binary.BigEndian.Uint16(frame[at:]) == 0
-	}
-	if call.Message == nil || call.Message.Name != "ProduceRequest" {
-		return false
-	}
-	d, err := catalog.Decode(frame[:min(len(frame), acksPrefix)], call.Message, call.Version, layout.WholeFrame, layout.Options{})
-	return err == nil && d.Acks() == "0"
-}
-
-// message returns the request with the given API key, or nil.
-func (o *output) message(key int16) *model.Message {
-	if o.messages == nil {
-		o.messages = map[int16]*model.Message{}
-	}
-	m, found := o.messages[key]
-	if !found {
-		m = o.catalog.ByKey(model.Request, key)
-		o.messages[key] = m
-	}
-	return m
 }

@@ -19,14 +19,24 @@ func (c *conversation) isToken(frame []byte) bool {
 	if !c.sasl {
 		return false
 	}
-	return !c.looksLikeRequest(frame) || (c.isObsolete(frame) && clientID(frame) != c.client.clientID)
+	return !c.looksLikeRequest(frame) || (c.isDroppedByKafka4(frame) && clientID(frame) != c.client.clientID)
+}
+
+// isTokenReply reports whether a frame from the server answers a raw SASL token.
+func (c *conversation) isTokenReply(frame []byte) bool {
+	return len(c.tokens) > 0 && c.callAnsweredBy(frame) == nil
 }
 
 // token stores a token until it is answered.
 func (c *conversation) token(frame []byte, at time.Time) {
 	c.tokens = append(c.tokens, &Call{
-		Client: c.client.address, Server: c.other(c.client).address, Time: at, APIKey: -1,
-		Request: frame, RequestSize: len(frame), Token: true,
+		Client:      c.client.address,
+		Server:      c.server().address,
+		Time:        at,
+		APIKey:      -1,
+		Request:     frame,
+		RequestSize: len(frame),
+		Token:       true,
 	})
 	c.addHeld(len(frame) + callCost)
 	if len(c.tokens) > maxPending {

@@ -155,8 +155,8 @@ func (c *tcpConnection) addData(from int, seq uint32, data []byte, at time.Time)
 	s := &c.streams[from]
 	d := distance(seq, s.next)
 	isKeepAlive := len(data) == 1
-	if early := -int64(d) - s.position; early > 0 && d >= -maxWindow && !isKeepAlive {
-		s.stray += min(early, int64(len(data)))
+	if beforeFirst := -int64(d) - s.position; beforeFirst > 0 && d >= -maxWindow && !isKeepAlive {
+		s.stray += min(beforeFirst, int64(len(data)))
 	}
 	switch {
 	case d > maxWindow || d < -maxWindow:
