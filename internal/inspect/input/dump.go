@@ -2,272 +2,236 @@ package input
 
 import (
 	"bytes"
-	"encoding/hex"
+	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/inspect/packet"
 )
 
-// dumpLine is a line of a dump.
-type dumpLine struct {
-	number int    // line number, from 1
-	offset string // digits of the offset of the first byte
-	rest   string // the bytes, and perhaps the same bytes as text
-	boxed  bool   // the line is a row of a table with a text column
-	spills bool   // that column satisfies isMoreBytes
-	colon  bool   // a colon follows the offset
-	repeat bool   // an asterisk: the previous line is repeated up to the next offset
-}
+// This file reads a hex dump, in which each row has an offset, bytes and perhaps the same
+// bytes as text. This one holds 34 bytes: 32 zeros, then 0x61 and 0x62.
+//
+//	00000000  00 00 00 00 00 00 00 00  00 00 00 00 00 00 00 00  |................|
+//	*
+//	00000020  61 62                                             |ab|
+//	00000022
+//
+// The text can look like bytes, as "ab" does. So the next offset decides how many bytes a
+// row has, and a dump whose rows and offsets disagree is rejected. An asterisk repeats the
+// previous row up to the next offset.
+//
+// dumplines.go splits the offset from each line, and dumprow.go the bytes from the text.
 
 const (
-	// maxRow limits the number of bytes in the last line of a dump, unless an
-	// earlier line is longer. Only the next offset shows the length of a line.
-	maxRow = 16
-	// maxLongRow limits the number of bytes in a line.
-	maxLongRow = 1 << 10
-	// maxRepeated limits the total size of the lines that an asterisk replaces.
+	// usualRow is the number of bytes in a full row of most tools.
+	usualRow = 16
+	// maxRow limits the number of bytes in a row.
+	maxRow = 1 << 10
+	// maxRepeated limits the total size of the rows that asterisks replace.
 	maxRepeated = 1 << 20
 )
 
-// readRun parses lines that begin with an offset. The next offset shows how
-// many bytes a line has. So text after the bytes is never mistaken for bytes,
-// even if it looks like them.
-//
-// Most tools write hexadecimal offsets; od writes octal or decimal ones.
-// Usually only one of these fits. If more than one fits, with different
-// results, readRun returns an error.
-func readRun(text string) ([]byte, error) {
-	lines, packets, err := dumpLines(text)
+// offsetBases are the bases in which tools write offsets, the most common first. The
+// others are those of od.
+var offsetBases = []int{16, 8, 10}
+
+var (
+	errAmbiguousBase = errors.New(
+		"the offsets may be hexadecimal, octal or decimal; dump all lines, without asterisks (-v)")
+	errTooManyRepeats = fmt.Errorf(
+		"asterisks replace more than %d bytes of the dump; use the original bytes instead", maxRepeated)
+)
+
+// readSingleDump returns the bytes of a dump with one sequence of offsets. For the output
+// of tcpdump, it returns only the payload of the packet.
+func readSingleDump(text string) ([]byte, error) {
+	lines, isPacket, err := dumpLines(text)
 	if err != nil {
 		return nil, err
 	}
+	data, err := readInAnyBase(lines)
+	if err != nil {
+		return nil, err
+	}
+
+	if isPacket {
+		return payload(packet.Sniff(data))
+	}
+	return data, nil
+}
+
+// readInAnyBase tries each base for the offsets. Usually only one fits. If several do, they
+// must give the same bytes. If none does, the error is that of the most common base.
+func readInAnyBase(lines []dumpLine) ([]byte, error) {
 	var found []byte
-	var first error
-	for _, base := range []int{16, 8, 10} {
-		b, err := readRows(lines, base)
-		switch {
+	var firstErr error
+	for _, base := range offsetBases {
+		switch data, err := readInBase(lines, base); {
 		case errors.Is(err, errTooManyRepeats):
-			return nil, err
-		case err == nil && found != nil && !bytes.Equal(b, found):
-			return nil, errors.New("the offsets may be hexadecimal, octal or decimal; dump all lines, without asterisks (-v)")
-		case err == nil:
-			found = b
-		case first == nil:
-			first = err
+			return nil, err // this base may be the right one, so no other can be trusted
+		case err != nil:
+			firstErr = cmp.Or(firstErr, err)
+		case found != nil && !bytes.Equal(data, found):
+			return nil, errAmbiguousBase
+		default:
+			found = data
 		}
 	}
-	switch {
-	case found == nil:
-		return nil, first
-	case packets:
-		return payload(packet.Sniff(found))
+
+	if found == nil {
+		return nil, firstErr
 	}
 	return found, nil
 }
 
-// errTooManyRepeats means that asterisks replace too many lines.
-var errTooManyRepeats = fmt.Errorf("asterisks replace more than %d bytes of the dump; use the original bytes instead",
-	maxRepeated)
+// A dumpReader collects the bytes of a dump, line by line.
+type dumpReader struct {
+	lines   []dumpLine
+	offsets []uint64 // one for each line; 0 for an asterisk
 
-// readRows parses the lines, with offsets of the given base.
-func readRows(lines []dumpLine, base int) ([]byte, error) {
+	data     []byte // the bytes so far
+	previous []byte // the last row, which an asterisk repeats
+	widest   int    // the length of the longest row so far, but at least usualRow
+	repeated uint64 // the number of bytes that asterisks have added
+	sawText  bool   // an earlier row had text after its bytes
+}
+
+// readInBase returns the bytes of a dump whose offsets have the given base.
+func readInBase(lines []dumpLine, base int) ([]byte, error) {
+	offsets, err := parseOffsets(lines, base)
+	if err != nil {
+		return nil, err
+	}
+
+	r := &dumpReader{lines: lines, offsets: offsets, widest: usualRow}
+	for i, line := range lines {
+		if line.repeat {
+			err = r.expandRepeat(i)
+		} else {
+			err = r.readRow(i)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+
+	if len(r.data) == 0 {
+		return nil, errors.New("no bytes after the offsets")
+	}
+	return r.data, nil
+}
+
+// parseOffsets returns the offset of each line, or 0 for an asterisk.
+func parseOffsets(lines []dumpLine, base int) ([]uint64, error) {
 	offsets := make([]uint64, len(lines))
 	for i, line := range lines {
 		if line.repeat {
 			continue
 		}
-		n, err := strconv.ParseUint(line.offset, base, 48)
+		offset, err := strconv.ParseUint(line.offset, base, 48)
 		if err != nil {
 			return nil, fmt.Errorf("line %d does not begin with an offset of at least four digits", line.number)
 		}
-		offsets[i] = n
+		offsets[i] = offset
 	}
-	var dst, last []byte
-	row, repeated, hasText := maxRow, uint64(0), false
-	for i, line := range lines {
-		have := offsets[0] + uint64(len(dst))
-		if line.repeat {
-			more := offsets[min(i+1, len(lines)-1)] - have
-			// The asterisk needs a row to repeat, and an offset that tells how often.
-			hasNeighbors := len(last) > 0 && i+1 < len(lines)
-			switch {
-			case !hasNeighbors || offsets[i+1] < have || more%uint64(len(last)) != 0:
-				return nil, fmt.Errorf("line %d: cannot tell how many lines the asterisk stands for", line.number)
-			case more > maxRepeated-repeated:
-				return nil, fmt.Errorf("line %d: %w", line.number, errTooManyRepeats)
-			}
-			repeated += more
-			dst = append(dst, bytes.Repeat(last, int(more)/len(last))...)
-			continue
-		}
-		if offsets[i] != have {
-			return nil, fmt.Errorf("line %d: offset %s, but the previous lines have %d bytes", line.number, line.offset, len(dst))
-		}
-		want, isLast := row, i == len(lines)-1
-		if !isLast && !lines[i+1].repeat {
-			if offsets[i+1] == 0 {
-				return nil, fmt.Errorf("line %d: a second dump begins here; decode one at a time", lines[i+1].number)
-			}
-			if offsets[i+1] < offsets[i] || offsets[i+1]-offsets[i] > maxLongRow {
-				return nil, fmt.Errorf("line %d: offset %s is too far from the previous one", lines[i+1].number, lines[i+1].offset)
-			}
-			want = int(offsets[i+1] - offsets[i])
-			row = max(row, want)
-		}
-		b, text, separate := rowBytes(line.rest, want)
-		text = withoutGap(text, len(b))
-		// The offsets miss bytes that are taken for text in the last line, or if another base fits.
-		losesBytes := (line.boxed || (isLast && !hasText)) && isMoreBytes(text, b)
-		hasText = hasText || text != ""
-		switch {
-		// Only xxd, which puts a colon after the offset, keeps groups in their original
-		// order. With -e it does not, and then its text disagrees with the bytes.
-		case hasMultibyteGroups(line.rest, len(b)) && (!line.colon || disagrees(text, b)):
-			return nil, fmt.Errorf("line %d: the digits are grouped into words of unknown byte order; use hexdump -C or od -tx1",
-				line.number)
-		case !isLast && !lines[i+1].repeat && len(b) != want:
-			return nil, fmt.Errorf("line %d: found %d bytes, but the next offset is %d higher", line.number, len(b), want)
-		case isLast && len(b) == 0 && strings.TrimSpace(line.rest) != "":
-			return nil, fmt.Errorf("line %d: no bytes after the offset", line.number)
-		case !separate, losesBytes, line.spills && text == "", len(strings.Trim(text, "|<> ")) > len(b): // there is one character for each byte
-			return nil, fmt.Errorf("line %d: cannot separate the bytes from the text after them", line.number)
-		}
-		last = b
-		dst = append(dst, b...)
-	}
-	if len(dst) == 0 {
-		return nil, errors.New("no bytes after the offsets")
-	}
-	return dst, nil
+	return offsets, nil
 }
 
-// byteColumn matches groups of digits up to a text column or the end of the line, or another row.
-// A bar that ends the line closes a text column, which may be stale if the bytes were edited.
-var byteColumn = regexp.MustCompile(`^[|> ]*[[:xdigit:]]{1,4}( +[[:xdigit:]]{2,4})*( +\|.| *$)|\|[[:xdigit:]]{8}\| `)
+// position returns the offset of the next byte. A dump need not start at 0.
+func (r *dumpReader) position() uint64 { return r.offsets[0] + uint64(len(r.data)) }
 
-var notDigit = regexp.MustCompile(`[^[:xdigit:]]`)
+func (r *dumpReader) isLast(i int) bool { return i == len(r.lines)-1 }
 
-// isMoreBytes reports whether the text after the bytes b is really more bytes, behind a stray
-// bar or gap: it is written like bytes, and b does not contain those digits as characters.
-func isMoreBytes(text string, b []byte) bool {
-	return byteColumn.MatchString(text) && notDigit.ReplaceAllString(text, "") != notDigit.ReplaceAllString(string(b), "")
+// errorf returns an error about line i.
+func (r *dumpReader) errorf(i int, format string, args ...any) error {
+	return fmt.Errorf("line %d: %w", r.lines[i].number, fmt.Errorf(format, args...))
 }
 
-// disagrees reports whether a row has text that shows other bytes than b.
-func disagrees(text string, b []byte) bool {
-	return text != "" && visible(text) != visible(string(b))
+// expandRepeat adds the rows that the asterisk in line i stands for. It needs a row to
+// repeat, and a next offset that is a whole number of such rows ahead.
+func (r *dumpReader) expandRepeat(i int) error {
+	const unknownCount = "cannot tell how many lines the asterisk stands for"
+	if len(r.previous) == 0 || r.isLast(i) || r.offsets[i+1] < r.position() {
+		return r.errorf(i, unknownCount)
+	}
+
+	size := r.offsets[i+1] - r.position()
+	switch {
+	case size%uint64(len(r.previous)) != 0:
+		return r.errorf(i, unknownCount)
+	case r.repeated+size > maxRepeated:
+		return r.errorf(i, "%w", errTooManyRepeats)
+	}
+
+	r.repeated += size
+	r.data = append(r.data, bytes.Repeat(r.previous, int(size)/len(r.previous))...)
+	return nil
 }
 
-// looksLikeDump reports whether text looks like a dump and not like plain
-// groups of digits, the first of which could be an offset. If there are several
-// lines, their offsets must fit. If there is only one, its offset must be
-// separated from the bytes.
-func looksLikeDump(text string) bool {
-	lines, _, err := dumpLines(text)
+// readRow adds the bytes of line i.
+func (r *dumpReader) readRow(i int) error {
+	line := r.lines[i]
+	if r.offsets[i] != r.position() {
+		return r.errorf(i, "offset %s, but the previous lines have %d bytes", line.offset, len(r.data))
+	}
+	length, exact, err := r.rowLength(i)
 	if err != nil {
-		// The text is a corrupt dump if its first line has the marks of one.
-		return strings.HasPrefix(text, "+--") || strings.HasPrefix(text, "|") || strings.Contains(text, "0x0000:")
+		return err
 	}
-	if len(lines) > 1 {
-		for _, base := range []int{16, 8, 10} {
-			first, err1 := strconv.ParseUint(lines[0].offset, base, 48)
-			second, err2 := strconv.ParseUint(lines[1].offset, base, 48)
-			offsetsFit := err1 == nil && err2 == nil && second-first <= maxRow*4
-			if lines[1].repeat || offsetsFit {
-				return true
-			}
-		}
-		return false
+
+	row := splitRow(line.rest, length)
+	switch {
+	case hasUnknownByteOrder(line, row):
+		return r.errorf(i, "the digits are grouped into words of unknown byte order; use hexdump -C or od -tx1")
+	case exact && len(row.bytes) != length:
+		return r.errorf(i, "found %d bytes, but the next offset is %d higher", len(row.bytes), length)
+	case r.isLast(i) && len(row.bytes) == 0 && strings.TrimSpace(line.rest) != "":
+		return r.errorf(i, "no bytes after the offset")
+	case !row.separated || r.textMayHideBytes(i, row):
+		return r.errorf(i, "cannot separate the bytes from the text after them")
 	}
-	after := strings.TrimPrefix(text, lines[0].offset)
-	hasHeading := lines[0].number > 1
-	hasBorder := strings.HasPrefix(text, "|") || strings.HasPrefix(text, "+")
-	hasSeparator := strings.HasPrefix(after, "  ") || strings.HasPrefix(after, " |") ||
-		strings.Contains(strings.Fields(text)[0], ":")
-	offsetStandsOut := hasHeading || hasBorder || hasSeparator
-	return lines[0].rest != "" && offsetStandsOut
+
+	r.data = append(r.data, row.bytes...)
+	r.previous = row.bytes
+	r.widest = max(r.widest, length)
+	r.sawText = r.sawText || row.text != ""
+	return nil
 }
 
-// rowBytes parses up to want bytes of a line. They end at a gap, a bar or
-// anything else that can only be text. Some tools write two spaces in the
-// middle of 16 bytes, which is not the end.
-//
-// text is the text after the bytes. separate reports whether it is clearly
-// separated from them.
-func rowBytes(rest string, want int) (dst []byte, text string, separate bool) {
-	rest = strings.TrimLeft(rest, " \t")
-	for rest != "" {
-		if len(dst) == want {
-			// Some tools write a single space after a full row.
-			return dst, rest, isBorder(rest[0]) || (want == maxRow && isTextOf(rest, dst))
-		}
-		group, after, _ := strings.Cut(rest, " ")
-		b, err := hex.DecodeString(group)
-		if err != nil || len(dst)+len(b) > want {
-			return dst, rest, isBorder(rest[0]) || len(dst) == 0
-		}
-		dst = append(dst, b...)
-		trimmed := strings.TrimLeft(after, " ")
-		gap := len(after) - len(trimmed)
-		middle := len(dst) == 8 && gap == 1 && len(group) == 2
-		if gap > 0 && !middle {
-			return dst, trimmed, true
-		}
-		rest = trimmed
+// rowLength returns the number of bytes in line i. It is exact if the next line has an
+// offset, and otherwise an upper limit.
+func (r *dumpReader) rowLength(i int) (length int, exact bool, err error) {
+	if r.isLast(i) || r.lines[i+1].repeat {
+		return r.widest, false, nil
 	}
-	return dst, "", true
+
+	start, end := r.offsets[i], r.offsets[i+1]
+	switch {
+	case end == 0:
+		return 0, false, r.errorf(i+1, "a second dump begins here; decode one at a time")
+	case end < start || end-start > maxRow:
+		return 0, false, r.errorf(i+1, "offset %s is too far from the previous one", r.lines[i+1].offset)
+	}
+	return int(end - start), true, nil
 }
 
-// withoutGap returns the text after n bytes without the space that Wireshark puts in the
-// middle when it follows a TCP stream.
-func withoutGap(text string, n int) string {
-	if n > 8 && len(text) == n+1 && text[8] == ' ' {
-		return text[:8] + text[9:]
+// textMayHideBytes reports whether what seems to be the text of line i may be more bytes,
+// behind a stray bar or space. The offsets do not reveal that in the last row, or if the
+// shorter row happens to fit another base.
+func (r *dumpReader) textMayHideBytes(i int, row dumpRow) bool {
+	switch line := r.lines[i]; {
+	case row.text == "":
+		// |00000000| 00 01 |02 03 |....|
+		return line.textCellHasBytes
+	case len(strings.Trim(row.text, "|<> ")) > len(row.bytes):
+		// Real text has one character for each byte.
+		return true
+	case line.hasTextCell, r.isLast(i) && !r.sawText:
+		// No text is expected here: 0000  00 01 02 03 04 05  06 07
+		return isMoreBytes(row.text, row.bytes)
 	}
-	return text
-}
-
-// isBorder reports whether c begins the text after the bytes. od writes it as >text<.
-func isBorder(c byte) bool { return c == '|' || c == '>' }
-
-// isTextOf reports whether text contains the printable characters of b in their
-// places. Spaces at the end may be missing.
-func isTextOf(text string, b []byte) bool {
-	if len(text) > len(b) {
-		return false
-	}
-	for i, c := range b {
-		shown := byte(' ')
-		if i < len(text) {
-			shown = text[i]
-		}
-		if c >= ' ' && c < 0x7f && shown != c {
-			return false
-		}
-	}
-	return true
-}
-
-// visible returns the characters of text that all tools print unchanged.
-func visible(text string) string {
-	return strings.Map(func(c rune) rune {
-		isGraphic := ' ' < c && c < 0x7f
-		isPlaceholder := c == '.' || c == foreign
-		if isGraphic && !isPlaceholder {
-			return c
-		}
-		return -1
-	}, text)
-}
-
-// hasMultibyteGroups reports whether the first of n bytes are in groups of more than one.
-// hexdump and od group them by default, in the byte order of the machine. xxd
-// groups them too, in their original order unless -e is set.
-func hasMultibyteGroups(rest string, n int) bool {
-	group, _, _ := strings.Cut(strings.TrimSpace(rest), " ")
-	return n > 1 && len(group) > 2
+	return false
 }

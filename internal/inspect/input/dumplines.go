@@ -3,76 +3,156 @@ package input
 import (
 	"errors"
 	"fmt"
+	"slices"
+	"strconv"
 	"strings"
 )
 
-// dumpLines splits a dump into lines and removes headings and borders. packets
-// is set if the dump is from tcpdump, which includes the headers of packets.
-func dumpLines(text string) (lines []dumpLine, packets bool, err error) {
+// A dumpLine is a line of a hex dump, split after its offset. Tools mark the offset in
+// different ways:
+//
+//	line                            offset     rest
+//	0000020 6d 65                   0000020    6d 65       od
+//	00000010: 6d65  me              00000010   6d65  me    xxd
+//	0x0010:  6d65                   0010       6d65        tcpdump
+//	|00000010| 6d 65    |me    |    00000010   6d 65       Netty's table
+type dumpLine struct {
+	number int    // line number, from 1
+	repeat bool   // the line is an asterisk, and the other fields are empty
+	offset string // digits of the offset of the first byte
+	colon  bool   // a colon follows the offset
+	rest   string // the bytes, and perhaps the same bytes as text
+
+	hasTextCell      bool // the line is in a table, and its text has a cell that is not part of rest
+	textCellHasBytes bool // that cell looks like more bytes; see isMoreBytes
+}
+
+// tcpdumpStart is the first offset of a packet in the output of tcpdump.
+const tcpdumpStart = "0x0000:"
+
+var errSeveralPackets = errors.New(
+	"there are several packets; write them to a file with tcpdump -w, and decode the file")
+
+// dumpLines splits a dump into lines, without headings and borders. isPacket is set if the
+// dump is from tcpdump, whose bytes include the headers of the packet.
+func dumpLines(dump string) (lines []dumpLine, isPacket bool, err error) {
 	number := 0
-	for line := range strings.Lines(text) {
+	for text := range strings.Lines(dump) {
 		number++
-		trimmed := strings.TrimSpace(line)
-		if strings.Trim(trimmed, "+-") == "" || (len(lines) == 0 && isHeading(trimmed)) {
+		text = strings.TrimSpace(text)
+		begun := len(lines) > 0
+
+		isBlankOrBorder := strings.Trim(text, "+-") == ""
+		if isBlankOrBorder || (!begun && isHeading(text)) {
 			continue
 		}
-		if trimmed == "*" && len(lines) > 0 {
+		if begun && text == "*" {
 			if lines[len(lines)-1].repeat {
 				return nil, false, fmt.Errorf("line %d: an asterisk follows another asterisk", number)
 			}
 			lines = append(lines, dumpLine{number: number, repeat: true})
 			continue
 		}
-		offset, rest, _ := strings.Cut(strings.Replace(trimmed, "\t", "  ", 1), " ")
-		var boxed, spills bool
-		if strings.HasPrefix(trimmed, "|") { // Netty prints a table
-			columns := strings.SplitN(trimmed, "|", 4)
-			if len(columns) < 4 {
-				return nil, false, fmt.Errorf("line %d does not have three columns", number)
-			}
-			offset, rest = columns[1], strings.Join(strings.Fields(columns[2]), " ")
-			b, _, _ := rowBytes(rest, len(rest))
-			boxed, spills = columns[3] != "", isMoreBytes(columns[3], b)
+
+		line, fromTcpdump, err := splitOffset(number, text)
+		if err != nil {
+			return nil, false, err
 		}
-		if bytes, found := strings.CutPrefix(strings.TrimLeft(rest, " "), "|"); found {
-			rest = bytes // a bar after the offset
-		}
-		offset, colon := strings.CutSuffix(strings.TrimSuffix(offset, "|"), ":")
-		if digits, found := strings.CutPrefix(offset, "0x"); found {
-			offset = digits
-			packets = true
-			if strings.Trim(digits, "0") == "" && len(lines) > 0 {
-				return nil, true, errors.New("there are several packets; write them to a file with tcpdump -w, and decode the file")
-			}
-		} else if packets && len(lines) > 0 {
-			return nil, true, fmt.Errorf("line %d is not part of the packet; to decode several, use tcpdump -w", number)
-		}
-		if strings.Trim(offset, hexDigits) != "" || len(offset) < 4 {
-			if len(lines) == 0 && strings.Contains(text, "0x0000:") {
-				continue // tcpdump's description of the packet
-			}
+		isPacket = isPacket || fromTcpdump
+
+		switch {
+		case begun && fromTcpdump && strings.Trim(line.offset, "0") == "":
+			return nil, false, errSeveralPackets
+		case begun && isPacket && !fromTcpdump:
+			return nil, false, fmt.Errorf("line %d is not part of the packet; to decode several, use tcpdump -w", number)
+		case len(line.offset) >= 4 && strings.Trim(line.offset, hexDigits) == "":
+			lines = append(lines, line)
+		case !begun && strings.Contains(dump, tcpdumpStart):
+			// Skip tcpdump's description of the packet.
+		default:
 			return nil, false, fmt.Errorf("line %d does not begin with an offset of at least four digits", number)
 		}
-		lines = append(lines, dumpLine{number: number, offset: offset, rest: rest, boxed: boxed, spills: spills, colon: colon})
 	}
+
 	if len(lines) == 0 {
 		return nil, false, errors.New("no line begins with an offset")
 	}
-	return lines, packets, nil
+	return lines, isPacket, nil
 }
 
-// isHeading reports whether line is a heading. It either numbers the columns,
-// such as "0 1 2 ...", or comes from PowerShell's Format-Hex.
+// splitOffset splits a line after its first word or cell, which need not be a valid offset.
+// fromTcpdump is set if that begins with 0x.
+func splitOffset(number int, text string) (line dumpLine, fromTcpdump bool, err error) {
+	line.number = number
+	if table, found := strings.CutPrefix(text, "|"); found {
+		cells := strings.SplitN(table, "|", 3) // the text may contain more bars
+		if len(cells) < 3 {
+			return line, false, fmt.Errorf("line %d does not have three columns", number)
+		}
+		line.offset = cells[0]
+		line.rest = strings.Join(strings.Fields(cells[1]), " ")
+		line.hasTextCell = cells[2] != ""
+		line.textCellHasBytes = isMoreBytes(cells[2], splitRow(line.rest, len(line.rest)).bytes)
+	} else {
+		line.offset, line.rest, _ = strings.Cut(strings.Replace(text, "\t", "  ", 1), " ")
+	}
+
+	// Remove the marks around the offset: "0010 |", "0010|", "0010:" or "0x0010:".
+	if afterBar, found := strings.CutPrefix(strings.TrimLeft(line.rest, " "), "|"); found {
+		line.rest = afterBar
+	}
+	line.offset = strings.TrimSuffix(line.offset, "|")
+	line.offset, line.colon = strings.CutSuffix(line.offset, ":")
+	line.offset, fromTcpdump = strings.CutPrefix(line.offset, "0x")
+	return line, fromTcpdump, nil
+}
+
+// isHeading reports whether line is a heading. It either comes from PowerShell's
+// Format-Hex, or numbers the columns, as in "0 1 2 ..." or "00 01 02 ...".
 func isHeading(line string) bool {
 	for _, start := range []string{"Label:", "Path:", "Offset Bytes", "------ -"} {
 		if strings.HasPrefix(line, start) {
 			return true
 		}
 	}
+
 	for i, word := range strings.Fields(strings.Trim(line, "| ")) {
-		if !strings.EqualFold(strings.TrimLeft(word, "0"), strings.TrimLeft(fmt.Sprintf("%x", i), "0")) || len(word) > 2 {
+		column, err := strconv.ParseUint(word, 16, 8)
+		if err != nil || len(word) > 2 || int(column) != i {
 			return false
 		}
 	}
 	return true
+}
+
+// looksLikeDump reports whether text looks like a dump, and not like plain groups of
+// digits whose first could be an offset, such as "00000021 00150002".
+func looksLikeDump(text string) bool {
+	lines, _, err := dumpLines(text)
+	switch {
+	case err != nil: // a corrupt dump, if it has the marks of a table or of tcpdump
+		return strings.HasPrefix(text, "+--") || strings.HasPrefix(text, "|") || strings.Contains(text, tcpdumpStart)
+	case len(lines) == 1:
+		return lines[0].rest != "" && offsetStandsOut(text, lines[0])
+	}
+	return lines[1].repeat || areOneRowApart(lines[:2])
+}
+
+// areOneRowApart reports whether, in some base, the offsets of two lines differ by a
+// plausible length of a row.
+func areOneRowApart(pair []dumpLine) bool {
+	return slices.ContainsFunc(offsetBases, func(base int) bool {
+		offsets, err := parseOffsets(pair, base)
+		return err == nil && offsets[0] <= offsets[1] && offsets[1]-offsets[0] <= 4*usualRow
+	})
+}
+
+// offsetStandsOut reports whether the offset of the only row in text is marked as one.
+func offsetStandsOut(text string, line dumpLine) bool {
+	after := strings.TrimPrefix(text, line.offset)
+	hasHeading := line.number > 1
+	hasBorder := strings.HasPrefix(text, "|") || strings.HasPrefix(text, "+")
+	hasSeparator := strings.HasPrefix(after, "  ") || strings.HasPrefix(after, " |")
+	hasColon := strings.Contains(strings.Fields(text)[0], ":")
+	return hasHeading || hasBorder || hasSeparator || hasColon
 }

@@ -14,7 +14,7 @@ var serverStart = regexp.MustCompile(`(?m)^(?:\t| {4})0{8}  `)
 // as Wireshark shows it. It returns the bytes in the order in which they were sent.
 func readDump(text string) ([]byte, error) {
 	if isIndented(text) || !serverStart.MatchString(text) {
-		return readRun(text)
+		return readSingleDump(text)
 	}
 	var all []byte
 	lines := strings.SplitAfter(text, "\n")
@@ -23,7 +23,7 @@ func readDump(text string) ([]byte, error) {
 		for to < len(lines) && (strings.TrimSpace(lines[to]) == "" || isIndented(lines[to]) == isIndented(lines[from])) {
 			to++
 		}
-		b, err := readRun(strings.Join(lines[from:to], ""))
+		b, err := readSingleDump(strings.Join(lines[from:to], ""))
 		if err != nil {
 			return nil, fmt.Errorf("in the lines from %d on: %w", from+1, err)
 		}
