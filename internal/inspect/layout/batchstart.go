@@ -14,9 +14,9 @@ import (
 type BatchStart []byte
 
 const (
-	// batchPrefix is the size of the offset and the length. The length of a batch
-	// does not include these bytes.
-	batchPrefix = 12
+	// lengthStart and lengthEnd enclose the length, which follows the base offset. It
+	// counts only the bytes after it.
+	lengthStart, lengthEnd = 8, 12
 	// magicEnd is the number of bytes up to and including the magic.
 	magicEnd = 17
 	// batchHeaderSize is the number of bytes before the records in format 2.
@@ -26,10 +26,10 @@ const (
 // Size returns the size of the whole batch in bytes. It returns false if the
 // length is missing.
 func (b BatchStart) Size() (size int64, ok bool) {
-	if len(b) < batchPrefix {
+	if len(b) < lengthEnd {
 		return 0, false
 	}
-	return batchPrefix + int64(int32(binary.BigEndian.Uint32(b[8:]))), true
+	return lengthEnd + int64(int32(binary.BigEndian.Uint32(b[lengthStart:]))), true
 }
 
 // magic returns the format of the batch, which is 0, 1 or 2 if the batch is

@@ -8,8 +8,8 @@ import (
 	"github.com/kgen-go/kgen/internal/model"
 )
 
-// Within returns the message that the bytes field f of m may contain, or nil.
-func (c *Catalog) Within(m *model.Message, f *model.Field) *model.Message {
+// MessageIn returns the message that the bytes field f of m may contain, or nil.
+func (c *Catalog) MessageIn(m *model.Message, f *model.Field) *model.Message {
 	return c.Message(bytesMessages[bytesField{m.Name, f.Name}].Holds)
 }
 

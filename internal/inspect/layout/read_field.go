@@ -301,6 +301,11 @@ func (r *reader) numberNode(name, typ, about string, read func() int64) int64 {
 	return number
 }
 
+// int reads a number with the given width in bytes and creates a node for it.
+func (r *reader) int(name string, width int, about string) int64 {
+	return r.numberNode(name, "int"+strconv.Itoa(8*width), about, func() int64 { return r.integer(width) })
+}
+
 func (r *reader) readUvarint() int64 { return int64(r.uvarint()) }
 
 // quoted returns content in quotes. Long strings are truncated, unless

@@ -141,7 +141,7 @@ func (r *reader) legacyMessage(i, size int, magic int8, depth int) {
 			r.failInvalid(r.at-4, "value length", length)
 			return
 		}
-		r.compressed("messages", codec, whole[start:start+size], start+size, func(inside *reader) { inside.batches(depth + 1) })
+		r.compressed("messages", codec, whole[start:start+size], func(child *reader) { child.batches(depth + 1) })
 	}
 	r.expectEnd("message")
 }

@@ -37,7 +37,7 @@ type SegmentReader struct {
 func ReadSegment(src io.Reader, r *SegmentReader) error {
 	b := bufio.NewReaderSize(src, segmentBuffer)
 	for at := int64(0); ; {
-		head, err := b.Peek(batchPrefix)
+		head, err := b.Peek(lengthEnd)
 		switch {
 		case len(head) == 0 && errors.Is(err, io.EOF):
 			return nil
@@ -107,22 +107,22 @@ func skipZeros(b *bufio.Reader) (n int64, found bool, err error) {
 
 		// The last zeros may belong to the next batch, to its offset and length. Skip
 		// the others, so that the buffer holds as much of that batch as possible.
-		if zeros := len(buffer) - len(rest); zeros > batchPrefix {
-			skipped, _ := b.Discard(zeros - batchPrefix)
+		if zeros := len(buffer) - len(rest); zeros > lengthEnd {
+			skipped, _ := b.Discard(zeros - lengthEnd)
 			n += int64(skipped)
 			continue
 		}
 
 		start, found := batchAfterZeros(buffer)
 		if !found {
-			return n + batchPrefix, false, nil
+			return n + lengthEnd, false, nil
 		}
 		skipped, _ := b.Discard(start)
 		return n + int64(skipped), true, nil
 	}
 }
 
-// batchAfterZeros returns where a batch begins in data, which starts with batchPrefix zeros.
+// batchAfterZeros returns where a batch begins in data, which starts with lengthEnd zeros.
 // Without a checksum it prefers format 2, because zeros and a part of a header look like format 0.
 func batchAfterZeros(data []byte) (start int, found bool) {
 	for _, matches := range []func(BatchStart) bool{
@@ -130,7 +130,7 @@ func batchAfterZeros(data []byte) (start int, found bool) {
 		func(b BatchStart) bool { return mayBeLogBatch(b, true) && b.magic() == 2 },
 		func(b BatchStart) bool { return mayBeLogBatch(b, true) },
 	} {
-		for i := range batchPrefix + 1 {
+		for i := range lengthEnd + 1 {
 			if matches(data[i:]) {
 				return i, true
 			}

@@ -97,7 +97,7 @@ func (r *reader) openRequest(n *Node, f *model.Field, start int, content []byte)
 	}
 	part := r.newBytesPart(n, f, start, content)
 	part.appendLength()
-	inside := r.within(n, start, start+len(content))
+	inside := r.child(n, start, start+len(content))
 	read(inside)
 	r.join(inside)
 }

@@ -151,7 +151,7 @@ func TestBytesFields(t *testing.T) {
 					if inner := f.Type.Inner(); inner != nil {
 						visit(inner)
 					}
-					if within := catalog.Within(m, f); f.Type.Kind == model.Bytes && within == nil && !slices.Contains(opaque, f.Name) {
+					if within := catalog.MessageIn(m, f); f.Type.Kind == model.Bytes && within == nil && !slices.Contains(opaque, f.Name) {
 						t.Errorf("%s.%s: if it contains a message, decode it; otherwise add it to opaque", m.Name, f.Name)
 					} else if within != nil && !slices.Contains(catalog.Containers(within), m.Name+"."+f.Name) {
 						t.Errorf("%s.%s: want it among the containers of %s, found %q", m.Name, f.Name, within.Name, catalog.Containers(within))

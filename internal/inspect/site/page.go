@@ -152,7 +152,7 @@ func fields(catalog *layout.Catalog, m *model.Message) []field {
 				*versions = versions.Intersect(within)
 			}
 			row := newField(m, &here, depth)
-			if inner := catalog.Within(m, f); inner != nil {
+			if inner := catalog.MessageIn(m, f); inner != nil {
 				row.Holds = inner.Name
 			}
 			list = append(list, row)

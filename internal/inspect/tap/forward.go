@@ -16,12 +16,12 @@ import (
 const (
 	// chunk is the largest number of bytes forwarded at a time.
 	chunk = 256 << 10
-	// requestPrefix is the number of bytes that identify a request: the size, the
+	// requestIDEnd is the number of bytes that identify a request: the size, the
 	// API key, the version and the correlation ID.
-	requestPrefix = 12
-	// responsePrefix is the number of bytes that identify a response: the size and
+	requestIDEnd = 12
+	// responseIDEnd is the number of bytes that identify a response: the size and
 	// the correlation ID.
-	responsePrefix = 8
+	responseIDEnd = 8
 	// maxRewritten limits the responses in which addresses are replaced, because
 	// these must be in memory as a whole. Larger ones are forwarded unchanged.
 	maxRewritten = 64 << 20
@@ -59,8 +59,8 @@ func (f *forwarder) requests() {
 		f.tap.warnedTLS.Do(func() { f.tap.warnBypass("cannot rewrite the addresses in TLS connections") })
 	}
 	for {
-		head, size := s.head(requestPrefix)
-		if len(head) == requestPrefix {
+		head, size := s.head(requestIDEnd)
+		if len(head) == requestIDEnd {
 			f.remember(head)
 		}
 		if !s.forward(size) {
@@ -95,7 +95,7 @@ func (f *forwarder) responses() {
 	s := f.stream(false, f.server, f.client)
 	defer s.close()
 	for {
-		head, size := s.head(responsePrefix)
+		head, size := s.head(responseIDEnd)
 		r, found := f.awaitedRequest(head)
 		if found && size > maxRewritten {
 			f.tap.warnNotRewritten(r, fmt.Errorf("the response has %d bytes (limit %d)", size, maxRewritten))
@@ -114,7 +114,7 @@ func (f *forwarder) responses() {
 
 // awaitedRequest returns the remembered request for a response and removes it.
 func (f *forwarder) awaitedRequest(head []byte) (request, bool) {
-	if len(head) < responsePrefix {
+	if len(head) < responseIDEnd {
 		return request{}, false
 	}
 	id := int32(binary.BigEndian.Uint32(head[4:]))
