@@ -38,11 +38,12 @@ func printMessages(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio,
 		if err := p.print(catalog, decoded); err != nil {
 			return err
 		}
-		for _, note := range []string{suggest.alternative(decoded), suggest.Note(decoded)} {
+		for _, note := range []string{suggest.adviseOn(decoded), suggest.Note(decoded)} {
 			if note != "" {
 				fmt.Fprintf(std.Err, "kgen: %s\n", note)
 			}
 		}
+		suggest.advance(decoded)
 	}
 	return errIfFound(p.found)
 }
