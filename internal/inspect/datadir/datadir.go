@@ -41,8 +41,7 @@ const (
 )
 
 // HeadSize is the number of bytes that [Recognize] usually needs. Two kinds of
-// files need more: renamed producer state snapshots, and captures compressed
-// with gzip.
+// files need more: renamed producer state snapshots, and compressed captures.
 const HeadSize = 64
 
 // Recognize returns the kind of a file with the given name and first bytes. The

@@ -1,6 +1,6 @@
 // Package site generates HTML references for messages, as a static site or a
 // self-contained page. The pages load no external resources and use JavaScript
-// only for highlighting and search.
+// only for highlighting, search and the optional decoder.
 package site
 
 import (

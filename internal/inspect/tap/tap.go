@@ -56,7 +56,7 @@ type Tap struct {
 
 // Start listens on an address and forwards connections to a broker.
 //
-// The tap buffers up to 256 MiB for the Watcher, and 512 KiB per connection. It
+// The tap buffers up to 256 MiB for the Watcher, and 1 MiB per connection. It
 // decodes responses of up to 64 MiB that may contain addresses, which typically
 // takes 10 times their size in memory, and 75 times at worst.
 //
