@@ -18,24 +18,34 @@ func main() {
 	if err != nil {
 		panic(err)
 	}
+
 	js.Global().Set("kgenExplain", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		q := &markup.Question{
-			Name: args[0].String(), Data: make([]byte, args[1].Length()), Message: args[2].String(),
-			Version: args[3].Int(), Parts: layout.Parts(args[4].Int()),
+			Name:    args[0].String(),
+			Data:    make([]byte, args[1].Length()),
+			Message: args[2].String(),
+			Version: args[3].Int(),
+			Parts:   layout.Parts(args[4].Int()),
 		}
 		js.CopyBytesToGo(q.Data, args[1])
 		a := markup.Explain(catalog, q)
 		return map[string]any{"html": a.HTML, "problem": a.Problem, "link": a.Link}
 	}))
+
 	js.Global().Set("kgenQuestion", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		q, err := markup.ParseLink(args[0].String())
 		if err != nil {
 			return map[string]any{"problem": err.Error()}
 		}
 		return map[string]any{
-			"data": string(q.Data), "message": q.Message, "version": q.Version, "parts": int(q.Parts), "problem": "",
+			"data":    string(q.Data),
+			"message": q.Message,
+			"version": q.Version,
+			"parts":   int(q.Parts),
+			"problem": "",
 		}
 	}))
+
 	js.Global().Call("kgenReady", messages(catalog))
 	select {} // keep the callbacks alive
 }
@@ -51,6 +61,7 @@ func messages(catalog *layout.Catalog) []any {
 		}
 	}
 	slices.Sort(names)
+
 	var list []any
 	for _, name := range slices.Compact(names) {
 		list = append(list, name)

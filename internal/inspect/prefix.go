@@ -29,6 +29,7 @@ func (a PrefixAdviser) Note(d *layout.Decoded) string {
 	if len(d.Bytes) <= MaxSearched {
 		r = a.Catalog.Readings(d.Message, d.Bytes)
 	}
+
 	switch {
 	case d.Parts == layout.WithPrefix:
 		return a.plainReading(d, r)

@@ -41,6 +41,7 @@ func (o *output) enforceLimit() {
 	if o.held <= o.limit {
 		return
 	}
+
 	list := slices.SortedFunc(maps.Keys(o.open), func(a, b *conversation) int {
 		return cmp.Or(b.held-a.held, cmp.Compare(a.sides[0].address, b.sides[0].address))
 	})
@@ -48,7 +49,8 @@ func (o *output) enforceLimit() {
 	for ; n < len(list) && o.held > o.limit/2; n++ {
 		list[n].dropHeld()
 	}
-	o.note("more than %d MiB of frames and packets in memory; dropped those of %s", o.limit>>20, phrase.Count(n, "connection"))
+	o.note("more than %d MiB of frames and packets in memory; dropped those of %s",
+		o.limit>>20, phrase.Count(n, "connection"))
 }
 
 // dropHeld drops all data and continues without it, as after a gap.

@@ -89,10 +89,22 @@ func read(r io.Reader, catalog *layout.Catalog, h Handler, limit int) error {
 	if err != nil {
 		return fmt.Errorf("not a packet capture in pcap or pcapng format: %w", err)
 	}
-	out := &output{budget: newBudget(limit), catalog: catalog, handler: h, missing: "missing in the capture"}
-	p := &packets{out: out, connections: map[connectionKey]*tcpConnection{}, unknownLinks: map[pcap.LinkType]int{}}
+
+	out := &output{
+		budget:  newBudget(limit),
+		catalog: catalog,
+		handler: h,
+		missing: "missing in the capture",
+	}
+	p := &packets{
+		out:          out,
+		connections:  map[connectionKey]*tcpConnection{},
+		unknownLinks: map[pcap.LinkType]int{},
+	}
+
 	readErr := p.readAll(source)
 	p.finish()
+
 	for _, link := range slices.Sorted(maps.Keys(p.unknownLinks)) {
 		out.note("%s skipped: unknown link type %d", phrase.Count(p.unknownLinks[link], "packet"), link)
 	}
@@ -108,6 +120,7 @@ func read(r io.Reader, catalog *layout.Catalog, h Handler, limit int) error {
 	if p.truncated > 0 {
 		out.note("%s truncated by the snapshot length", phrase.Count(p.truncated, "packet"))
 	}
+
 	switch {
 	case errors.Is(readErr, io.ErrUnexpectedEOF):
 		out.note("the capture is truncated after %s", phrase.Count(p.number, "packet"))
@@ -143,12 +156,14 @@ func (o *output) unknownRequest(connection string, call *Call) {
 	if o.unknown[id] {
 		return
 	}
+
 	if o.unknown == nil {
 		o.unknown = map[[2]int16]bool{}
 	}
 	if len(o.unknown) < maxRemembered {
 		o.unknown[id] = true
 	}
+
 	if m := o.message(call.APIKey); m != nil {
 		o.note("%s: unknown version %d of %s (known: %s)", connection, call.Version, m.Name, m.Valid)
 		return

@@ -26,6 +26,7 @@ func (l *log) Call(c *capture.Call) error {
 	if c.Token {
 		name = "token"
 	}
+
 	line := fmt.Sprintf("%s -> %s #%d %s v%d %d", c.Client, c.Server, c.CorrelationID, name, c.Version, c.RequestSize)
 	if c.Request == nil {
 		line += " not whole"
@@ -38,6 +39,7 @@ func (l *log) Call(c *capture.Call) error {
 	case capture.Missing:
 		line += ", response missing"
 	}
+
 	l.lines = append(l.lines, line)
 	return nil
 }
@@ -76,7 +78,10 @@ func TestCaptures(t *testing.T) {
 			server.send(heartbeatResponse(1))
 			client.close()
 			server.close()
-		}, []string{requestWay + " #2 Heartbeat v0 26, 10 after 1ms", requestWay + " #1 Heartbeat v0 26, 10 after 2ms"}},
+		}, []string{
+			requestWay + " #2 Heartbeat v0 26, 10 after 1ms",
+			requestWay + " #1 Heartbeat v0 26, 10 after 2ms",
+		}},
 
 		{"a frame in many packets", func(n *network) {
 			client, server := n.connect(4000)
@@ -115,7 +120,8 @@ func TestCaptures(t *testing.T) {
 			client.send(heartbeat(8))
 			server.send(heartbeatResponse(8))
 		}, []string{
-			requestWay + " #7 Heartbeat v0 26, 10 after 2ms", requestWay + " #8 Heartbeat v0 26, 10 after 1ms",
+			requestWay + " #7 Heartbeat v0 26, 10 after 2ms",
+			requestWay + " #8 Heartbeat v0 26, 10 after 1ms",
 			"note: 10.0.0.2:9092 -> 10.0.0.1:4000: 14 bytes are not complete frames",
 			"note: " + requestWay + ": 6 bytes are not complete frames",
 		}},
@@ -131,7 +137,8 @@ func TestCaptures(t *testing.T) {
 		}, []string{
 			requestWay + " #1 Heartbeat v0 26, 10 after 1ms",
 			requestWay + " #3 Heartbeat v0 26, 10 after 1ms",
-			"note: " + requestWay + ": 26 bytes missing in the capture before 03:04:05.007000, including the request of a response",
+			"note: " + requestWay +
+				": 26 bytes missing in the capture before 03:04:05.007000, including the request of a response",
 		}},
 
 		{"foreign traffic", func(n *network) {
@@ -182,12 +189,14 @@ func TestCaptures(t *testing.T) {
 			requestWay + " #2 key 32752 v9 15, 10 after 1ms",
 		}},
 	}
+
 	known := catalog(t)
 	for _, test := range tests {
 		for _, ng := range []bool{false, true} {
 			t.Run(fmt.Sprintf("%s/ng=%v", test.name, ng), func(t *testing.T) {
 				n := newNetwork(t, ng)
 				test.build(n)
+
 				l := &log{}
 				if err := capture.Read(bytes.NewReader(n.bytes()), known, l); err != nil {
 					t.Fatal(err)
@@ -207,6 +216,7 @@ func TestCompressed(t *testing.T) {
 		client, server := n.connect(4000)
 		client.send(heartbeat(1))
 		server.send(heartbeatResponse(1))
+
 		var file bytes.Buffer
 		w := gzip.NewWriter(&file)
 		if _, err := w.Write(n.bytes()); err != nil {
@@ -215,6 +225,7 @@ func TestCompressed(t *testing.T) {
 		if err := w.Close(); err != nil {
 			t.Fatal(err)
 		}
+
 		if d := cmp.Diff(heartbeats(1, 2), linesOf(t, file.Bytes())); d != "" {
 			t.Errorf("ng=%v: -want +got:\n%s", ng, d)
 		}
@@ -231,6 +242,7 @@ func TestCorruptFiles(t *testing.T) {
 		client.send(heartbeat(1))
 		server.send(heartbeatResponse(1))
 		whole := n.bytes()
+
 		for size := range whole {
 			l := &log{}
 			err := capture.Read(bytes.NewReader(whole[:size]), known, l)
@@ -239,6 +251,7 @@ func TestCorruptFiles(t *testing.T) {
 			}
 		}
 	}
+
 	if err := capture.Read(strings.NewReader("this is a text"), known, &log{}); err == nil {
 		t.Error("reading text returned no error")
 	}
@@ -252,6 +265,7 @@ func FuzzRead(f *testing.F) {
 		server.send(heartbeatResponse(1))
 		f.Add(n.bytes())
 	}
+
 	known := catalog(f)
 	f.Fuzz(func(t *testing.T, file []byte) {
 		// There is no expected result, but Read must return.

@@ -42,6 +42,7 @@ func TestLinkTypes(t *testing.T) {
 		client.send(heartbeat(id))
 		server.send(heartbeatResponse(id))
 	}
+
 	file := recode(n, func(frame []byte, number int) (pcap.LinkType, []byte) {
 		ip := frame[ethernetHeader:]
 		switch number % 4 {
@@ -54,6 +55,7 @@ func TestLinkTypes(t *testing.T) {
 		}
 		return pcap.Ethernet, frame
 	})
+
 	if d := cmp.Diff(heartbeats(1, 5), linesOf(t, file)); d != "" {
 		t.Errorf("-want +got:\n%s", d)
 	}
@@ -66,6 +68,7 @@ func TestUnknownLinks(t *testing.T) {
 	file := recode(n, func(frame []byte, number int) (pcap.LinkType, []byte) {
 		return []pcap.LinkType{299, 300, 299}[number], frame
 	})
+
 	want := []string{
 		"note: 2 packets skipped: unknown link type 299",
 		"note: 1 packet skipped: unknown link type 300",
@@ -82,6 +85,7 @@ func TestNoTimes(t *testing.T) {
 	client, server := n.connect(4000)
 	client.send(heartbeat(1))
 	server.send(heartbeatResponse(1))
+
 	file := (&network{t: t, ng: true, frames: n.frames[:1]}).bytes()
 	const descriptions = 28 + 32 // of the section and the interface
 	file = file[:descriptions]
@@ -94,6 +98,7 @@ func TestNoTimes(t *testing.T) {
 		file = append(append(file, p.Data...), make([]byte, padding)...)
 		file = binary.LittleEndian.AppendUint32(file, size)
 	}
+
 	known := catalog(t)
 	calls := &summaries{known, nil}
 	if err := capture.Read(bytes.NewReader(file), known, calls); err != nil {
@@ -131,11 +136,14 @@ func TestTunnel(t *testing.T) {
 	client, server := n.connect(4000)
 	client.send(heartbeat(1))
 	server.send(heartbeatResponse(1))
+
 	file := recode(n, func(frame []byte, _ int) (pcap.LinkType, []byte) {
 		const vxlan = "\xc3\x50\x12\xb5\x00\x00\x00\x00" + "\x08\x00\x00\x00\x00\x00\x01\x00" // with the header of UDP
-		outer := "\x45\x00" + string(binary.BigEndian.AppendUint16(nil, uint16(20+len(vxlan)+len(frame)))) + "\x00\x00\x00\x00\x40\x11\x00\x00\xc0\xa8\x00\x01\xc0\xa8\x00\x02"
+		outer := "\x45\x00" + string(binary.BigEndian.AppendUint16(nil, uint16(20+len(vxlan)+len(frame)))) +
+			"\x00\x00\x00\x00\x40\x11\x00\x00\xc0\xa8\x00\x01\xc0\xa8\x00\x02"
 		return pcap.RawIP, append([]byte(outer+vxlan), frame...)
 	})
+
 	if d := cmp.Diff(heartbeats(1, 2), linesOf(t, file)); d != "" {
 		t.Errorf("-want +got:\n%s", d)
 	}
@@ -150,6 +158,7 @@ func TestFragments(t *testing.T) {
 		client.send(heartbeat(id))
 		server.send(heartbeatResponse(id))
 	}
+
 	const firstRequest, thirdRequest = 3, 7
 	var sent []pcap.Packet
 	for number, p := range n.frames {
@@ -163,6 +172,7 @@ func TestFragments(t *testing.T) {
 			sent = append(sent, second)
 		}
 	}
+
 	want := []string{
 		requestWay + " #1 Heartbeat v0 26, 10 after 1ms",
 		requestWay + " #2 Heartbeat v0 26, 10 after 1ms",
@@ -181,6 +191,7 @@ func fragments(p pcap.Packet, number int) (first, second pcap.Packet) {
 	first, second = p, p
 	first.Data = bytes.Clone(p.Data[:header+start])
 	second.Data = append(bytes.Clone(p.Data[:header]), p.Data[header+start:]...)
+
 	for i, part := range []*pcap.Packet{&first, &second} {
 		part.Size = len(part.Data)
 		ip := part.Data[ethernetHeader:]

@@ -39,9 +39,16 @@ func TestReusedPorts(t *testing.T) {
 		"nothing":       func(_, _ *peer) {},
 	}
 	starts := map[string]uint32{
-		"the next number": 1028, "a little above": 2000, "a little below": 900, "far above": 1 << 30, "the other half": 1<<31 + 1000,
-		"far below": 4026531840, "zero": 0, "the last": 1<<32 - 1,
+		"the next number": 1028,
+		"a little above":  2000,
+		"a little below":  900,
+		"far above":       1 << 30,
+		"the other half":  1<<31 + 1000,
+		"far below":       4026531840,
+		"zero":            0,
+		"the last":        1<<32 - 1,
 	}
+
 	for closing, end := range closings {
 		for start, seq := range starts {
 			t.Run(closing+"/"+start, func(t *testing.T) {
@@ -50,13 +57,16 @@ func TestReusedPorts(t *testing.T) {
 				client.send(heartbeat(1))
 				server.send(heartbeatResponse(1))
 				end(client, server)
+
 				client, server = n.connectAt(4000, seq, seq+7)
 				for id := uint32(1); id <= 2; id++ {
 					client.send(heartbeat(id))
 					server.send(heartbeatResponse(id))
 				}
+
 				want := []string{
-					requestWay + " #1 Heartbeat v0 26, 10 after 1ms", requestWay + " #1 Heartbeat v0 26, 10 after 1ms",
+					requestWay + " #1 Heartbeat v0 26, 10 after 1ms",
+					requestWay + " #1 Heartbeat v0 26, 10 after 1ms",
 					requestWay + " #2 Heartbeat v0 26, 10 after 1ms",
 				}
 				if d := cmp.Diff(want, readAll(t, n)); d != "" {
@@ -94,7 +104,9 @@ func TestLosses(t *testing.T) {
 			client.send(heartbeat(3))
 			server.send(heartbeatResponse(3))
 		}, []string{
-			requestWay + " #1 Heartbeat v0 26, 10 after 1ms", requestWay + " #2 Heartbeat v0 26, 10 after -1ms", requestWay + " #3 Heartbeat v0 26, 10 after 1ms",
+			requestWay + " #1 Heartbeat v0 26, 10 after 1ms",
+			requestWay + " #2 Heartbeat v0 26, 10 after -1ms",
+			requestWay + " #3 Heartbeat v0 26, 10 after 1ms",
 		}},
 
 		{"the first response is stored before the first request", func(n *network) {
@@ -114,7 +126,9 @@ func TestLosses(t *testing.T) {
 				server.send(heartbeatResponse(id))
 			}
 		}, []string{
-			requestWay + " #1 Heartbeat v0 26, 10 after 1ms", requestWay + " #3 Heartbeat v0 26, 10 after 1ms", requestWay + " #2 Heartbeat v0 26, response missing",
+			requestWay + " #1 Heartbeat v0 26, 10 after 1ms",
+			requestWay + " #3 Heartbeat v0 26, 10 after 1ms",
+			requestWay + " #2 Heartbeat v0 26, response missing",
 			"note: " + responseWay + ": 10 bytes missing in the capture before 03:04:05.008000",
 		}},
 
@@ -123,7 +137,10 @@ func TestLosses(t *testing.T) {
 			client.send(heartbeat(1))
 			server.seq += 10
 			client.packet(packet.Segment{ACK: true}, nil)
-		}, []string{requestWay + " #1 Heartbeat v0 26, response missing", "note: " + responseWay + ": 10 bytes missing in the capture"}},
+		}, []string{
+			requestWay + " #1 Heartbeat v0 26, response missing",
+			"note: " + responseWay + ": 10 bytes missing in the capture",
+		}},
 
 		{"the broker's SYN and its only response are missing", func(n *network) {
 			n.drop = func(number int) bool { return number == 1 }
@@ -132,7 +149,10 @@ func TestLosses(t *testing.T) {
 			server.seq += 10
 			client.close()
 			server.close()
-		}, []string{requestWay + " #1 Heartbeat v0 26, response missing", "note: " + responseWay + ": 10 bytes missing in the capture"}},
+		}, []string{
+			requestWay + " #1 Heartbeat v0 26, response missing",
+			"note: " + responseWay + ": 10 bytes missing in the capture",
+		}},
 
 		{"the broker's SYN is missing, and its first response is stored late", func(n *network) {
 			n.drop = func(number int) bool { return number == 1 || number == 2 }
@@ -141,7 +161,10 @@ func TestLosses(t *testing.T) {
 			client.send(append(heartbeat(1), heartbeat(2)...))
 			server.sendAt(-10, heartbeatResponse(1))
 			server.send(heartbeatResponse(2))
-		}, []string{requestWay + " #1 Heartbeat v0 26, 10 after 1ms", requestWay + " #2 Heartbeat v0 26, 10 after 2ms"}},
+		}, []string{
+			requestWay + " #1 Heartbeat v0 26, 10 after 1ms",
+			requestWay + " #2 Heartbeat v0 26, 10 after 2ms",
+		}},
 
 		{"the middle of a request and of a response is missing", func(n *network) {
 			client, server := n.connect(4000)
@@ -153,8 +176,10 @@ func TestLosses(t *testing.T) {
 			server.send(append(heartbeatResponse(1)[9:], heartbeatResponse(2)...))
 		}, []string{
 			requestWay + " #1 Heartbeat v0 26 not whole, response missing",
-			"note: " + requestWay + ": 2 bytes missing in the capture before 03:04:05.005000; skipped 24 bytes of incomplete frames",
-			"note: " + responseWay + ": 1 byte missing in the capture before 03:04:05.007000; skipped 9 bytes of incomplete frames",
+			"note: " + requestWay +
+				": 2 bytes missing in the capture before 03:04:05.005000; skipped 24 bytes of incomplete frames",
+			"note: " + responseWay +
+				": 1 byte missing in the capture before 03:04:05.007000; skipped 9 bytes of incomplete frames",
 			requestWay + " #2 Heartbeat v0 26, 10 after 2ms",
 		}},
 
@@ -167,8 +192,10 @@ func TestLosses(t *testing.T) {
 			client.send(heartbeat(5))
 			server.send(append(heartbeatResponse(4), heartbeatResponse(5)...))
 		}, []string{
-			requestWay + " #1 Heartbeat v0 26, 10 after 1ms", requestWay + " #4 Heartbeat v0 26, 10 after 2ms",
-			"note: " + requestWay + ": 26 bytes missing in the capture before 03:04:05.006000; skipped 6 bytes of incomplete frames",
+			requestWay + " #1 Heartbeat v0 26, 10 after 1ms",
+			requestWay + " #4 Heartbeat v0 26, 10 after 2ms",
+			"note: " + requestWay +
+				": 26 bytes missing in the capture before 03:04:05.006000; skipped 6 bytes of incomplete frames",
 			requestWay + " #5 Heartbeat v0 26, 10 after 1ms",
 		}},
 
@@ -182,7 +209,8 @@ func TestLosses(t *testing.T) {
 			}
 		}, append([]string{
 			requestWay + " #2 Heartbeat v0 26, 10 after 1ms",
-			"note: " + requestWay + ": 26 bytes missing in the capture before 03:04:05.005000, including the request of a response",
+			"note: " + requestWay +
+				": 26 bytes missing in the capture before 03:04:05.005000, including the request of a response",
 		}, heartbeats(3, 1502)...)},
 
 		{"the first request is missing, and a response looks like a request", func(n *network) {
@@ -193,7 +221,8 @@ func TestLosses(t *testing.T) {
 			server.send(heartbeatResponse(4))
 		}, []string{
 			requestWay + " #4 Heartbeat v0 26, 10 after 1ms",
-			"note: " + requestWay + ": 26 bytes missing in the capture before 03:04:05.005000, including the request of a response",
+			"note: " + requestWay +
+				": 26 bytes missing in the capture before 03:04:05.005000, including the request of a response",
 		}},
 
 		{"requests without a response", func(n *network) {
@@ -214,7 +243,8 @@ func TestLosses(t *testing.T) {
 			server.seq += 20
 			server.send(heartbeatResponse(4))
 		}, []string{
-			requestWay + " #1 Heartbeat v0 26, 10 after 1ms", requestWay + " #4 Heartbeat v0 26, 10 after 1ms",
+			requestWay + " #1 Heartbeat v0 26, 10 after 1ms",
+			requestWay + " #4 Heartbeat v0 26, 10 after 1ms",
 			"note: " + requestWay + ": 26 bytes missing in the capture before 03:04:05.006000",
 			"note: " + responseWay + ": 20 bytes missing in the capture before 03:04:05.008000",
 			requestWay + " #3 Heartbeat v0 26, response missing",
@@ -241,16 +271,23 @@ func TestLosses(t *testing.T) {
 			client.send(heartbeat(2))
 			server.send(heartbeatResponse(2))
 		}, []string{
-			requestWay + " #1 SaslHandshake v0 23, 21 after 1ms", requestWay + " #0 token v0 17, 4 after 1ms", requestWay + " #0 token v0 4, 8 after 1ms",
-			requestWay + " #2 Heartbeat v0 26, 10 after 1ms", requestWay + " #0 token v0 8",
+			requestWay + " #1 SaslHandshake v0 23, 21 after 1ms",
+			requestWay + " #0 token v0 17, 4 after 1ms",
+			requestWay + " #0 token v0 4, 8 after 1ms",
+			requestWay + " #2 Heartbeat v0 26, 10 after 1ms",
+			requestWay + " #0 token v0 8",
 		}},
 
 		{"TLS", func(n *network) {
 			client, server := n.connect(4000)
 			client.send([]byte("\x16\x03\x01\x00\x05hello"))
 			server.send([]byte("\x16\x03\x03\x00\x05hello"))
-		}, []string{"note: " + requestWay + ": 10 bytes of TLS, which is encrypted", "note: " + responseWay + ": 10 bytes of TLS, which is encrypted"}},
+		}, []string{
+			"note: " + requestWay + ": 10 bytes of TLS, which is encrypted",
+			"note: " + responseWay + ": 10 bytes of TLS, which is encrypted",
+		}},
 	}
+
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			n := newNetwork(t, false)
@@ -264,7 +301,8 @@ func TestLosses(t *testing.T) {
 
 // produce returns a Produce v3 request of 28 bytes without topics.
 func produce(id uint32, acks byte) []byte {
-	return frame("\x00\x00\x00\x03"+number(id)+"\x00\x02me", "\xff\xff\x00"+string(acks)+"\x00\x00\x00\x07\x00\x00\x00\x00")
+	return frame("\x00\x00\x00\x03"+number(id)+"\x00\x02me",
+		"\xff\xff\x00"+string(acks)+"\x00\x00\x00\x07\x00\x00\x00\x00")
 }
 
 // oldProduce returns a Produce v2 request of 26 bytes without topics.
@@ -298,6 +336,7 @@ func TestRandomLosses(t *testing.T) {
 			last = drop
 			return drop
 		}
+
 		for _, n := range []*network{whole, corrupt} {
 			rnd := rand.New(rand.NewPCG(seed, 2))
 			client, server := n.connect(4000)
@@ -312,6 +351,7 @@ func TestRandomLosses(t *testing.T) {
 			}
 			client.close()
 		}
+
 		lines := func(n *network) (calls map[string]bool, notes []string) {
 			l := &log{}
 			if err := capture.Read(bytes.NewReader(n.bytes()), known, l); err != nil {
@@ -327,10 +367,13 @@ func TestRandomLosses(t *testing.T) {
 			}
 			return calls, notes
 		}
+
 		all, notes := lines(whole)
 		if len(all) != 300 || notes != nil {
-			t.Fatalf("seed %d: the complete capture has %d calls and the notes %q, want 300 and none", seed, len(all), notes)
+			t.Fatalf("seed %d: the complete capture has %d calls and the notes %q, want 300 and none",
+				seed, len(all), notes)
 		}
+
 		some, notes := lines(corrupt)
 		// No later packet reveals that the last responses were lost, so those calls look unanswered.
 		for id := 298; id <= 300; id++ {
@@ -343,7 +386,8 @@ func TestRandomLosses(t *testing.T) {
 			}
 		}
 		if len(some) < 150 || len(notes) > runs {
-			t.Errorf("seed %d: found %d calls and %d notes, want at least 150 calls and at most %d notes: %q", seed, len(some), len(notes), runs, notes)
+			t.Errorf("seed %d: found %d calls and %d notes, want at least 150 calls and at most %d notes: %q",
+				seed, len(some), len(notes), runs, notes)
 		}
 	}
 }
@@ -361,6 +405,7 @@ func TestDirectionWithObsoleteVersions(t *testing.T) {
 		server.send(frame(number(1), body))
 		client.send(frame("\x00\x00\x00\x00"+number(2)+"\x00\x02me", "\x00\x01"+number(100)+number(0)))
 		server.send(frame(number(2), number(0)))
+
 		want := requestWay + " #2 Produce v0 26, 12 after 1ms"
 		if lines := linesOf(t, n.bytes()); !slices.Contains(lines, want) {
 			t.Errorf("%s: got %q, want %q", name, lines, want)
@@ -374,6 +419,7 @@ func TestVersionsMissingFromSchemas(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, test := range []struct {
 		name  string
 		build func(n *network)
@@ -390,8 +436,11 @@ func TestVersionsMissingFromSchemas(t *testing.T) {
 			server.send(heartbeatResponse(5))
 		}, []string{
 			"note: " + requestWay + ": unknown version 2 of ProduceRequest (known: 3-13)",
-			requestWay + " #1 Produce v2 26, 10 after 1ms", requestWay + " #2 Produce v2 26, 10 after 1ms", requestWay + " #3 Produce v2 26, 10 after 1ms",
-			requestWay + " #4 Produce v2 26, none expected", requestWay + " #5 Heartbeat v0 26, 10 after 1ms",
+			requestWay + " #1 Produce v2 26, 10 after 1ms",
+			requestWay + " #2 Produce v2 26, 10 after 1ms",
+			requestWay + " #3 Produce v2 26, 10 after 1ms",
+			requestWay + " #4 Produce v2 26, none expected",
+			requestWay + " #5 Heartbeat v0 26, 10 after 1ms",
 		}},
 
 		{"versions that are too old, from the middle of a connection", func(n *network) {
@@ -410,6 +459,7 @@ func TestVersionsMissingFromSchemas(t *testing.T) {
 	} {
 		n, l := newNetwork(t, false), &log{}
 		test.build(n)
+
 		if err := capture.Read(bytes.NewReader(n.bytes()), withoutHistory, l); err != nil {
 			t.Fatal(err)
 		}

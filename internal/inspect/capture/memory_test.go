@@ -22,13 +22,15 @@ func TestMemory(t *testing.T) {
 		size        = 60_000 // bytes for each connection, 6 MB in total
 	)
 	large := func(id uint32) []byte { // a Heartbeat with a long group name
-		return frame("\x00\x0c\x00\x00"+number(id)+"\x00\x02me", "\x7f\x00"+strings.Repeat("g", 0x7f00)+"\x00\x00\x00\x07\x00\x01m")
+		return frame("\x00\x0c\x00\x00"+number(id)+"\x00\x02me",
+			"\x7f\x00"+strings.Repeat("g", 0x7f00)+"\x00\x00\x00\x07\x00\x01m")
 	}
 	each := func(n *network, send func(client, server *peer)) {
 		for i := range connections {
 			send(n.connect(uint16(1000 + i)))
 		}
 	}
+
 	tests := map[string]struct {
 		build func(n *network)
 		note  bool // a note must report dropped data
@@ -85,6 +87,7 @@ func TestMemory(t *testing.T) {
 			})
 		}, true},
 	}
+
 	known := catalog(t)
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -94,11 +97,13 @@ func TestMemory(t *testing.T) {
 			if len(n.bytes()) < 4*limit && !strings.Contains(name, "tiny") {
 				t.Fatalf("the capture has %d bytes, want at least %d", len(n.bytes()), 4*limit)
 			}
+
 			found := &forgetful{}
 			file.begin()
 			if err := capture.ReadWithLimit(file, known, found, limit); err != nil {
 				t.Fatal(err)
 			}
+
 			// The limit does not include the connections and the copy of a growing frame.
 			const most = limit + connections<<10 + 1<<20
 			if file.most > most {

@@ -50,6 +50,7 @@ func (n *network) bytes() []byte {
 	if !n.ng {
 		return classic(n.frames)
 	}
+
 	var file bytes.Buffer
 	w := pcap.NewWriter(&file)
 	for _, p := range n.frames {
@@ -92,6 +93,7 @@ func (n *network) connectAt(port uint16, clientSeq, serverSeq uint32) (client, s
 	client = &peer{n: n, port: port, seq: clientSeq, first: clientSeq}
 	server = &peer{n: n, port: 9092, seq: serverSeq, opposite: client}
 	client.opposite = server
+
 	client.packet(packet.Segment{SYN: true}, nil)
 	client.seq++
 	server.packet(packet.Segment{SYN: true, ACK: true}, nil)
@@ -145,6 +147,7 @@ func (p *peer) packet(tcp packet.Segment, data []byte) {
 	if tcp.ACK {
 		tcp.Ack = p.opposite.seq
 	}
+
 	p.n.write(packet.Append(ethernet(0x0800), tcp))
 }
 

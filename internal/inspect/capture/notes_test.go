@@ -50,14 +50,17 @@ func TestNotes(t *testing.T) {
 		client.send(heartbeat(1))
 		server.send(heartbeatResponse(1))
 		client.send(heartbeat(2))
+
 		l := &log{}
 		if err := capture.Read(bytes.NewReader(corruption(n)), catalog(t), l); err != nil {
 			t.Fatal(err)
 		}
-		if found := strings.Join(l.lines, "\n"); !strings.HasPrefix(found, heartbeats(1, 2)[0]) || !strings.Contains(found, want) {
+		if found := strings.Join(l.lines, "\n"); !strings.HasPrefix(found, heartbeats(1, 2)[0]) ||
+			!strings.Contains(found, want) {
 			t.Errorf("got\n%s\nwant one call and %q", found, want)
 		}
 	}
+
 	if lines := linesOf(t, newNetwork(t, true).bytes()); len(lines) > 0 {
 		t.Errorf("an empty capture has the notes %q", lines)
 	}
@@ -92,10 +95,12 @@ func TestHandlerError(t *testing.T) {
 		client.send(frame("\x7f\xf0\x00\x09"+number(id+10)+"\x00\x00", "?")) // a note and a call
 		server.send(heartbeatResponse(id + 10))
 	}
+
 	whole := len(linesOf(t, n.bytes()))
 	for at := 1; at <= whole; at++ {
 		f := &failing{at: at}
-		if err := capture.Read(bytes.NewReader(n.bytes()), catalog(t), f); !errors.Is(err, errHandler) || len(f.lines) != at {
+		if err := capture.Read(bytes.NewReader(n.bytes()), catalog(t), f); !errors.Is(err, errHandler) ||
+			len(f.lines) != at {
 			t.Errorf("error at line %d of %d: got %v after %d lines", at, whole, err, len(f.lines))
 		}
 	}
@@ -111,6 +116,7 @@ func TestTokens(t *testing.T) {
 	server.send(binary.BigEndian.AppendUint32(nil, 0))
 	client.send(heartbeat(2))
 	server.send(heartbeatResponse(2))
+
 	lines := linesOf(t, n.bytes())
 	if len(lines) != 3 || !strings.Contains(lines[1], "token v0 15") || !strings.Contains(lines[2], "Heartbeat") {
 		t.Errorf("got %q, want a handshake, a token and a heartbeat", lines)
@@ -125,7 +131,8 @@ func TestOldProduce(t *testing.T) {
 		client, _ := n.connect(4000)
 		client.send(frame("\x00\x00\x00\x02"+number(1)+"\x00\x02me", body))
 		lines := linesOf(t, n.bytes())
-		if last := lines[len(lines)-1]; !strings.Contains(last, "#1 Produce v2") || strings.HasSuffix(last, ", none expected") != (want != "") {
+		if last := lines[len(lines)-1]; !strings.Contains(last, "#1 Produce v2") ||
+			strings.HasSuffix(last, ", none expected") != (want != "") {
 			t.Errorf("acks %x: got %q, want %q at the end", body, lines, want)
 		}
 	}
@@ -143,13 +150,15 @@ func TestManyClosedConnections(t *testing.T) {
 	client, server := n.connect(9000)
 	client.send(heartbeat(1000))
 	server.send(heartbeatResponse(1000))
+
 	lines := linesOf(t, n.bytes())
-	if len(lines) != 301 || !strings.Contains(lines[0], "#0 ") || !strings.Contains(lines[44], "#1000 ") { // 256 connections are kept
+	// 256 connections are kept.
+	if len(lines) != 301 || !strings.Contains(lines[0], "#0 ") || !strings.Contains(lines[44], "#1000 ") {
 		t.Errorf("got %d lines, the first ones %q", len(lines), lines[:min(len(lines), 50)])
 	}
 }
 
-// Only a responseed call with both times has a latency.
+// Only an answered call with both times has a latency.
 func TestLatency(t *testing.T) {
 	at := time.Unix(5, 0)
 	for _, test := range []struct {
@@ -178,6 +187,7 @@ func TestResponsesWithoutRequest(t *testing.T) {
 		server.send(heartbeatResponse(id + 1))
 	}
 	server.send([]byte("\x00\x00\x00\x03abc"))
+
 	const way = "note: 10.0.0.2:9092 -> 10.0.0.1:4000: "
 	want := []string{
 		requestWay + " #0 Heartbeat v0 26, 10 after 1ms",
@@ -204,6 +214,7 @@ func TestIsTLS(t *testing.T) {
 			}
 		}
 	}
+
 	if capture.IsTLS([]byte{22, 3}) {
 		t.Error("two bytes are enough")
 	}
@@ -215,9 +226,16 @@ func TestSummary(t *testing.T) {
 	at := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
 	const start = "03:04:05.000000 c -> s #7 Heartbeat v4, 26 bytes"
 	for want, call := range map[string]capture.Call{
-		start + ", no response":                                             {Outcome: capture.NoResponse},
-		start + ", answered after 1.5ms with 10 bytes":                      {Outcome: capture.Answered, ResponseTime: at.Add(1500 * time.Microsecond), Response: make([]byte, 10)},
-		start + ", answered with 1 byte":                                    {Outcome: capture.Answered, Response: make([]byte, 1)},
+		start + ", no response": {Outcome: capture.NoResponse},
+		start + ", answered after 1.5ms with 10 bytes": {
+			Outcome:      capture.Answered,
+			ResponseTime: at.Add(1500 * time.Microsecond),
+			Response:     make([]byte, 10),
+		},
+		start + ", answered with 1 byte": {
+			Outcome:  capture.Answered,
+			Response: make([]byte, 1),
+		},
 		start + ", acks=0, so no response is expected":                      {Outcome: capture.NotExpected},
 		start + ", the response is missing in the capture":                  {Outcome: capture.Missing},
 		start + ", no response found before too many requests were pending": {Outcome: capture.GivenUp},
@@ -228,6 +246,7 @@ func TestSummary(t *testing.T) {
 			t.Errorf("got  %s\nwant %s", got, want)
 		}
 	}
+
 	incomplete := capture.Call{Client: "c", Server: "s", APIKey: -1, Token: true, RequestSize: 5}
 	if got, want := incomplete.Summary(known), "no time c -> s SASL token, 5 bytes (incomplete in the capture), no response"; got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
@@ -245,6 +264,7 @@ func TestUnmatchedResponses(t *testing.T) {
 	acks0 := func(id uint32) []byte {
 		return frame("\x00\x00\x00\x03"+number(id)+"\x00\x02me", "\xff\xff\x00\x00"+number(1)+number(0))
 	}
+
 	for name, test := range map[string]struct {
 		build func(client, server *peer)
 		want  []string
@@ -262,7 +282,10 @@ func TestUnmatchedResponses(t *testing.T) {
 		"without a later response": {func(client, server *peer) {
 			server.send(heartbeatResponse(8))
 			client.send(heartbeat(9))
-		}, []string{requestWay + " #9 Heartbeat v0 26", way + "response with correlation ID 8: its request is not in the capture"}},
+		}, []string{
+			requestWay + " #9 Heartbeat v0 26",
+			way + "response with correlation ID 8: its request is not in the capture",
+		}},
 		"only the end of a response": {func(client, server *peer) {
 			server.send(fetchResponse(8, 100)[12:])
 			exchange(client, server)
@@ -292,6 +315,7 @@ func TestUnmatchedResponses(t *testing.T) {
 			client := &peer{n: n, port: 4000, seq: 77} // no handshake
 			client.opposite = &peer{n: n, port: 9092, seq: 99, opposite: client}
 			test.build(client, client.opposite)
+
 			if d := cmp.Diff(test.want, linesOf(t, n.bytes())); d != "" {
 				t.Errorf("Read: -want +got:\n%s", d)
 			}

@@ -48,10 +48,12 @@ func (p *packets) readAll(source *pcap.Reader) error {
 		case err != nil:
 			return err
 		}
+
 		p.number++
 		if len(found.Data) < found.Size {
 			p.truncated++
 		}
+
 		switch segment, result := packet.Decode(found, &p.fragments); result {
 		case packet.TCP:
 			p.addSegment(&segment, found.Time)
@@ -76,6 +78,7 @@ func (p *packets) addSegment(tcp *packet.Segment, at time.Time) {
 			from = 1
 		}
 	}
+
 	if c != nil && c.isNewConnection(from, tcp) {
 		p.end(c)
 		c = nil
@@ -83,8 +86,10 @@ func (p *packets) addSegment(tcp *packet.Segment, at time.Time) {
 	if c == nil {
 		c, from = p.connect(key), 0
 	}
+
 	c.lastPacket = p.number
 	c.addSegment(from, tcp, at)
+
 	if c.ended && !c.listed {
 		c.listed = true
 		p.ended = append(p.ended, c)
@@ -99,7 +104,11 @@ func (p *packets) connect(key connectionKey) *tcpConnection {
 	if len(p.connections) >= maxConnections {
 		p.endIdle()
 	}
-	c := &tcpConnection{key: key, number: p.created, conversation: newConversation(p.out, key.from.String(), key.to.String())}
+	c := &tcpConnection{
+		key:          key,
+		number:       p.created,
+		conversation: newConversation(p.out, key.from.String(), key.to.String()),
+	}
 	c.flushPackets = c.flush
 	p.created++
 	p.connections[key] = c

@@ -74,6 +74,7 @@ func protocol(first []byte) string {
 	if IsTLS(first) {
 		return "TLS"
 	}
+
 	httpPrefixes := []string{
 		"GET ", "POST ", "PUT ", "HEAD ", "DELETE ", "OPTIONS ", "CONNECT ", "PATCH ", "HTTP/", "PRI * HTTP/2",
 	}

@@ -20,11 +20,14 @@ func (c *Call) IsAnswered() bool { return c.Outcome == Answered || c.PartialResp
 
 // Decode decodes frame as the request or the response of the call. It returns nil if frame
 // is nil, or if the message is unknown or a token.
-func (c *Call) Decode(catalog *layout.Catalog, frame []byte, t model.MessageType, opts layout.Options) (*layout.Decoded, error) {
+func (c *Call) Decode(
+	catalog *layout.Catalog, frame []byte, t model.MessageType, opts layout.Options,
+) (*layout.Decoded, error) {
 	m, version := c.Message, c.Version
 	if t == model.Response {
 		m, version = catalog.ResponseTo(c.APIKey, version, frame)
 	}
+
 	if m == nil || frame == nil || c.Token {
 		return nil, nil
 	}
@@ -46,6 +49,7 @@ func (c *Call) Summary(catalog *layout.Catalog) string {
 	if !c.Time.IsZero() {
 		at = c.Time.UTC().Format("15:04:05.000000")
 	}
+
 	line := fmt.Sprintf("%s %s -> %s ", at, c.Client, c.Server)
 	if c.Token {
 		line += "SASL token"
@@ -56,6 +60,7 @@ func (c *Call) Summary(catalog *layout.Catalog) string {
 	if c.Request == nil {
 		line += " (incomplete in the capture)"
 	}
+
 	if c.IsAnswered() {
 		return line + ", " + c.answer(catalog)
 	}
@@ -80,6 +85,7 @@ func (c *Call) answer(catalog *layout.Catalog) string {
 	if c.PartialResponse != nil {
 		text, frame = text+" (incomplete in the capture)", c.PartialResponse
 	}
+
 	d, _ := c.Decode(catalog, frame, model.Response, layout.Options{NoTree: true})
 	if d == nil || (d.Fault != nil && c.PartialResponse == nil) {
 		return text

@@ -77,6 +77,7 @@ func (c *tcpConnection) isNewConnection(from int, tcp *packet.Segment) bool {
 	case tcp.RST || len(tcp.Data) == 0:
 		return false
 	}
+
 	d := distance(tcp.Seq, s.next)
 	if d < 0 {
 		d = -d
@@ -91,6 +92,8 @@ func (c *tcpConnection) isNewConnection(from int, tcp *packet.Segment) bool {
 func (c *tcpConnection) addSegment(from int, tcp *packet.Segment, at time.Time) {
 	c.packets++
 	s, opposite := &c.streams[from], &c.streams[1-from]
+
+	// Learn where each stream begins, and who opened the connection.
 	seq := tcp.Seq
 	if tcp.SYN {
 		seq++
@@ -108,6 +111,7 @@ func (c *tcpConnection) addSegment(from int, tcp *packet.Segment, at time.Time) 
 			c.sides[1-from].fromStart = true
 		}
 	}
+
 	if tcp.ACK && s.syn && !opposite.known {
 		opposite.begin(tcp.Ack) // its SYN is missing, and perhaps its first bytes
 		opposite.guessed = true
@@ -115,18 +119,21 @@ func (c *tcpConnection) addSegment(from int, tcp *packet.Segment, at time.Time) 
 	if tcp.ACK && (!opposite.hasAck || distance(tcp.Ack, opposite.acked) > 0) {
 		opposite.acked, opposite.hasAck = tcp.Ack, true
 	}
+
 	if len(tcp.Data) > 0 && !tcp.RST {
 		if !s.known || s.startsBefore(seq) {
 			s.begin(seq)
 		}
 		c.addData(from, seq, tcp.Data, at)
 	}
+
 	if tcp.FIN {
 		s.end, s.hasEnd = seq+uint32(len(tcp.Data)), true
 	}
 	if bothFinished := s.hasEnd && opposite.hasEnd; tcp.RST || bothFinished {
 		c.ended = true
 	}
+
 	for i := range c.streams {
 		c.skipLost(i)
 	}
@@ -158,6 +165,7 @@ func (c *tcpConnection) addData(from int, seq uint32, data []byte, at time.Time)
 	if beforeFirst := -int64(d) - s.position; beforeFirst > 0 && d >= -maxWindow && !isKeepAlive {
 		s.stray += min(beforeFirst, int64(len(data)))
 	}
+
 	switch {
 	case d > maxWindow || d < -maxWindow:
 		s.stray += int64(len(data))
@@ -174,6 +182,7 @@ func (c *tcpConnection) addData(from int, seq uint32, data []byte, at time.Time)
 	case d < 0 && -d >= len(data):
 		return
 	}
+
 	data = data[-d:]
 	s.advance(len(data))
 	c.receive(&c.sides[from], data, at)
@@ -191,6 +200,7 @@ func (c *tcpConnection) deliver(from int) {
 			s.gapSince = c.packets
 			break
 		}
+
 		s.bytes -= len(w.data)
 		c.addHeld(-len(w.data) - segmentCost)
 		if -d < len(w.data) {
@@ -198,6 +208,7 @@ func (c *tcpConnection) deliver(from int) {
 			c.receive(&c.sides[from], w.data[-d:], w.at)
 		}
 	}
+
 	clear(s.waiting[:n])
 	s.waiting = s.waiting[n:] // there may be too many to move them
 }
@@ -240,15 +251,18 @@ func (c *tcpConnection) flush() {
 // missing at the end.
 func (c *tcpConnection) finish() {
 	c.flush()
+
 	for i := range c.streams {
 		s := &c.streams[i]
 		if lost := s.missingEnd(); lost > 0 {
 			c.lose(&c.sides[i], lost, time.Time{})
 		}
 		if s.stray > 0 {
-			c.out.note("%s: %s skipped: sequence numbers out of range", c.name(&c.sides[i]), phrase.Count(s.stray, "byte"))
+			c.out.note("%s: %s skipped: sequence numbers out of range",
+				c.name(&c.sides[i]), phrase.Count(s.stray, "byte"))
 		}
 	}
+
 	c.conversation.finish()
 }
 

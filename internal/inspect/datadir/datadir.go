@@ -52,6 +52,7 @@ func Recognize(name string, head []byte) Kind {
 	for _, suffix := range []string{".deleted", ".swap", ".cleaned", ".tmp", ".part"} {
 		name = strings.TrimSuffix(name, suffix)
 	}
+
 	switch {
 	case pcap.IsCapture(head):
 		return Capture
@@ -62,6 +63,7 @@ func Recognize(name string, head []byte) Kind {
 	case pairFiles[name] != "":
 		return pairFiles[name]
 	}
+
 	switch ext := filepath.Ext(name); {
 	case !isBinary(head):
 	case ext == ".index":
@@ -79,6 +81,7 @@ func Recognize(name string, head []byte) Kind {
 			return Segment
 		}
 	}
+
 	switch {
 	case looksLikeSegment(head):
 		return Segment

@@ -77,6 +77,7 @@ func TestRecognizeGzip(t *testing.T) {
 		if err := w.Close(); err != nil {
 			t.Fatal(err)
 		}
+
 		if got := datadir.Recognize("", file.Bytes()); got != want {
 			t.Errorf("gzip of %q: found %q, want %q", content, got, want)
 		}
@@ -86,11 +87,10 @@ func TestRecognizeGzip(t *testing.T) {
 	}
 }
 
-// TestLines: the entries must be listed as Kafka's documentation of its files
-// describes them.
 // jsonWording matches the explanation from package json, which depends on the version of Go.
 var jsonWording = regexp.MustCompile(`(invalid JSON): .+`)
 
+// The entries must be listed as Kafka's documentation of its files describes them.
 func TestLines(t *testing.T) {
 	for _, test := range []struct {
 		what            string
@@ -99,49 +99,80 @@ func TestLines(t *testing.T) {
 		data            []byte
 		lines, problems []string
 	}{
-		{"offset index", datadir.OffsetIndex, "/t-0/00000000000000000100.index", hextest.Bytes(t, "00000000 00000000 00000005 00001000 0000000a 00010000"),
+		{"offset index", datadir.OffsetIndex, "/t-0/00000000000000000100.index",
+			hextest.Bytes(t, "00000000 00000000 00000005 00001000 0000000a 00010000"),
 			[]string{"offset 100 at byte 0", "offset 105 at byte 4096", "offset 110 at byte 65536"}, nil},
-		{"zeros at the end", datadir.OffsetIndex, "renamed", hextest.Bytes(t, "00000005 00001000 0000000000000000 0000000000000000"),
+		{"zeros at the end", datadir.OffsetIndex, "renamed",
+			hextest.Bytes(t, "00000005 00001000 0000000000000000 0000000000000000"),
 			[]string{"offset +5 at byte 4096", "at byte 8: preallocated: zeros up to byte 24"}, nil},
 		{"out of order", datadir.OffsetIndex, "0.index", hextest.Bytes(t, "00000005 00000001 00000004 00000002"),
-			[]string{"offset 5 at byte 1", "offset 4 at byte 2"}, []string{"at byte 8: offset 4 is not greater than the previous one"}},
+			[]string{"offset 5 at byte 1", "offset 4 at byte 2"},
+			[]string{"at byte 8: offset 4 is not greater than the previous one"}},
 		{"cut", datadir.OffsetIndex, "0.index", hextest.Bytes(t, "00000005 00000001 000001"),
 			[]string{"offset 5 at byte 1"}, []string{"at byte 8: incomplete entry of 3 bytes"}},
-		{"time index", datadir.TimeIndex, "7.timeindex", hextest.Bytes(t, "0000018bcfe56800 00000003"), []string{"2023-11-14T22:13:20.000Z at offset 10"}, nil},
-		{"times out of order", datadir.TimeIndex, "7.timeindex", hextest.Bytes(t, "0000018bcfe56800 00000003 0000018bcfe56800 00000004 0000018bcfe567ff 00000005"),
-			[]string{"2023-11-14T22:13:20.000Z at offset 10", "2023-11-14T22:13:20.000Z at offset 11", "2023-11-14T22:13:19.999Z at offset 12"},
+		{"time index", datadir.TimeIndex, "7.timeindex", hextest.Bytes(t, "0000018bcfe56800 00000003"),
+			[]string{"2023-11-14T22:13:20.000Z at offset 10"}, nil},
+		{"times out of order", datadir.TimeIndex, "7.timeindex",
+			hextest.Bytes(t, "0000018bcfe56800 00000003 0000018bcfe56800 00000004 0000018bcfe567ff 00000005"),
+			[]string{
+				"2023-11-14T22:13:20.000Z at offset 10",
+				"2023-11-14T22:13:20.000Z at offset 11",
+				"2023-11-14T22:13:19.999Z at offset 12",
+			},
 			[]string{"at byte 24: timestamp 1699999999999 is less than the previous one"}},
-		{"transactions", datadir.TxnIndex, "7.txnindex", hextest.Bytes(t, "0000 0000000000000001 0000000000000002 0000000000000003 0000000000000004"),
+		{"transactions", datadir.TxnIndex, "7.txnindex",
+			hextest.Bytes(t, "0000 0000000000000001 0000000000000002 0000000000000003 0000000000000004"),
 			[]string{"producer 1 aborted offsets 2-3, last stable offset 4"}, nil},
-		{"unknown version of transactions", datadir.TxnIndex, "7.txnindex", hextest.Bytes(t, "0001 0000000000000001 0000000000000002 0000000000000003 0000000000000004"),
+		{"unknown version of transactions", datadir.TxnIndex, "7.txnindex",
+			hextest.Bytes(t, "0001 0000000000000001 0000000000000002 0000000000000003 0000000000000004"),
 			nil, []string{"at byte 0: unknown entry version 1"}},
-		{"epochs", datadir.EpochCheckpoint, "", []byte("0\n2\n0 0\n3 17\n"), []string{"epoch 0, start offset 0", "epoch 3, start offset 17"}, nil},
-		{"epochs with other line ends", datadir.EpochCheckpoint, "", []byte("0\r\n2\r0 0\r3 17\r\n"), []string{"epoch 0, start offset 0", "epoch 3, start offset 17"}, nil},
-		{"offsets", datadir.OffsetCheckpoint, "", []byte("0\n2\nt 0 5\n"), []string{"topic t, partition 0, offset 5"}, []string{`line 2: the number of lines is "2", but there are 1`}},
-		{"not a number", datadir.EpochCheckpoint, "", []byte("0\n1\n0 x\n"), []string{"epoch 0, start offset x"}, []string{`line 3: start offset "x" is not a number`}},
-		{"missing word", datadir.EpochCheckpoint, "", []byte("0\n1\n7\n"), nil, []string{"line 3: found 1 word, want epoch, start offset"}},
-		{"only a version", datadir.EpochCheckpoint, "", []byte("0\n"), nil, []string{"line 2: missing; it must contain the number of lines"}},
+		{"epochs", datadir.EpochCheckpoint, "", []byte("0\n2\n0 0\n3 17\n"),
+			[]string{"epoch 0, start offset 0", "epoch 3, start offset 17"}, nil},
+		{"epochs with other line ends", datadir.EpochCheckpoint, "", []byte("0\r\n2\r0 0\r3 17\r\n"),
+			[]string{"epoch 0, start offset 0", "epoch 3, start offset 17"}, nil},
+		{"offsets", datadir.OffsetCheckpoint, "", []byte("0\n2\nt 0 5\n"),
+			[]string{"topic t, partition 0, offset 5"},
+			[]string{`line 2: the number of lines is "2", but there are 1`}},
+		{"not a number", datadir.EpochCheckpoint, "", []byte("0\n1\n0 x\n"),
+			[]string{"epoch 0, start offset x"}, []string{`line 3: start offset "x" is not a number`}},
+		{"missing word", datadir.EpochCheckpoint, "", []byte("0\n1\n7\n"),
+			nil, []string{"line 3: found 1 word, want epoch, start offset"}},
+		{"only a version", datadir.EpochCheckpoint, "", []byte("0\n"),
+			nil, []string{"line 2: missing; it must contain the number of lines"}},
 		{"another version", datadir.EpochCheckpoint, "", []byte("1\n"), nil, []string{`line 1: unknown version "1"`}},
 		{"new checkpoint", datadir.EpochCheckpoint, "", nil, nil, nil},
-		{"index in the cache of remote segments", datadir.OffsetIndex, "100_VHBght8tQSSFEEYZgqg7IA.index", hextest.Bytes(t, "00000005 00001000"), []string{"offset 105 at byte 4096"}, nil},
-		{"properties", datadir.MetaProperties, "meta.properties", []byte("#\n#Wed Dec 23\nn=2\nnode.id=1\r\n#\rcluster.id=a==\n"), []string{"n: 2", "node.id: 1", "cluster.id: a=="}, nil},
-		{"partition", datadir.PartitionMetadata, "partition.metadata", []byte("version: 0\ntopic_id: VHBght8tQSSFEEYZgqg7IA"),
+		{"index in the cache of remote segments", datadir.OffsetIndex, "100_VHBght8tQSSFEEYZgqg7IA.index",
+			hextest.Bytes(t, "00000005 00001000"),
+			[]string{"offset 105 at byte 4096"}, nil},
+		{"properties", datadir.MetaProperties, "meta.properties",
+			[]byte("#\n#Wed Dec 23\nn=2\nnode.id=1\r\n#\rcluster.id=a==\n"),
+			[]string{"n: 2", "node.id: 1", "cluster.id: a=="}, nil},
+		{"partition", datadir.PartitionMetadata, "partition.metadata",
+			[]byte("version: 0\ntopic_id: VHBght8tQSSFEEYZgqg7IA"),
 			[]string{"version: 0", "topic_id: VHBght8tQSSFEEYZgqg7IA"}, nil},
-		{"not a pair", datadir.PartitionMetadata, "partition.metadata", []byte("version: 0\n\ntopic"), []string{"version: 0"}, []string{`line 3: "topic" is not a key-value pair`}},
-		{"quorum", datadir.QuorumState, "quorum-state", []byte(`{"leaderId":3,"currentVoters":[{"voterId":1}],"data_version":0}`),
+		{"not a pair", datadir.PartitionMetadata, "partition.metadata", []byte("version: 0\n\ntopic"),
+			[]string{"version: 0"}, []string{`line 3: "topic" is not a key-value pair`}},
+		{"quorum", datadir.QuorumState, "quorum-state",
+			[]byte(`{"leaderId":3,"currentVoters":[{"voterId":1}],"data_version":0}`),
 			[]string{"leaderId: 3", `currentVoters: [{"voterId":1}]`, "data_version: 0"}, nil},
-		{"no name", datadir.MetaProperties, "meta.properties", []byte("=1\n"), nil, []string{`line 1: "=1" is not a key-value pair`}},
-		{"wrong value", datadir.QuorumState, "quorum-state", []byte(`{"a":1,"b":x}`), []string{"a: 1"}, []string{"at byte 11: invalid JSON"}},
-		{"wrong value in a list", datadir.QuorumState, "quorum-state", []byte(`{"a":1,"b": [1,x]}`), []string{"a: 1"}, []string{"at byte 12: invalid JSON"}},
-		{"two commas", datadir.QuorumState, "quorum-state", []byte(`{"a":1,,"b":2}`), []string{"a: 1"}, []string{"at byte 7: invalid JSON"}},
+		{"no name", datadir.MetaProperties, "meta.properties", []byte("=1\n"),
+			nil, []string{`line 1: "=1" is not a key-value pair`}},
+		{"wrong value", datadir.QuorumState, "quorum-state", []byte(`{"a":1,"b":x}`),
+			[]string{"a: 1"}, []string{"at byte 11: invalid JSON"}},
+		{"wrong value in a list", datadir.QuorumState, "quorum-state", []byte(`{"a":1,"b": [1,x]}`),
+			[]string{"a: 1"}, []string{"at byte 12: invalid JSON"}},
+		{"two commas", datadir.QuorumState, "quorum-state", []byte(`{"a":1,,"b":2}`),
+			[]string{"a: 1"}, []string{"at byte 7: invalid JSON"}},
 		{"wrong name", datadir.QuorumState, "quorum-state", []byte(`{7:1}`), nil, []string{"at byte 1: invalid JSON"}},
-		{"cut JSON", datadir.CleanShutdown, ".kafka_cleanshutdown", []byte(`{"version":0`), []string{"version: 0"}, []string{"at byte 12: invalid JSON"}},
+		{"cut JSON", datadir.CleanShutdown, ".kafka_cleanshutdown", []byte(`{"version":0`),
+			[]string{"version: 0"}, []string{"at byte 12: invalid JSON"}},
 		{"lock", datadir.Lock, ".lock", nil, nil, nil},
 	} {
 		var lines, problems []string
 		addLine := func(text string) { lines = append(lines, text) }
 		addProblem := func(text string) { problems = append(problems, jsonWording.ReplaceAllString(text, "$1")) }
 		datadir.Lines(test.kind, test.name, test.data, addLine, addProblem)
+
 		if d := cmp.Diff(test.lines, lines); d != "" {
 			t.Errorf("%s (-want +got):\n%s", test.what, d)
 		}
@@ -156,8 +187,12 @@ func TestLines(t *testing.T) {
 func TestMemory(t *testing.T) {
 	const size = 1 << 20
 	for kind, unit := range map[datadir.Kind]string{
-		datadir.OffsetIndex: "\x00\x00\x00\x05\x00\x00\x10\x00", datadir.TimeIndex: "\x01", datadir.TxnIndex: "\x00\x00\x01",
-		datadir.EpochCheckpoint: "0\n", datadir.OffsetCheckpoint: "0\n\n", datadir.Unknown: "?",
+		datadir.OffsetIndex:      "\x00\x00\x00\x05\x00\x00\x10\x00",
+		datadir.TimeIndex:        "\x01",
+		datadir.TxnIndex:         "\x00\x00\x01",
+		datadir.EpochCheckpoint:  "0\n",
+		datadir.OffsetCheckpoint: "0\n\n",
+		datadir.Unknown:          "?",
 	} {
 		data := bytes.Repeat([]byte(unit), size/len(unit))
 		before, n, most := alloc.InUse(), 0, 0
@@ -167,6 +202,7 @@ func TestMemory(t *testing.T) {
 				most = max(most, alloc.InUse()-before)
 			}
 		}
+
 		datadir.Lines(kind, "7.index", data, each, each)
 		if limit := size + 1<<19; most > limit {
 			t.Errorf("%s: %d KB in use besides the file, want at most %d", kind, most>>10, limit>>10)
@@ -179,6 +215,7 @@ func FuzzLines(f *testing.F) {
 	f.Add("leader-epoch-checkpoint", []byte("0\n1\n0 5\n"))
 	f.Add("partition.metadata", []byte("version: 0\n"))
 	f.Add("quorum-state", []byte(`{"leaderId":3}`))
+
 	f.Fuzz(func(t *testing.T, name string, data []byte) {
 		n := 0
 		count := func(string) { n++ }

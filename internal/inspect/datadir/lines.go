@@ -71,9 +71,11 @@ func (l *listing) entries(size int, each func(at int, entry []byte)) {
 	}
 	// The last entry may end with zeros, so round up to a whole entry.
 	used = min((used+size-1)/size*size, len(l.data)/size*size)
+
 	for at := 0; at < used; at += size {
 		each(at, l.data[at:at+size])
 	}
+
 	left := l.data[used:]
 	if len(bytes.Trim(left, "\x00")) > 0 {
 		l.problem("at byte %d: incomplete entry of %s", used, phrase.Count(len(left), "byte"))
@@ -146,16 +148,19 @@ func (l *listing) checkpoint(columns ...string) {
 	if len(l.data) == 0 {
 		return // the file is new
 	}
+
 	version, rest, _ := strings.Cut(strings.TrimRight(l.text(), "\n"), "\n")
 	if version != "0" {
 		l.problem("line 1: unknown version %.40q", version)
 		return
 	}
+
 	count, rest, _ := strings.Cut(rest, "\n")
 	if count == "" {
 		l.problem("line 2: missing; it must contain the number of lines")
 		return
 	}
+
 	number := 2
 	for line := range strings.Lines(rest) {
 		number++
@@ -172,6 +177,7 @@ func (l *listing) checkpointLine(number int, fields, columns []string) {
 		l.problem("line %d: found %s, want %s", number, phrase.Count(len(fields), "word"), strings.Join(columns, ", "))
 		return
 	}
+
 	var parts []string
 	for i, column := range columns {
 		parts = append(parts, column+" "+fields[i])

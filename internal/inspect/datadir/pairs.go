@@ -22,6 +22,7 @@ func (l *listing) pairs() {
 		l.object()
 		return
 	}
+
 	number := 0
 	for text := range strings.Lines(l.text()) {
 		number++
@@ -29,6 +30,7 @@ func (l *listing) pairs() {
 		if text == "" || text[0] == '#' {
 			continue
 		}
+
 		i := strings.IndexAny(text, "=:")
 		if i < 1 {
 			l.problem("line %d: %.40q is not a key-value pair", number, text)
@@ -52,6 +54,7 @@ func (l *listing) object() {
 		if name == json.Delim('}') {
 			return
 		}
+
 		offset = d.InputOffset()
 		var value json.RawMessage
 		if err := d.Decode(&value); err != nil {

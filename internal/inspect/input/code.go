@@ -45,12 +45,14 @@ func unwrapCode(text string) string {
 	}
 	text = text[strings.LastIndexByte(declaration.FindString(text), '=')+1:]
 	text = strings.TrimSpace(lengths.ReplaceAllString(strings.TrimSpace(text), ""))
+
 	if list := nodeJSON.FindStringSubmatch(text); list != nil {
 		return list[1]
 	}
 	if digits, found := strings.CutPrefix(text, "<Buffer "); found { // Node's console
 		return strings.TrimSuffix(digits, ">")
 	}
+
 	for _, w := range wrappers {
 		inner, found := strings.CutPrefix(text, w.before)
 		if !found {
@@ -61,6 +63,7 @@ func unwrapCode(text string) string {
 		if !found {
 			continue
 		}
+
 		if strings.IndexAny(inner, `[{"'b`) == 0 {
 			return inner
 		}

@@ -31,54 +31,61 @@ func signed(c byte) string { return strconv.Itoa(int(int8(c))) }
 
 // printers lists the notations that languages and tools print bytes in.
 var printers = map[string]func(b []byte) string{
-	"hex":                    hex.EncodeToString,
-	"HEX":                    func(b []byte) string { return strings.ToUpper(hex.EncodeToString(b)) },
-	"0x before all":          func(b []byte) string { return "0x" + hex.EncodeToString(b) },
-	"pairs":                  func(b []byte) string { return fmt.Sprintf("% x", b) },
-	"colons":                 func(b []byte) string { return joined(b, ":", printf("%02x")) },
-	".NET BitConverter":      func(b []byte) string { return joined(b, "-", printf("%02X")) },
-	"0x each":                func(b []byte) string { return joined(b, ", ", printf("%#x")) },
-	"0x02 each":              func(b []byte) string { return joined(b, " ", printf("0x%02X")) },
-	"Go %v":                  func(b []byte) string { return fmt.Sprintf("%v", b) },
-	"Go %#v":                 func(b []byte) string { return fmt.Sprintf("%#v", b) },
-	"Go %q":                  func(b []byte) string { return quoted(b) },
-	"Go %x with blank":       func(b []byte) string { return fmt.Sprintf("% X\n", b) },
-	"Java Arrays.toString":   func(b []byte) string { return "[" + joined(b, ", ", signed) + "]" },
-	"Java source":            func(b []byte) string { return "new byte[] {" + joined(b, ", ", signed) + "};" },
-	"Java source with casts": func(b []byte) string { return "new byte[]{" + joined(b, ", ", printf("(byte)0x%02x")) + "}" },
-	"JavaScript":             func(b []byte) string { return "[" + joined(b, ",", printf("%d")) + "]" },
-	"Python list":            func(b []byte) string { return "bytes([" + joined(b, ", ", printf("%d")) + "])" },
-	"Python bytes":           pythonBytes,
-	"shell":                  func(b []byte) string { return joined(b, "", printf(`\x%02x`)) },
-	"C":                      func(b []byte) string { return "{ " + joined(b, ", ", printf("0x%02x")) + " }" },
-	"base64":                 base64.StdEncoding.EncodeToString,
-	"base64 URL":             base64.URLEncoding.EncodeToString,
-	"base64 unpadded":        base64.RawStdEncoding.EncodeToString,
-	"hexdump -C":             hex.Dump,
-	"od -tx1":                func(b []byte) string { return rows(b, "%07o ", "", "%07o\n") },
-	"od -Ad -tx1":            func(b []byte) string { return rows(b, "%07d ", "", "%07d\n") },
-	"PowerShell":             func(b []byte) string { return "   Label: String\n\n" + rows(b, "%016X ", " ", "") },
-	"Wireshark":              func(b []byte) string { return rows(b, "%04x   ", "   ", "") },
-	"Netty":                  netty,
-	"Go with characters":     func(b []byte) string { return "[]byte{" + joined(b, ", ", goByte) + "}" },
-	"Go variable":            func(b []byte) string { return "var request = " + fmt.Sprintf("%#v", b) },
-	"Node Buffer":            func(b []byte) string { return "<Buffer " + joined(b, " ", printf("%02x")) + ">\n" },
-	"Node JSON":              func(b []byte) string { return `{"type":"Buffer","data":[` + joined(b, ",", printf("%d")) + "]}" },
+	"hex":                  hex.EncodeToString,
+	"HEX":                  func(b []byte) string { return strings.ToUpper(hex.EncodeToString(b)) },
+	"0x before all":        func(b []byte) string { return "0x" + hex.EncodeToString(b) },
+	"pairs":                func(b []byte) string { return fmt.Sprintf("% x", b) },
+	"colons":               func(b []byte) string { return joined(b, ":", printf("%02x")) },
+	".NET BitConverter":    func(b []byte) string { return joined(b, "-", printf("%02X")) },
+	"0x each":              func(b []byte) string { return joined(b, ", ", printf("%#x")) },
+	"0x02 each":            func(b []byte) string { return joined(b, " ", printf("0x%02X")) },
+	"Go %v":                func(b []byte) string { return fmt.Sprintf("%v", b) },
+	"Go %#v":               func(b []byte) string { return fmt.Sprintf("%#v", b) },
+	"Go %q":                func(b []byte) string { return quoted(b) },
+	"Go %x with blank":     func(b []byte) string { return fmt.Sprintf("% X\n", b) },
+	"Java Arrays.toString": func(b []byte) string { return "[" + joined(b, ", ", signed) + "]" },
+	"Java source":          func(b []byte) string { return "new byte[] {" + joined(b, ", ", signed) + "};" },
+	"Java source with casts": func(b []byte) string {
+		return "new byte[]{" + joined(b, ", ", printf("(byte)0x%02x")) + "}"
+	},
+	"JavaScript":         func(b []byte) string { return "[" + joined(b, ",", printf("%d")) + "]" },
+	"Python list":        func(b []byte) string { return "bytes([" + joined(b, ", ", printf("%d")) + "])" },
+	"Python bytes":       pythonBytes,
+	"shell":              func(b []byte) string { return joined(b, "", printf(`\x%02x`)) },
+	"C":                  func(b []byte) string { return "{ " + joined(b, ", ", printf("0x%02x")) + " }" },
+	"base64":             base64.StdEncoding.EncodeToString,
+	"base64 URL":         base64.URLEncoding.EncodeToString,
+	"base64 unpadded":    base64.RawStdEncoding.EncodeToString,
+	"hexdump -C":         hex.Dump,
+	"od -tx1":            func(b []byte) string { return rows(b, "%07o ", "", "%07o\n") },
+	"od -Ad -tx1":        func(b []byte) string { return rows(b, "%07d ", "", "%07d\n") },
+	"PowerShell":         func(b []byte) string { return "   Label: String\n\n" + rows(b, "%016X ", " ", "") },
+	"Wireshark":          func(b []byte) string { return rows(b, "%04x   ", "   ", "") },
+	"Netty":              netty,
+	"Go with characters": func(b []byte) string { return "[]byte{" + joined(b, ", ", goByte) + "}" },
+	"Go variable":        func(b []byte) string { return "var request = " + fmt.Sprintf("%#v", b) },
+	"Node Buffer":        func(b []byte) string { return "<Buffer " + joined(b, " ", printf("%02x")) + ">\n" },
+	"Node JSON": func(b []byte) string {
+		return `{"type":"Buffer","data":[` + joined(b, ",", printf("%d")) + "]}"
+	},
 	"Node Uint8Array": func(b []byte) string {
 		return fmt.Sprintf("Uint8Array(%d) [\n  %s\n]", len(b), joined(b, ",  ", printf("%d")))
 	},
-	"JavaScript source": func(b []byte) string { return "const b = Buffer.from([" + joined(b, ",", printf("0x%x")) + "]);" },
-	"Python bytearray":  func(b []byte) string { return "bytearray(" + pythonBytes(b) + ")" },
-	"Python tuple":      func(b []byte) string { return "(" + joined(b, ", ", printf("%d")) + ")" },
-	"Kotlin":            func(b []byte) string { return "val b = byteArrayOf(" + joined(b, ", ", signed) + ")" },
-	"Rust":              func(b []byte) string { return "let b: [u8; 9] = [" + joined(b, ", ", printf("%d")) + "];" },
-	"Rust vector":       func(b []byte) string { return "vec![" + joined(b, ", ", printf("0x%02x")) + "]" },
-	"Erlang":            func(b []byte) string { return "<<" + joined(b, ",", printf("%d")) + ">>" },
+	"JavaScript source": func(b []byte) string {
+		return "const b = Buffer.from([" + joined(b, ",", printf("0x%x")) + "]);"
+	},
+	"Python bytearray": func(b []byte) string { return "bytearray(" + pythonBytes(b) + ")" },
+	"Python tuple":     func(b []byte) string { return "(" + joined(b, ", ", printf("%d")) + ")" },
+	"Kotlin":           func(b []byte) string { return "val b = byteArrayOf(" + joined(b, ", ", signed) + ")" },
+	"Rust":             func(b []byte) string { return "let b: [u8; 9] = [" + joined(b, ", ", printf("%d")) + "];" },
+	"Rust vector":      func(b []byte) string { return "vec![" + joined(b, ", ", printf("0x%02x")) + "]" },
+	"Erlang":           func(b []byte) string { return "<<" + joined(b, ",", printf("%d")) + ">>" },
 	"C declaration": func(b []byte) string {
 		return "static const uint8_t request[] = {\n  " + joined(b, ", ", printf("0x%02x")) + "\n};\n"
 	},
 	"xxd -i": func(b []byte) string {
-		return fmt.Sprintf("unsigned char s_bin[] = {\n  %s\n};\nunsigned int s_bin_len = %d;\n", joined(b, ", ", printf("0x%02x")), len(b))
+		return fmt.Sprintf("unsigned char s_bin[] = {\n  %s\n};\nunsigned int s_bin_len = %d;\n",
+			joined(b, ", ", printf("0x%02x")), len(b))
 	},
 	"od -tx1z": func(b []byte) string { return borderedRows(b) },
 	"bars":     func(b []byte) string { return rows(b, "%04x | ", " | ", "") },
@@ -173,6 +180,7 @@ func TestForms(t *testing.T) {
 	if testing.Short() {
 		samples = 50
 	}
+
 	for name, print := range printers {
 		t.Run(name, func(t *testing.T) {
 			rnd := rand.New(rand.NewPCG(1, 2))
@@ -188,6 +196,7 @@ func TestForms(t *testing.T) {
 						b[i] = "0123456789abcdef .|\"\\'"[rnd.IntN(22)]
 					}
 				}
+
 				text := print(b)
 				got, err := input.Read([]byte(text), input.Auto)
 				if err != nil || !bytes.Equal(got, b) {
@@ -201,18 +210,19 @@ func TestForms(t *testing.T) {
 // TestRejected: text that may mean different bytes, or none, must be rejected.
 func TestRejected(t *testing.T) {
 	for text, want := range map[string]string{
-		"10, 20, 30, 40":  "may be decimal",
-		"0, 0, 21, 2":     "may be decimal",
-		"102 30 4 00 2":   "odd number of digits",
-		"AAA=\nAAA=":      "not hex",
-		"x = 5":           "not hex",
-		"(0, 0, 133":      "not hex",
-		"[00, 0a]":        `"00" is not a decimal number`,
-		"[10, 256]":       `"256" is not a decimal number`,
-		"[-1, 200]":       "bytes are either signed or unsigned",
-		"[1, 2] and more": "not enclosed in brackets",
-		"0 0 0 10":        "odd number of digits",
-		"0 00 0 0a":       "a group has", "AAAA47c4": "may be",
+		"10, 20, 30, 40":                         "may be decimal",
+		"0, 0, 21, 2":                            "may be decimal",
+		"102 30 4 00 2":                          "odd number of digits",
+		"AAA=\nAAA=":                             "not hex",
+		"x = 5":                                  "not hex",
+		"(0, 0, 133":                             "not hex",
+		"[00, 0a]":                               `"00" is not a decimal number`,
+		"[10, 256]":                              `"256" is not a decimal number`,
+		"[-1, 200]":                              "bytes are either signed or unsigned",
+		"[1, 2] and more":                        "not enclosed in brackets",
+		"0 0 0 10":                               "odd number of digits",
+		"0 00 0 0a":                              "a group has",
+		"AAAA47c4":                               "may be",
 		"00-00-0":                                "want two digits",
 		"00:00-00":                               "want two digits",
 		"0x0000 0x0021":                          "want a byte such as 0x",

@@ -19,6 +19,7 @@ func readHex(text string) ([]byte, error) {
 	if text == "" {
 		return nil, nil
 	}
+
 	for _, mark := range []string{`\x`, "0x", "0X"} {
 		if strings.Contains(text, mark) {
 			return readMarked(text, mark)
@@ -29,11 +30,13 @@ func readHex(text string) ([]byte, error) {
 			return readSeparated(text, separator)
 		}
 	}
+
 	groups := strings.Fields(text)
 	odd := false
 	for _, group := range groups {
 		odd = odd || len(group)%2 != 0
 	}
+
 	digits := strings.Join(groups, "")
 	b, err := hex.DecodeString(digits)
 	var wrong hex.InvalidByteError
@@ -49,7 +52,8 @@ func readHex(text string) ([]byte, error) {
 	return b, nil
 }
 
-var errMaybeDecimal = errors.New("these may be decimal numbers; put them in brackets if they are, or write 0x before each if not")
+var errMaybeDecimal = errors.New(
+	"these may be decimal numbers; put them in brackets if they are, or write 0x before each if not")
 
 // readSeparated parses pairs of digits with a separator between them. Spaces
 // may follow the separator.
@@ -66,10 +70,12 @@ func readSeparated(text, separator string) ([]byte, error) {
 		if err != nil || len(b) != 1 {
 			return nil, fmt.Errorf("found %.30q, want two digits", word)
 		}
+
 		// Decimal numbers have no leading zeros and no letters.
 		certain = certain || word[0] == '0' || strings.Trim(word, "0123456789") != ""
 		dst = append(dst, b[0])
 	}
+
 	if !certain {
 		return nil, errMaybeDecimal
 	}
@@ -89,6 +95,7 @@ func readMarked(text, mark string) ([]byte, error) {
 		}
 		return b, nil
 	}
+
 	if i := strings.IndexAny(text, "{["); i >= 0 && mark != `\x` {
 		var err error
 		text, err = unwrap(text)
@@ -103,6 +110,7 @@ func readMarked(text, mark string) ([]byte, error) {
 	} else {
 		text = strings.ReplaceAll(text, ",", " ")
 	}
+
 	var dst []byte
 	for _, word := range strings.Fields(text) {
 		digits, found := strings.CutPrefix(word, mark)
@@ -123,6 +131,7 @@ func readBase64(text string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	encoding := base64.StdEncoding
 	if strings.ContainsAny(digits, "-_") {
 		encoding = base64.URLEncoding
@@ -130,6 +139,7 @@ func readBase64(text string) ([]byte, error) {
 	if !strings.HasSuffix(digits, "=") {
 		encoding = encoding.WithPadding(base64.NoPadding)
 	}
+
 	b, err := encoding.Strict().DecodeString(digits)
 	if err != nil {
 		return nil, fmt.Errorf("not base64: %w", err)

@@ -43,6 +43,7 @@ func Read(text []byte, form Form) ([]byte, error) {
 	if form == Raw {
 		return text, nil
 	}
+
 	plain, kind, err := asText(text)
 	switch {
 	case err != nil:
@@ -56,6 +57,7 @@ func Read(text []byte, form Form) ([]byte, error) {
 	case kind != asciiText:
 		return nil, errors.New("the input is not ASCII text")
 	}
+
 	switch form {
 	case Hex:
 		return readHex(plain)
@@ -68,6 +70,7 @@ func Read(text []byte, form Form) ([]byte, error) {
 	case Literal:
 		return readLiteral(plain)
 	}
+
 	b, err := readAuto(plain)
 	if err != nil {
 		return nil, err
@@ -95,6 +98,7 @@ func readAuto(text string) ([]byte, error) {
 	if !isDump {
 		text = unwrapCode(text)
 	}
+
 	switch {
 	case text == "":
 		return nil, nil
@@ -108,18 +112,22 @@ func readAuto(text string) ([]byte, error) {
 		b, err := readDump(text)
 		return b, inForm(err, "a dump")
 	}
+
 	if list := replaceCharLiterals(text, "%d"); isDecimalList(list) {
 		if b, err := readNumbers(list); err == nil {
 			return b, nil
 		}
 	}
+
 	b, hexErr := readHex(text)
 	if hexErr == nil {
-		if strings.ContainsAny(text, "abcdef") && strings.ContainsAny(text, "ABCDEF") && strings.Trim(text, hexDigits) == "" {
+		if strings.ContainsAny(text, "abcdef") && strings.ContainsAny(text, "ABCDEF") &&
+			strings.Trim(text, hexDigits) == "" {
 			return nil, errors.New("this may be hex or base64")
 		}
 		return b, nil
 	}
+
 	// Hexadecimal digits with a missing one are not base64, nor are several words.
 	if strings.ContainsAny(text, " \t,") || strings.Trim(text, hexDigits+"-:\r\n") == "" {
 		return nil, asHex(hexErr)
@@ -148,6 +156,7 @@ func looksLikeDigits(text string) bool {
 		}
 		return n
 	}
+
 	others := len(text) - count("A=")
 	manySeparators := count(dashes)*6 > len(text)
 	mostlyHex := max(count(lower), count(upper))*4 > others*3

@@ -69,9 +69,11 @@ func TestAuto(t *testing.T) {
 		"a packet of Wireshark": "0000  45 00 00 3c 00 01 40 00 40 06 00 00 0a 00 00 01   E..<..@.@.......\n" +
 			"0010  0a 00 00 02 c3 50 23 84 00 00 00 01 00 00 00 01   .....P#.........\n0020  50 18 02 00 00 00 00 00 00 00 00 21 00 15 00 02   P..........!....\n" +
 			"0030  20 63 61 66 65 20 62 61 62 65 20 02                cafe babe .\n",
-		"a packet with Ethernet as a hex stream": "0000000000000000000000000800" + "4500003c000140004006000" + "00a0000010a000002c350238400000001000000015018020000000000" +
+		"a packet with Ethernet as a hex stream": "0000000000000000000000000800" +
+			"4500003c000140004006000" + "00a0000010a000002c350238400000001000000015018020000000000" +
 			"000000210015000220636166652062616265" + "2002",
-		"a packet with IPv6": "60000000" + "002806400000000000000000000000000000000100000000000000000000000000000001" + "c350238400000001000000015018020000000000" +
+		"a packet with IPv6": "60000000" + "002806400000000000000000000000000000000100000000000000000000000000000001" +
+			"c350238400000001000000015018020000000000" +
 			"000000210015000220636166652062616265" + "2002",
 		"tcpdump -x": "12:00:00.000000 IP 10.0.0.1.50000 > 10.0.0.2.9092: Flags [P.], seq 1:21, ack 1, win 512, length 20\n" +
 			"\t0x0000:  4500 003c 0001 4000 4006 0000 0a00 0001\n\t0x0010:  0a00 0002 c350 2384 0000 0001 0000 0001\n" +
@@ -81,11 +83,13 @@ func TestAuto(t *testing.T) {
 		"a JSON string":  `"000000210015000220636166652062616265200 2"`[:39] + `02"`,
 		"text of digits": "0000   00 00 00 21 00 15 00 02 20 63   aa bb\n000a   61 66 65 20 62 61 62 65 20 02   cc dd\n",
 	}
+
 	for name, text := range tests {
 		want := sample
 		if name == "digits" {
 			want = append(bytes.Clone(sample), 'b')
 		}
+
 		got, err := input.Read([]byte(text), input.Auto)
 		if err != nil {
 			t.Errorf("%s: %v", name, err)
@@ -150,7 +154,21 @@ func TestTools(t *testing.T) {
 	for i := range 300 {
 		data[i] = byte(i)
 	}
-	for _, command := range []string{"xxd", "xxd -c 8", "xxd -p", "hexdump -C", "od -A x -t x1 -v", "od -tx1", "od -A d -tx1", "od -t x1z", "xxd -i", "hexdump -C -v", "base64", "base64 -w 0"} {
+
+	for _, command := range []string{
+		"xxd",
+		"xxd -c 8",
+		"xxd -p",
+		"hexdump -C",
+		"od -A x -t x1 -v",
+		"od -tx1",
+		"od -A d -tx1",
+		"od -t x1z",
+		"xxd -i",
+		"hexdump -C -v",
+		"base64",
+		"base64 -w 0",
+	} {
 		t.Run(command, func(t *testing.T) {
 			for _, n := range []int{1, 7, 8, 9, 16, 17, 300, 400} {
 				args := strings.Fields(command)
@@ -160,6 +178,7 @@ func TestTools(t *testing.T) {
 				if err != nil {
 					t.Skipf("SKIPPED: cannot run %s: %v", command, err)
 				}
+
 				got, err := input.Read(text, input.Auto)
 				if err != nil || !bytes.Equal(got, data[:n]) {
 					t.Errorf("%d bytes: found %x, error %v\n%s", n, got, err, text)
@@ -179,18 +198,23 @@ func FuzzRead(f *testing.F) {
 	f.Add(`b"\x00\n"`, "auto")
 	f.Add("0000000 00 01\n*\n0000020\n", "auto")
 	f.Add("\t0x0000:  4500 0029 0001 4000 4006 0000\n", "auto")
+
 	f.Fuzz(func(t *testing.T, text, form string) {
 		got, err := input.Read([]byte(text), input.Form(form))
 		if err != nil {
 			return
 		}
+
 		// Only dumps, in which an asterisk replaces repeated lines, may be shorter.
 		if len(got) > len(text) && !strings.Contains(text, "*") {
 			t.Errorf("found %d bytes in a text of %d", len(got), len(text))
 		}
+
 		// The result must be the same after writing and parsing it in other forms.
 		for form, again := range map[input.Form]string{
-			input.Hex: hex.EncodeToString(got), input.Base64: base64.StdEncoding.EncodeToString(got), input.Raw: string(got),
+			input.Hex:    hex.EncodeToString(got),
+			input.Base64: base64.StdEncoding.EncodeToString(got),
+			input.Raw:    string(got),
 		} {
 			if back, err := input.Read([]byte(again), form); err != nil || !bytes.Equal(back, got) {
 				t.Errorf("%x as %s: found %x, error %v", got, form, back, err)

@@ -26,6 +26,7 @@ func readLiteral(text string) ([]byte, error) {
 	text = strings.TrimSpace(text)
 	bytesOnly := strings.HasPrefix(text, "b")
 	escaped := strings.Contains(text, `\`)
+
 	var dst []byte
 	for text != "" {
 		text = strings.TrimPrefix(text, "b")
@@ -41,6 +42,7 @@ func readLiteral(text string) ([]byte, error) {
 			return nil, err
 		}
 		dst = append(dst, piece...)
+
 		text = strings.TrimSpace(text[end+1:])
 		if next, joined := strings.CutPrefix(text, "+"); joined {
 			text = strings.TrimSpace(next)
@@ -49,6 +51,7 @@ func readLiteral(text string) ([]byte, error) {
 			}
 		}
 	}
+
 	if bytesOnly || escaped || len(dst) == 0 {
 		return dst, nil
 	}
@@ -93,10 +96,12 @@ func unescape(text string) ([]byte, error) {
 			dst = append(dst, c)
 			continue
 		}
+
 		i++
 		if i == len(text) {
 			return nil, errors.New("trailing backslash")
 		}
+
 		digits, base, bits := "", 16, 8
 		switch c := text[i]; {
 		case c == 'x':
@@ -123,6 +128,7 @@ func unescape(text string) ([]byte, error) {
 		default:
 			return nil, fmt.Errorf(`invalid escape \%s`, printable.Line(text[i:i+1]))
 		}
+
 		n, err := strconv.ParseUint(digits, base, bits)
 		if err != nil || (base == 16 && len(digits) != bits/4) {
 			return nil, fmt.Errorf("invalid escape with the digits %q", digits)

@@ -17,7 +17,13 @@ func TestMemory(t *testing.T) {
 	for i := range b {
 		b[i] = byte(i * i)
 	}
-	texts := map[string]string{"repeated lines": "0000 00\n*\nfffff 00\n", "many lines": strings.Repeat("0\n", 1<<16), "offsets": strings.Repeat("0000\n", 1<<16), "asterisks": "0000 00\n" + strings.Repeat("*\n", 1<<16)}
+
+	texts := map[string]string{
+		"repeated lines": "0000 00\n*\nfffff 00\n",
+		"many lines":     strings.Repeat("0\n", 1<<16),
+		"offsets":        strings.Repeat("0000\n", 1<<16),
+		"asterisks":      "0000 00\n" + strings.Repeat("*\n", 1<<16),
+	}
 	names := slices.Sorted(maps.Keys(printers))
 	if testing.Short() {
 		names = []string{"hex", "base64", "hexdump -C", "JavaScript", "Python bytes"} // one per parser
@@ -27,6 +33,7 @@ func TestMemory(t *testing.T) {
 		texts[name] = print(b)
 		texts[name+" with a typo at the end"] = print(b) + "?"
 	}
+
 	for name, text := range texts {
 		var err error
 		allocated := alloc.Bytes(func() { _, err = input.Read([]byte(text), input.Auto) })

@@ -22,6 +22,7 @@ func TestMutated(t *testing.T) {
 	if testing.Short() {
 		changes = 20
 	}
+
 	refused, read := 0, 0
 	for _, name := range slices.Sorted(maps.Keys(printers)) {
 		if name == "UTF-16" {
@@ -38,6 +39,7 @@ func TestMutated(t *testing.T) {
 			if isDump(text) && column(text, at) > 56 {
 				continue // the text after the bytes may have any character
 			}
+
 			c := string([]rune(characters)[rnd.IntN(len([]rune(characters)))])
 			changed := text[:at] + c + text[at+1:]
 			switch rnd.IntN(3) {
@@ -46,6 +48,7 @@ func TestMutated(t *testing.T) {
 			case 1:
 				changed = text[:at] + c + text[at:]
 			}
+
 			got, err := input.Read([]byte(changed), input.Auto)
 			switch {
 			case err != nil:
@@ -57,6 +60,7 @@ func TestMutated(t *testing.T) {
 			}
 		}
 	}
+
 	t.Logf("%d rejected, %d accepted", refused, read)
 	if refused < read/4 {
 		t.Errorf("%d rejected and %d accepted, want more rejected", refused, read)
@@ -83,15 +87,18 @@ var (
 func canBe(text string, b []byte) bool {
 	lower := strings.ToLower(text)
 	for _, print := range printers {
-		if again := strings.ToLower(print(b)); squeeze(again) == squeeze(lower) || (isDump(text) && squeeze(rowsOnly(again)) == squeeze(rowsOnly(lower))) {
+		if again := strings.ToLower(print(b)); squeeze(again) == squeeze(lower) ||
+			(isDump(text) && squeeze(rowsOnly(again)) == squeeze(rowsOnly(lower))) {
 			return true
 		}
 	}
+
 	text = letter.ReplaceAllStringFunc(code.ReplaceAllString(text, ""), func(quoted string) string {
 		c, _, _, _ := strconv.UnquoteChar(quoted[1:], '\'')
 		return strconv.Itoa(int(c))
 	})
 	lower = strings.ToLower(text)
+
 	// Convert other languages' escapes to Go's: octal ones with three digits, and no \'.
 	long := escape.ReplaceAllStringFunc(text, func(e string) string {
 		switch {
@@ -102,13 +109,16 @@ func canBe(text string, b []byte) bool {
 		}
 		return e
 	})
+
 	// Adjacent strings are joined.
 	for _, one := range []string{long, strings.ReplaceAll(long, `""`, "")} {
 		if literal, err := strconv.Unquote(strings.TrimPrefix(one, "b")); err == nil {
 			return literal == string(b)
 		}
 	}
-	if strings.Trim(number.ReplaceAllString(lower, ""), "[]{}(), \n;") == "" || between.MatchString(number.ReplaceAllString(lower, "")) {
+
+	if strings.Trim(number.ReplaceAllString(lower, ""), "[]{}(), \n;") == "" ||
+		between.MatchString(number.ReplaceAllString(lower, "")) {
 		var numbers []byte
 		for _, word := range number.FindAllString(lower, -1) {
 			n, err := strconv.ParseInt(word, 0, 16)

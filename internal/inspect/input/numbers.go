@@ -19,7 +19,8 @@ func isNumbers(text string) bool {
 			break
 		}
 	}
-	return (strings.HasPrefix(text, "[") || strings.HasPrefix(text, "{")) && !strings.Contains(strings.ToLower(text), "0x")
+	return (strings.HasPrefix(text, "[") || strings.HasPrefix(text, "{")) &&
+		!strings.Contains(strings.ToLower(text), "0x")
 }
 
 // unwrap removes the brackets or braces and the prefix before them.
@@ -34,6 +35,7 @@ func unwrap(text string) (string, error) {
 			break
 		}
 	}
+
 	for _, pair := range []string{"[]", "{}"} {
 		if strings.HasPrefix(text, pair[:1]) && strings.HasSuffix(text, pair[1:]) {
 			return text[1 : len(text)-1], nil
@@ -53,11 +55,13 @@ func readNumbers(text string) ([]byte, error) {
 			return nil, err
 		}
 	}
+
 	inner = replaceCharLiterals(inner, "%d")
 	words := strings.Fields(inner)
 	if strings.Contains(inner, ",") {
 		words = strings.Split(strings.TrimSuffix(strings.TrimSpace(inner), ","), ",")
 	}
+
 	dst := make([]byte, 0, len(words))
 	low, high := 0, 0
 	for _, word := range words {
@@ -70,6 +74,7 @@ func readNumbers(text string) ([]byte, error) {
 		low, high = min(low, n), max(high, n)
 		dst = append(dst, byte(n))
 	}
+
 	if low < 0 && high > 127 {
 		return nil, fmt.Errorf("found both %d and %d, but bytes are either signed or unsigned", low, high)
 	}

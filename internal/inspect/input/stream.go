@@ -16,6 +16,7 @@ func readDump(text string) ([]byte, error) {
 	if isIndented(text) || !serverStart.MatchString(text) {
 		return readSingleDump(text)
 	}
+
 	var all []byte
 	lines := strings.SplitAfter(text, "\n")
 	for from := 0; from < len(lines); {
@@ -23,6 +24,7 @@ func readDump(text string) ([]byte, error) {
 		for to < len(lines) && (strings.TrimSpace(lines[to]) == "" || isIndented(lines[to]) == isIndented(lines[from])) {
 			to++
 		}
+
 		b, err := readSingleDump(strings.Join(lines[from:to], ""))
 		if err != nil {
 			return nil, fmt.Errorf("in the lines from %d on: %w", from+1, err)

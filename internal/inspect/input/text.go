@@ -35,6 +35,7 @@ func asText(text []byte) (string, kind, error) {
 	if !utf8.Valid(converted) {
 		return "", binaryData, nil
 	}
+
 	found, spaces := asciiText, false
 	plain := strings.Map(func(c rune) rune {
 		switch {
@@ -52,6 +53,7 @@ func asText(text []byte) (string, kind, error) {
 		}
 		return foreign
 	}, string(converted))
+
 	if !strings.Contains(plain, "\n") {
 		plain = strings.ReplaceAll(plain, "\r", "\n") // classic Mac OS line endings
 	}

@@ -35,12 +35,14 @@ func agree(t *testing.T, catalog *layout.Catalog, m *model.Message, version int1
 		t.Error(err)
 		return
 	}
+
 	if err := g.Decode(src, version); err != nil {
 		t.Errorf("decoding the smallest example %x with the generated code: %v", src, err)
 	}
 	if back, err := g.Encode(nil, version); err != nil || !bytes.Equal(back, src) {
 		t.Errorf("%s v%d: the generated code encoded %x, error %v, want %x", m.Name, version, back, err, src)
 	}
+
 	if testing.Short() && version != m.Valid.High {
 		return // bad inputs of all versions take most of the time
 	}
@@ -53,6 +55,7 @@ func agree(t *testing.T, catalog *layout.Catalog, m *model.Message, version int1
 			inputs = append(inputs, noisy)
 		}
 	}
+
 	for _, input := range inputs {
 		d, err := catalog.Decode(input, m, version, layout.BodyOnly, layout.Options{})
 		if err != nil {
@@ -61,7 +64,8 @@ func agree(t *testing.T, catalog *layout.Catalog, m *model.Message, version int1
 		}
 		taken := d.Fault == nil && d.Leftover == 0
 		if err := g.Decode(input, version); (err == nil) != taken {
-			t.Errorf("%s v%d: decoding %x: the generated code returned %v, this package fault %v and %d bytes left over", m.Name, version, input, err, d.Fault, d.Leftover)
+			t.Errorf("%s v%d: decoding %x: the generated code returned %v, this package fault %v and %d bytes left over",
+				m.Name, version, input, err, d.Fault, d.Leftover)
 			return
 		}
 	}

@@ -29,6 +29,7 @@ func (c *Catalog) Messages(name string) []*model.Message {
 	if m := c.Message(name); m != nil {
 		return []*model.Message{m}
 	}
+
 	var found []*model.Message
 	for _, end := range []string{"Request", "Response"} {
 		if m := c.Message(name + end); m != nil && m.APIName() == name {
@@ -106,6 +107,7 @@ func (c *Catalog) header(t model.MessageType, version int16) (*model.Message, er
 	if t == model.Response {
 		name = "ResponseHeader"
 	}
+
 	for _, set := range c.Sets {
 		for _, m := range set.Messages {
 			if m.Name == name && m.Valid.Contains(version) {

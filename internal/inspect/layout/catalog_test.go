@@ -33,7 +33,12 @@ func setNames(c *layout.Catalog) []string {
 
 // TestLoad: without names, all sets must be loaded, the client protocol first.
 func TestLoad(t *testing.T) {
-	fsys := files(map[string]string{"a/Plain.json": plainSchema, "kafka/Plain.json": plainSchema, "z/Plain.json": plainSchema})
+	fsys := files(map[string]string{
+		"a/Plain.json":     plainSchema,
+		"kafka/Plain.json": plainSchema,
+		"z/Plain.json":     plainSchema,
+	})
+
 	c, err := layout.Load(fsys)
 	if err != nil {
 		t.Fatal(err)
@@ -41,16 +46,20 @@ func TestLoad(t *testing.T) {
 	if d := cmp.Diff([]string{"kafka", "a", "z"}, setNames(c)); d != "" {
 		t.Errorf("all (-want +got):\n%s", d)
 	}
+
 	if c, err = layout.Load(fsys, "z", "a"); err != nil {
 		t.Fatal(err)
 	}
 	if d := cmp.Diff([]string{"z", "a"}, setNames(c)); d != "" {
 		t.Errorf("named ones (-want +got):\n%s", d)
 	}
-	if _, err := layout.Load(fsys, "none"); err == nil || !strings.Contains(err.Error(), `unknown embedded schemas "none"`) {
+
+	if _, err := layout.Load(fsys, "none"); err == nil ||
+		!strings.Contains(err.Error(), `unknown embedded schemas "none"`) {
 		t.Errorf("missing set: found the error %v", err)
 	}
-	if _, err := layout.Load(files(map[string]string{"bad/Bad.json": `{}`}), "bad"); err == nil || !strings.HasPrefix(err.Error(), "bad: ") {
+	if _, err := layout.Load(files(map[string]string{"bad/Bad.json": `{}`}), "bad"); err == nil ||
+		!strings.HasPrefix(err.Error(), "bad: ") {
 		t.Errorf("invalid schema: found the error %v", err)
 	}
 	if _, err := layout.Load(unreadable{}); !errors.Is(err, fs.ErrPermission) {
@@ -68,10 +77,16 @@ func (unreadable) Open(string) (fs.File, error) { return nil, fs.ErrPermission }
 func TestMessages(t *testing.T) {
 	c := own(t, map[string]string{
 		"kafka/PingRequest.json": requestSchema,
-		"kafka/NoteRequest.json": strings.Replace(plainSchema, "Plain", "NoteRequest", 1), // not a request, despite its name
+		// This is not a request, despite its name.
+		"kafka/NoteRequest.json": strings.Replace(plainSchema, "Plain", "NoteRequest", 1),
 	})
+
 	for name, want := range map[string][]string{
-		"Ping": {"PingRequest"}, "PingRequest": {"PingRequest"}, "Note": nil, "NoteRequest": {"NoteRequest"}, "Pong": nil,
+		"Ping":        {"PingRequest"},
+		"PingRequest": {"PingRequest"},
+		"Note":        nil,
+		"NoteRequest": {"NoteRequest"},
+		"Pong":        nil,
 	} {
 		var got []string
 		for _, m := range c.Messages(name) {
@@ -81,6 +96,7 @@ func TestMessages(t *testing.T) {
 			t.Errorf("%s (-want +got):\n%s", name, d)
 		}
 	}
+
 	if m := c.ByKey(model.Data, 0); m != nil {
 		t.Errorf("ByKey found %s, which has no API key", m.Name)
 	}
@@ -89,13 +105,19 @@ func TestMessages(t *testing.T) {
 // TestHeaderOfAnotherSet: if the header in the first set does not have the
 // version, it must come from the next set.
 func TestHeaderOfAnotherSet(t *testing.T) {
-	c := own(t, map[string]string{"kafka/PingRequest.json": requestSchema, "kafka/RequestHeader.json": oldHeader, "more/RequestHeader.json": newHeader})
+	c := own(t, map[string]string{
+		"kafka/PingRequest.json":   requestSchema,
+		"kafka/RequestHeader.json": oldHeader,
+		"more/RequestHeader.json":  newHeader,
+	})
 	m := find(t, c, "PingRequest")
+
 	for version, set := range map[int16]int{1: 0, 2: 1} {
 		if h, err := c.Header(m, version); err != nil || h != c.Sets[set].Message("RequestHeader") {
 			t.Errorf("version %d: found header %v, error %v", version, h, err)
 		}
 	}
+
 	c.Sets = c.Sets[:1]
 	const want = "the schemas have no version 2 of RequestHeader"
 	if _, err := c.Header(m, 2); err == nil || err.Error() != want {
@@ -133,27 +155,35 @@ func TestUnsupported(t *testing.T) {
 		want    string
 	}{
 		{"HeartbeatRequest", 5, layout.BodyOnly, "HeartbeatRequest has no version 5, only 0-4"},
-		{"StopReplicaRequest", 0, layout.BodyOnly, "StopReplicaRequest no longer has any version; only its name and API key are reserved"},
-		{"LeaderChangeMessage", 0, layout.WithHeader, "LeaderChangeMessage is not a request or response, so it has no header"},
+		{"StopReplicaRequest", 0, layout.BodyOnly,
+			"StopReplicaRequest no longer has any version; only its name and API key are reserved"},
+		{"LeaderChangeMessage", 0, layout.WithHeader,
+			"LeaderChangeMessage is not a request or response, so it has no header"},
 	} {
 		m := find(t, c, test.name)
-		if _, err := c.Decode(nil, m, test.version, test.parts, layout.Options{}); err == nil || err.Error() != test.want {
+		if _, err := c.Decode(nil, m, test.version, test.parts, layout.Options{}); err == nil ||
+			err.Error() != test.want {
 			t.Errorf("Decode: error %v, want %s", err, test.want)
 		}
-		if _, err := c.Instance(m, test.version, test.parts, nil, layout.Options{}); err == nil || err.Error() != test.want {
+		if _, err := c.Instance(m, test.version, test.parts, nil, layout.Options{}); err == nil ||
+			err.Error() != test.want {
 			t.Errorf("Instance: error %v, want %s", err, test.want)
 		}
 	}
+
 	if _, err := c.Encode(find(t, c, "LeaderChangeMessage"), 0, layout.WithHeader, nil, nil); err == nil {
 		t.Error("Encode wrote a header for a message without one")
 	}
+
 	m := find(t, c, "HeartbeatRequest")
 	body := value.New(m.Body)
 	body.Fields[0] = strings.Repeat("g", 32768)
 	if _, err := c.Instance(m, 0, layout.BodyOnly, body, layout.Options{}); err == nil {
 		t.Error("Instance accepted an invalid value")
 	}
-	if _, err := c.Page("Heartbeat", c.Messages("Heartbeat"), 5, nil, layout.Options{}); err == nil || err.Error() != "HeartbeatRequest has no version 5, only 0-4" {
+
+	if _, err := c.Page("Heartbeat", c.Messages("Heartbeat"), 5, nil, layout.Options{}); err == nil ||
+		err.Error() != "HeartbeatRequest has no version 5, only 0-4" {
 		t.Errorf("Page: error %v", err)
 	}
 }

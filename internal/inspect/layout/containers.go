@@ -23,6 +23,7 @@ func (c *Catalog) Containers(m *model.Message) []string {
 		}
 	}
 	slices.Sort(list)
+
 	switch m.Type {
 	case model.CoordinatorKey, model.CoordinatorValue:
 		for topic, name := range coordinatorTopics {
@@ -38,10 +39,12 @@ func (c *Catalog) Containers(m *model.Message) []string {
 	case model.Metadata:
 		for topic, name := range metadataTopics {
 			if set := c.SetWith(name); set != nil && set.Message(m.Name) == m {
-				list = append(list, "values of records in "+topic+", after the version of the frame, their type and version (varints)")
+				list = append(list,
+					"values of records in "+topic+", after the version of the frame, their type and version (varints)")
 			}
 		}
 	}
+
 	if m.Name == "EndTxnMarker" || slices.Contains(slices.Collect(maps.Values(controlValues)), m.Name) {
 		list = append(list, "values of control records")
 	}

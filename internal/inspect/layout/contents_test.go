@@ -53,7 +53,11 @@ func TestContents(t *testing.T) {
 			}},
 		{"transaction", "__transaction_state", false,
 			"0000  0002 7478", "",
-			[]string{"TransactionLogKey struct", `TransactionalId string = "tx" (int16 len=2)`, "value bytes = null (varint len=-1)"}},
+			[]string{
+				"TransactionLogKey struct",
+				`TransactionalId string = "tx" (int16 len=2)`,
+				"value bytes = null (varint len=-1)",
+			}},
 		{"share group", "__share_group_state", false,
 			"0001  0001 67  00000000000000000000000000000001  00000004", "",
 			[]string{"ShareUpdateKey struct", "Partition int32 = 4"}},
@@ -62,10 +66,22 @@ func TestContents(t *testing.T) {
 			[]string{"api_key uvarint = 20", "NoOpRecord struct", "tagged_fields uvarint = 0"}},
 		{"topic record", "__cluster_metadata", false,
 			"", "01 02 00  02 74  00000000000000000000000000000001  00", // framing 1, TopicRecord v0: name, id, no tags
-			[]string{"frame_version uvarint = 1", "api_key uvarint = 2", "TopicRecord struct", `Name string = "t" (compact, len+1=2)`}},
+			[]string{
+				"frame_version uvarint = 1",
+				"api_key uvarint = 2",
+				"TopicRecord struct",
+				`Name string = "t" (compact, len+1=2)`,
+			}},
 		{"end of remote data", "__remote_log_metadata", false,
-			"", "01 02 00  02 74 00000000000000000000000000000001 00000003 00  00000005 0000000000000007 01 00", // framing 1, kind 2 in version 0
-			[]string{"frame_version uvarint = 1", "api_key uvarint = 2", "version uvarint = 0", "RemotePartitionDeleteMetadataRecord struct", "Partition int32 = 3"}},
+			// Framing 1, kind 2 in version 0.
+			"", "01 02 00  02 74 00000000000000000000000000000001 00000003 00  00000005 0000000000000007 01 00",
+			[]string{
+				"frame_version uvarint = 1",
+				"api_key uvarint = 2",
+				"version uvarint = 0",
+				"RemotePartitionDeleteMetadataRecord struct",
+				"Partition int32 = 3",
+			}},
 		{"abort marker", "any", true,
 			"0000 0000", "0000 00000007",
 			[]string{"EndTxnMarker struct", "CoordinatorEpoch int32 = 7"}},
@@ -76,15 +92,19 @@ func TestContents(t *testing.T) {
 			"0000 0002", "0000 00000005 01 01 00", // version, leader, two empty arrays, no tags
 			[]string{"LeaderChangeMessage struct", "LeaderId int32 = 5"}},
 	}
+
 	catalog := embedded(t)
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
-			batch := batchOf(t, &records.BuilderOptions{Control: test.control}, unhexOrNil(t, test.key), unhexOrNil(t, test.value))
+			batch := batchOf(t, &records.BuilderOptions{Control: test.control},
+				unhexOrNil(t, test.key), unhexOrNil(t, test.value))
 			tree := catalog.Batches(batch, test.topic, layout.Options{})
+
 			if !tree.OK() {
 				t.Errorf("unexpected corruption: %v", tree.RecordFaults)
 			}
 			checkNodes(t.Errorf, tree.Root, len(tree.Bytes))
+
 			var text strings.Builder
 			outline(&text, "", tree.Root)
 			for _, want := range test.want {
@@ -107,6 +127,7 @@ func TestCorruptContents(t *testing.T) {
 		"7fff 00": "", "00": "", "": "",
 	} {
 		tree := catalog.Batches(batchOf(t, nil, key, hextest.Bytes(t, value)), "__consumer_offsets", layout.Options{})
+
 		got := ""
 		if len(tree.RecordFaults) > 0 {
 			got = tree.RecordFaults[0].String()
@@ -137,7 +158,8 @@ func TestNotDecoded(t *testing.T) {
 		{"__cluster_metadata", false, "", "01 14", "; missing type or version: want 1 byte, have 0"},
 		{"__cluster_metadata", false, "", "02 14 00 00", "; unknown frame version 2"},
 		{"__cluster_metadata", false, "", "01 ff7f 00 00", "; unknown record type 16383"},
-		{"__cluster_metadata", false, "", "01 948004 00 00", "; unknown record type 65556"}, // 2^16 above one that there is
+		// This type is 2^16 above a known one.
+		{"__cluster_metadata", false, "", "01 948004 00 00", "; unknown record type 65556"},
 		{"__cluster_metadata", false, "", "01 14 07 00", "; unknown version 7 of NoOpRecord (known: 0)"},
 		{"__cluster_metadata", false, "", "01 14 808004 00", "; unknown version 65536 of NoOpRecord (known: 0)"},
 		{"orders", true, "0000 0009", "0000", "; unknown control record type 9"},
@@ -145,9 +167,11 @@ func TestNotDecoded(t *testing.T) {
 		{"orders", true, "0000 0002", "", "; "},
 		{"orders", false, "00", "00", "; "},
 	} {
-		batch := batchOf(t, &records.BuilderOptions{Control: test.control}, unhexOrNil(t, test.key), unhexOrNil(t, test.value))
+		batch := batchOf(t, &records.BuilderOptions{Control: test.control},
+			unhexOrNil(t, test.key), unhexOrNil(t, test.value))
 		tree := embedded(t).Batches(batch, test.topic, layout.Options{})
 		checkNodes(t.Errorf, tree.Root, len(batch))
+
 		got := named(tree.Root, "key")[0].About + "; " + named(tree.Root, "value")[0].About
 		got = strings.ReplaceAll(got, "not decoded: ", "")
 		if got != test.want {
@@ -161,7 +185,8 @@ func TestNotDecoded(t *testing.T) {
 func TestContentsWithoutSchemas(t *testing.T) {
 	few := own(t, map[string]string{"kafka/Plain.json": plainSchema})
 	for _, topic := range []string{"__consumer_offsets", "__cluster_metadata", "orders"} {
-		batch := batchOf(t, &records.BuilderOptions{Control: topic == "orders"}, hextest.Bytes(t, "0000 0001"), hextest.Bytes(t, "0000 00000007"))
+		batch := batchOf(t, &records.BuilderOptions{Control: topic == "orders"},
+			hextest.Bytes(t, "0000 0001"), hextest.Bytes(t, "0000 00000007"))
 		tree := few.Batches(batch, topic, layout.Options{})
 		for _, n := range []*layout.Node{named(tree.Root, "key")[0], named(tree.Root, "value")[0]} {
 			if len(n.Children) > 0 || n.About != "" {
@@ -173,9 +198,16 @@ func TestContentsWithoutSchemas(t *testing.T) {
 
 func TestInternalTopic(t *testing.T) {
 	for dir, want := range map[string]string{
-		"__consumer_offsets-12": "__consumer_offsets", "__cluster_metadata-0": "__cluster_metadata", "orders-3": "", "__consumer_offsets": "",
-		"__consumer_offsets-a": "", "__consumer_offsets-9": "__consumer_offsets", "__consumer_offsets-2147483647": "__consumer_offsets", "__consumer_offsets-2147483648": "",
-		"__consumer_offsets-12.0123456789abcdef0123456789abcdef-future": "__consumer_offsets", "orders-3.0123456789abcdef0123456789abcdef-delete": "",
+		"__consumer_offsets-12":         "__consumer_offsets",
+		"__cluster_metadata-0":          "__cluster_metadata",
+		"orders-3":                      "",
+		"__consumer_offsets":            "",
+		"__consumer_offsets-a":          "",
+		"__consumer_offsets-9":          "__consumer_offsets",
+		"__consumer_offsets-2147483647": "__consumer_offsets",
+		"__consumer_offsets-2147483648": "",
+		"__consumer_offsets-12.0123456789abcdef0123456789abcdef-future": "__consumer_offsets",
+		"orders-3.0123456789abcdef0123456789abcdef-delete":              "",
 	} {
 		topic, found := layout.InternalTopic(dir)
 		if found != (want != "") || (found && topic != want) {

@@ -18,6 +18,7 @@ func (c *Catalog) Encode(m *model.Message, version int16, parts Parts, header, b
 	if parts == WithPrefix {
 		return value.Append(EncodePrefix(m, version), m, body, version)
 	}
+
 	h, err := c.Header(m, version)
 	if err != nil {
 		return nil, err
@@ -25,6 +26,7 @@ func (c *Catalog) Encode(m *model.Message, version int16, parts Parts, header, b
 	if header == nil {
 		header = newHeader(h, m, version)
 	}
+
 	var dst []byte
 	if parts == WholeFrame {
 		dst = make([]byte, 4)
@@ -37,6 +39,7 @@ func (c *Catalog) Encode(m *model.Message, version int16, parts Parts, header, b
 	if err != nil {
 		return nil, err
 	}
+
 	if parts == WholeFrame {
 		size := len(dst) - 4
 		if size > math.MaxInt32 {

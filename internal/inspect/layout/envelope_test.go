@@ -25,7 +25,8 @@ const (
 func decodeValues(t *testing.T, parts layout.Parts, digits string) *layout.Decoded {
 	t.Helper()
 	catalog := embedded(t)
-	d, err := catalog.Decode(hextest.Bytes(t, digits), find(t, catalog, "MetadataRequest"), 9, parts, layout.Options{Values: true})
+	d, err := catalog.Decode(hextest.Bytes(t, digits), find(t, catalog, "MetadataRequest"), 9, parts,
+		layout.Options{Values: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,17 +40,21 @@ func TestEnvelope(t *testing.T) {
 		parts        layout.Parts
 		digits, want string
 	}{
-		{layout.BodyOnly, metadataBody, `{"message":"MetadataRequest","version":9,"parts":"body","body":` + metadataBodyJSON + `}`},
+		{layout.BodyOnly, metadataBody,
+			`{"message":"MetadataRequest","version":9,"parts":"body","body":` + metadataBodyJSON + `}`},
 		{layout.WithHeader, metadataHeader + metadataBody,
-			`{"message":"MetadataRequest","version":9,"parts":"header","header":` + metadataHeaderJSON + `,"body":` + metadataBodyJSON + `}`},
+			`{"message":"MetadataRequest","version":9,"parts":"header","header":` + metadataHeaderJSON +
+				`,"body":` + metadataBodyJSON + `}`},
 		{layout.WholeFrame, metadataSize + metadataHeader + metadataBody,
-			`{"message":"MetadataRequest","version":9,"parts":"frame","header":` + metadataHeaderJSON + `,"body":` + metadataBodyJSON + `}`},
+			`{"message":"MetadataRequest","version":9,"parts":"frame","header":` + metadataHeaderJSON +
+				`,"body":` + metadataBodyJSON + `}`},
 	} {
 		d := decodeValues(t, test.parts, test.digits)
 		text, err := d.Envelope()
 		if diff := cmp.Diff(test.want, string(text)); err != nil || diff != "" {
 			t.Errorf("%v (-want +got):\n%s", err, diff)
 		}
+
 		back, err := catalog.Open(text)
 		if err != nil || hex.EncodeToString(back) != strings.ReplaceAll(test.digits, " ", "") {
 			t.Errorf("opening %s returned %x, error %v, want %s", text, back, err, test.digits)
@@ -58,7 +63,9 @@ func TestEnvelope(t *testing.T) {
 			t.Errorf("Reversible returned false for %s", test.digits)
 		}
 	}
-	if _, err := decodeValues(t, layout.BodyOnly, "02").Envelope(); err == nil || !strings.HasPrefix(err.Error(), "MetadataRequest v9 is corrupt: array length ") {
+
+	if _, err := decodeValues(t, layout.BodyOnly, "02").Envelope(); err == nil ||
+		!strings.HasPrefix(err.Error(), "MetadataRequest v9 is corrupt: array length ") {
 		t.Errorf("corrupt message: found the error %v", err)
 	}
 }
@@ -75,6 +82,7 @@ func TestNotReversible(t *testing.T) {
 			t.Errorf("%s: Reversible returned true; fault %v", name, d.Fault)
 		}
 	}
+
 	if d := decodeValues(t, layout.BodyOnly, metadataBody+"ff"); !embedded(t).Reversible(d) {
 		t.Error("Reversible returned false because of bytes after the message")
 	}
@@ -83,7 +91,9 @@ func TestNotReversible(t *testing.T) {
 // TestOpenRejections changes one thing in a valid envelope. Opening it must fail.
 func TestOpenRejections(t *testing.T) {
 	tooLong := strings.Repeat("x", 32768)
-	good := `{"message":"MetadataRequest","version":9,"parts":"header","header":` + metadataHeaderJSON + `,"body":` + metadataBodyJSON + `}`
+	good := `{"message":"MetadataRequest","version":9,"parts":"header","header":` + metadataHeaderJSON +
+		`,"body":` + metadataBodyJSON + `}`
+
 	for _, test := range []struct{ old, new, want string }{
 		{good, `[]`, "want an object, found array"},
 		{`"version":9`, `"version":9.0`, `invalid "version": found number 9.0`},
@@ -99,11 +109,14 @@ func TestOpenRejections(t *testing.T) {
 		{`"header":` + metadataHeaderJSON + `,`, ``, `"header" is missing`},
 		{`"version":9`, `"version":99`, "MetadataRequest has no version 99"},
 		{`"correlationId":7`, `"correlationId":"7"`, "RequestHeader v2: CorrelationId: want a number"},
-		{`"clientId":"me"`, `"clientId":"` + tooLong + `"`, "RequestHeader v2: ClientId: a string of 32768 bytes is too long"},
-		{`"name":"ab"`, `"name":"` + tooLong + `"`, "MetadataRequest v9: Topics[0].Name: a string of 32768 bytes is too long"},
+		{`"clientId":"me"`, `"clientId":"` + tooLong + `"`,
+			"RequestHeader v2: ClientId: a string of 32768 bytes is too long"},
+		{`"name":"ab"`, `"name":"` + tooLong + `"`,
+			"MetadataRequest v9: Topics[0].Name: a string of 32768 bytes is too long"},
 		{`"name":"ab"`, `"name":7`, "MetadataRequest v9: Topics[0].Name: want a string"},
 		{`"MetadataRequest"`, `"LeaderChangeMessage"`, "LeaderChangeMessage has no version 9"},
-		{`"MetadataRequest","version":9`, `"LeaderChangeMessage","version":0`, "LeaderChangeMessage is not a request or response, so it has no header"},
+		{`"MetadataRequest","version":9`, `"LeaderChangeMessage","version":0`,
+			"LeaderChangeMessage is not a request or response, so it has no header"},
 	} {
 		_, err := embedded(t).Open([]byte(strings.Replace(good, test.old, test.new, 1)))
 		if err == nil || !strings.Contains(err.Error(), test.want) {
@@ -127,6 +140,7 @@ func TestIdentify(t *testing.T) {
 		{"0003 7fff", layout.WithHeader, "unknown version 32767 of MetadataRequest (known: 0-13)"},
 	} {
 		m, version, err := embedded(t).Identify(hextest.Bytes(t, test.digits), test.parts)
+
 		got := ""
 		if err != nil {
 			got = err.Error()

@@ -16,8 +16,12 @@ import (
 // values.
 func FuzzDecode(f *testing.F) {
 	catalog := embedded(f)
-	names := []string{"ProduceRequest", "FetchResponse", "ApiVersionsResponse", "DescribeTopicPartitionsRequest", "MetadataResponse",
-		"SubscriptionInfoData", "AlterClientQuotasRequest", "JoinGroupRequest", "SyncGroupRequest", "EnvelopeRequest", "FetchSnapshotResponse"}
+	names := []string{
+		"ProduceRequest", "FetchResponse", "ApiVersionsResponse",
+		"DescribeTopicPartitionsRequest", "MetadataResponse",
+		"SubscriptionInfoData", "AlterClientQuotasRequest", "JoinGroupRequest", "SyncGroupRequest",
+		"EnvelopeRequest", "FetchSnapshotResponse",
+	}
 	for i, name := range names {
 		m := find(f, catalog, name)
 		d, err := catalog.Instance(m, m.Valid.High, layout.BodyOnly, nil, layout.Options{})
@@ -26,6 +30,7 @@ func FuzzDecode(f *testing.F) {
 		}
 		f.Add(d.Bytes, uint8(i), uint8(m.Valid.High-m.Valid.Low))
 	}
+
 	f.Fuzz(func(t *testing.T, src []byte, which, version uint8) {
 		m := find(t, catalog, names[int(which)%len(names)])
 		v := m.Valid.Low + int16(version)%(m.Valid.High-m.Valid.Low+1)
@@ -33,6 +38,7 @@ func FuzzDecode(f *testing.F) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		checkNodes(t.Errorf, d.Root, len(src))
 		d.Paint()
 		if err := d.WriteText(io.Discard, layout.Palette{}); err != nil {
@@ -41,10 +47,12 @@ func FuzzDecode(f *testing.F) {
 		if d.Fault != nil {
 			return
 		}
+
 		first, err := value.Append(nil, m, d.Body, v)
 		if err != nil {
 			t.Fatalf("encoding the decoded values: %v", err)
 		}
+
 		again, err := catalog.Decode(first, m, v, layout.BodyOnly, layout.Options{Values: true})
 		if err != nil || again.Fault != nil || again.Leftover > 0 {
 			t.Fatalf("decoding the encoded values: error %v, fault %v", err, again.Fault)
@@ -61,12 +69,14 @@ func FuzzDecode(f *testing.F) {
 func FuzzReadSegment(f *testing.F) {
 	one := batchOf(f, nil, []byte("k"), []byte("v"))
 	f.Add(slices.Concat(one, make([]byte, 20), one, make([]byte, 9)))
+
 	f.Fuzz(func(t *testing.T, file []byte) {
 		end := int64(0)
 		err := layout.ReadSegment(bytes.NewReader(file), &layout.SegmentReader{
 			Batch: func(at int64, batch []byte) error {
 				if at < end || !bytes.Equal(file[at:at+int64(len(batch))], batch) {
-					t.Errorf("found a batch of %d bytes at %d, after the end of the previous one at %d", len(batch), at, end)
+					t.Errorf("found a batch of %d bytes at %d, after the end of the previous one at %d",
+						len(batch), at, end)
 				}
 				end = at + int64(len(batch))
 				return nil
@@ -88,14 +98,24 @@ func FuzzReadSegment(f *testing.F) {
 // and as control records. The nodes must cover all bytes.
 func FuzzContents(f *testing.F) {
 	catalog := embedded(f)
-	topics := []string{"__consumer_offsets", "__transaction_state", "__share_group_state", "__cluster_metadata", "__remote_log_metadata", "orders"}
-	f.Add([]byte("\x00\x01\x00\x01g\x00\x01t\x00\x00\x00\x03"), []byte("\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\xff"), uint8(0), false)
+	topics := []string{
+		"__consumer_offsets",
+		"__transaction_state",
+		"__share_group_state",
+		"__cluster_metadata",
+		"__remote_log_metadata",
+		"orders",
+	}
+	f.Add([]byte("\x00\x01\x00\x01g\x00\x01t\x00\x00\x00\x03"),
+		[]byte("\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\xff"),
+		uint8(0), false)
 	f.Add([]byte("\x00\x02\x00\x01g"), []byte("\x00\x03\x00\x08consumer"), uint8(0), false)
 	f.Add([]byte("\x00\x00\x00\x02tx"), []byte("\x00\x01"), uint8(1), false)
 	f.Add([]byte("\x00\x00\x00\x01g"), []byte("\x00\x00"), uint8(2), false)
 	f.Add([]byte(nil), []byte("\x01\x14\x00\x00"), uint8(3), false)
 	f.Add([]byte(nil), []byte("\x00\x00"), uint8(4), false)
 	f.Add([]byte("\x00\x00\x00\x01"), []byte("\x00\x00\x00\x00\x00\x07"), uint8(5), true)
+
 	f.Fuzz(func(t *testing.T, key, value []byte, topic uint8, control bool) {
 		batch := batchOf(t, &records.BuilderOptions{Control: control}, key, value)
 		tree := catalog.Batches(batch, topics[int(topic)%len(topics)], layout.Options{})

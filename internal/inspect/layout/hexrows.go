@@ -17,6 +17,7 @@ func (t *Tree) WriteHex(w io.Writer, p Palette) error {
 	for i := range min(RowLength, len(t.Bytes)) {
 		fmt.Fprintf(b, "  %X", i)
 	}
+
 	b.WriteByte('\n')
 	for start := 0; start < len(t.Bytes); start += RowLength {
 		fmt.Fprintf(b, "%04x ", start)

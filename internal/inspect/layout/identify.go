@@ -21,6 +21,7 @@ func (c *Catalog) Identify(src []byte, parts Parts) (m *model.Message, version i
 	if len(src) < at+4 {
 		return nil, 0, fmt.Errorf("%s cannot be a request", phrase.Count(len(src), "byte"))
 	}
+
 	key, version := int16(binary.BigEndian.Uint16(src[at:])), int16(binary.BigEndian.Uint16(src[at+2:]))
 	m = c.ByKey(model.Request, key)
 	switch {
@@ -73,6 +74,7 @@ func (c *Catalog) ValidVersions(m *model.Message, src []byte, parts Parts) (vers
 	} else if !errors.Is(err, ErrNoVersion) {
 		return nil, false
 	}
+
 	for version := tried.Low; tried.Contains(version); version++ {
 		d, err := c.Decode(src, m, version, parts, Options{NoTree: true})
 		if err == nil && d.OK() {

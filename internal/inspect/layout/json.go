@@ -26,9 +26,17 @@ type jsonFault struct {
 
 func newJSONNode(n *Node) jsonNode {
 	j := jsonNode{
-		Name: n.Name, Type: n.Type, Value: n.Value, Form: n.Form, Offset: n.Offset, Length: n.Length, About: n.About,
-		Category: n.Category.String(), Inner: n.Inner,
+		Name:     n.Name,
+		Type:     n.Type,
+		Value:    n.Value,
+		Form:     n.Form,
+		Offset:   n.Offset,
+		Length:   n.Length,
+		About:    n.About,
+		Category: n.Category.String(),
+		Inner:    n.Inner,
 	}
+
 	if n.Fault != nil {
 		j.Fault = &jsonFault{n.Fault.Offset, n.Fault.Want, n.Fault.Have}
 	}
@@ -68,10 +76,15 @@ func (p *Page) MarshalJSON() ([]byte, error) {
 	if first.HasAPIKey {
 		j.APIKey = &first.APIKey
 	}
+
 	for _, d := range p.Examples {
 		e := jsonExample{
-			Message: d.Message.Name, Type: string(d.Message.Type), ValidVersions: d.Message.Valid.String(),
-			Size: len(d.Bytes), Bytes: d.Bytes, Tree: d.Root,
+			Message:       d.Message.Name,
+			Type:          string(d.Message.Type),
+			ValidVersions: d.Message.Valid.String(),
+			Size:          len(d.Bytes),
+			Bytes:         d.Bytes,
+			Tree:          d.Root,
 		}
 		if d.HeaderMessage != nil {
 			e.HeaderVersion = &d.HeaderVersion

@@ -34,12 +34,14 @@ func TestFrames(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		got := ""
 		if d.Fault != nil {
 			got = d.Fault.String()
 		}
 		if got != test.want || d.Leftover != test.leftover {
-			t.Errorf("%s: found the fault %q and %d bytes left over, want %q and %d", test.digits, got, d.Leftover, test.want, test.leftover)
+			t.Errorf("%s: found the fault %q and %d bytes left over, want %q and %d",
+				test.digits, got, d.Leftover, test.want, test.leftover)
 		}
 		checkNodes(t.Errorf, d.Root, len(src))
 	}
@@ -56,11 +58,13 @@ func TestUnknownKey(t *testing.T) {
 // TestNoTree: with NoTree, there must be values but no nodes.
 func TestNoTree(t *testing.T) {
 	catalog := embedded(t)
-	d, err := catalog.Decode(hextest.Bytes(t, metadataHeader+metadataBody), find(t, catalog, "MetadataRequest"), 9, layout.WithHeader,
+	d, err := catalog.Decode(hextest.Bytes(t, metadataHeader+metadataBody),
+		find(t, catalog, "MetadataRequest"), 9, layout.WithHeader,
 		layout.Options{NoTree: true, Values: true})
 	if err != nil || !d.OK() {
 		t.Fatal(err, d.Fault)
 	}
+
 	if len(d.Root.Children) > 0 {
 		t.Errorf("unexpected node %v", d.Root.Children[0].Heading())
 	}
@@ -74,7 +78,9 @@ func TestNoTree(t *testing.T) {
 func TestCategories(t *testing.T) {
 	catalog := embedded(t)
 	for name, want := range map[string]layout.Category{
-		"HeartbeatRequest": layout.RequestBody, "HeartbeatResponse": layout.ResponseBody, "RequestHeader": layout.RPCHeader,
+		"HeartbeatRequest":    layout.RequestBody,
+		"HeartbeatResponse":   layout.ResponseBody,
+		"RequestHeader":       layout.RPCHeader,
 		"LeaderChangeMessage": layout.Body,
 	} {
 		d, err := catalog.Instance(find(t, catalog, name), 1, layout.BodyOnly, nil, layout.Options{})
@@ -108,8 +114,17 @@ func TestOK(t *testing.T) {
 // bytes.
 func TestPaint(t *testing.T) {
 	inside := &layout.Node{Offset: 0, Length: 1, Category: layout.TaggedFields}
-	packed := &layout.Node{Offset: 1, Length: 2, Category: layout.Record, Inner: []byte{7}, Children: []*layout.Node{inside}}
-	tree := layout.Tree{Bytes: make([]byte, 3), Root: &layout.Node{Length: 3, Category: layout.RecordBatch, Children: []*layout.Node{packed}}}
+	packed := &layout.Node{
+		Offset:   1,
+		Length:   2,
+		Category: layout.Record,
+		Inner:    []byte{7},
+		Children: []*layout.Node{inside},
+	}
+	tree := layout.Tree{
+		Bytes: make([]byte, 3),
+		Root:  &layout.Node{Length: 3, Category: layout.RecordBatch, Children: []*layout.Node{packed}},
+	}
 	if d := cmp.Diff([]layout.Category{layout.RecordBatch, layout.Record, layout.Record}, tree.Paint()); d != "" {
 		t.Errorf("-want +got:\n%s", d)
 	}

@@ -30,6 +30,7 @@ func load(fsys fs.FS, names []string, withHistory bool) (*Catalog, error) {
 			return nil, err
 		}
 	}
+
 	c := &Catalog{}
 	for _, name := range names {
 		files, diagnostics, err := schema.Load([]string{schema.EmbeddedPrefix + name}, fsys)
@@ -39,6 +40,7 @@ func load(fsys fs.FS, names []string, withHistory bool) (*Catalog, error) {
 		if withHistory {
 			diagnostics = append(diagnostics, history.Restore(files)...)
 		}
+
 		set, more := model.Build(files, model.Options{})
 		diagnostics = append(diagnostics, more...)
 		if schema.HasErrors(diagnostics) {
@@ -61,6 +63,7 @@ func SetNames(fsys fs.FS) ([]string, error) {
 	for _, e := range entries {
 		names = append(names, e.Name())
 	}
+
 	const clients = "kafka"
 	if i := slices.Index(names, clients); i > 0 {
 		names = slices.Insert(slices.Delete(names, i, i+1), 0, clients)

@@ -141,6 +141,7 @@ func (t *Tree) Paint() []Category {
 			paint(child)
 		}
 	}
+
 	paint(t.Root)
 	return painted
 }
@@ -156,6 +157,7 @@ func (t *Tree) Categories() []Category {
 			visit(child)
 		}
 	}
+
 	visit(t.Root)
 	return slices.DeleteFunc(Categories(), func(c Category) bool { return !found[c] })
 }

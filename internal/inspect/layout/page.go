@@ -26,13 +26,17 @@ type Page struct {
 // Page returns the page for messages that all have the given version. It shows
 // the smallest examples, or body if that is not nil. With a body, there must be
 // only one message.
-func (c *Catalog) Page(name string, messages []*model.Message, version int16, body *value.Struct, opts Options) (*Page, error) {
+func (c *Catalog) Page(
+	name string, messages []*model.Message, version int16, body *value.Struct, opts Options,
+) (*Page, error) {
 	return c.page(name, messages, version, func(*model.Message) *value.Struct { return body }, opts)
 }
 
 // ExamplePage is like Page but shows examples with plausible, distinct values.
 func (c *Catalog) ExamplePage(name string, messages []*model.Message, version int16, opts Options) (*Page, error) {
-	return c.page(name, messages, version, func(m *model.Message) *value.Struct { return value.Example(m, version) }, opts)
+	return c.page(name, messages, version, func(m *model.Message) *value.Struct {
+		return value.Example(m, version)
+	}, opts)
 }
 
 func (c *Catalog) page(name string, messages []*model.Message, version int16,
@@ -47,6 +51,7 @@ func (c *Catalog) page(name string, messages []*model.Message, version int16,
 		if m.Type == model.Request || m.Type == model.Response {
 			parts = WholeFrame
 		}
+
 		d, err := c.Instance(m, version, parts, body(m), opts)
 		if err != nil {
 			return nil, err
@@ -73,6 +78,7 @@ func (p *Page) Facts() []Fact {
 	facts = append(facts,
 		Fact{"Encoded at", fmt.Sprintf("v%d", p.Version)},
 		Fact{"Flexible versions", first.Flexible.String()})
+
 	var headers []string
 	for _, d := range p.Examples {
 		if d.HeaderMessage != nil {
@@ -82,6 +88,7 @@ func (p *Page) Facts() []Fact {
 	if len(headers) > 0 {
 		facts = append(facts, Fact{"Headers", strings.Join(headers, ", ")})
 	}
+
 	for _, d := range p.Examples {
 		versions := d.Message.Valid.String()
 		if d.Message.Unstable {
@@ -89,6 +96,7 @@ func (p *Page) Facts() []Fact {
 		}
 		facts = append(facts, Fact{Title(d.Message) + " versions", versions})
 	}
+
 	if len(first.Listeners) > 0 {
 		facts = append(facts, Fact{"Listeners", printable.Line(strings.Join(first.Listeners, ", "))})
 	}
@@ -98,6 +106,7 @@ func (p *Page) Facts() []Fact {
 	if !first.Deprecated.Empty() {
 		facts = append(facts, Fact{"Deprecated versions", first.Deprecated.String()})
 	}
+
 	for _, d := range p.Examples {
 		facts = append(facts, Fact{Title(d.Message) + " size", phrase.Count(len(d.Bytes), "byte")})
 	}
@@ -135,6 +144,7 @@ func (p *Page) WriteText(w io.Writer, palette Palette) error {
 	for _, fact := range p.Facts() {
 		fmt.Fprintf(b, "%-20s %s\n", fact.Name, fact.Value)
 	}
+
 	for _, d := range p.Examples {
 		fmt.Fprintf(b, "\n%s: %s\n\n", Title(d.Message), d.Summary())
 		if palette.Colored {
@@ -147,6 +157,7 @@ func (p *Page) WriteText(w io.Writer, palette Palette) error {
 		if err := d.WriteText(b, palette); err != nil {
 			return err
 		}
+
 		if file := p.catalog.File(d.Message); file != nil {
 			fmt.Fprintf(b, "\nSchema %s:\n\n", printable.Line(file.Name))
 			for line := range strings.Lines(file.Format()) {

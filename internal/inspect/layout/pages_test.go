@@ -26,6 +26,7 @@ func TestDocumentedPages(t *testing.T) {
 	sizes := map[string]int{
 		"DeleteRecordsRequest": 37, "DeleteRecordsResponse": 33, "OffsetDeleteRequest": 30, "OffsetDeleteResponse": 30,
 	}
+
 	for _, file := range files {
 		name, versionText, _ := strings.Cut(strings.TrimSuffix(filepath.Base(file), ".txt"), "-v")
 		t.Run(name, func(t *testing.T) {
@@ -37,6 +38,7 @@ func TestDocumentedPages(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			d, err := catalog.Instance(find(t, catalog, name), int16(version), layout.WholeFrame, nil, layout.Options{})
 			if err != nil {
 				t.Fatal(err)
@@ -44,6 +46,7 @@ func TestDocumentedPages(t *testing.T) {
 			if len(d.Bytes) != sizes[name] {
 				t.Errorf("%d bytes, want %d", len(d.Bytes), sizes[name])
 			}
+
 			var got strings.Builder
 			outline(&got, "", d.Root)
 			if diff := cmp.Diff(string(want), got.String()); diff != "" {

@@ -8,8 +8,15 @@ type Palette struct{ Colored bool }
 // terminalColors sticks to the standard ANSI colors, which follow the user's
 // theme.
 var terminalColors = map[Category]int{
-	Frame: 90, RPCHeader: 36, RequestBody: 32, ResponseBody: 34, Body: 32, RecordBatch: 35, Record: 33, TaggedFields: 31,
-	Unread: 7,
+	Frame:        90,
+	RPCHeader:    36,
+	RequestBody:  32,
+	ResponseBody: 34,
+	Body:         32,
+	RecordBatch:  35,
+	Record:       33,
+	TaggedFields: 31,
+	Unread:       7,
 }
 
 // Paint returns text in the color of c.

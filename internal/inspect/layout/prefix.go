@@ -17,7 +17,9 @@ func IsStoredWithPrefix(m *model.Message) bool {
 	if m.Type == model.CoordinatorKey || m.Type == model.CoordinatorValue {
 		return true
 	}
-	return slices.ContainsFunc(payloads.Fields, func(f payloads.Field) bool { return f.Holds == m.Name && f.VersionFirst })
+	return slices.ContainsFunc(payloads.Fields, func(f payloads.Field) bool {
+		return f.Holds == m.Name && f.VersionFirst
+	})
 }
 
 // MayHavePrefix reports whether m can be stored with a prefix. Kafka 3 declares the records of
@@ -79,11 +81,13 @@ func (c *Catalog) Readings(m *model.Message, src []byte) *Readings {
 	if err != nil {
 		return nil
 	}
+
 	prefixed, prefixedKnown := c.ValidVersions(m, src, WithPrefix)
 	if len(prefixed) == 0 && !IsStoredWithPrefix(m) {
 		return nil
 	}
 	plain, plainKnown := c.ValidVersions(m, src, BodyOnly)
+
 	r := &Readings{Version: version, ValidPrefixed: len(prefixed) > 0, PlainVersions: plain}
 	switch {
 	case len(plain) == 0:

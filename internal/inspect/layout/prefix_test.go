@@ -19,6 +19,7 @@ func TestPrefixOfVectors(t *testing.T) {
 		t.Fatal(err)
 	}
 	catalog := embedded(t)
+
 	for _, v := range stored {
 		m := catalog.Message(v.Message)
 		if m == nil {
@@ -28,11 +29,13 @@ func TestPrefixOfVectors(t *testing.T) {
 		if !isRecord && !strings.HasPrefix(m.Name, "ConsumerProtocol") {
 			continue
 		}
+
 		t.Run(fmt.Sprintf("%s/v%d/%s%d", m.Name, v.Version, v.Kind, v.N), func(t *testing.T) {
 			body := []byte(v.Hex)
 			if r := catalog.Readings(m, body); r != nil && r.PreferPrefixed {
 				t.Errorf("Readings(%x) = %+v, want a plain body", body, r)
 			}
+
 			number := v.Version
 			if m.Type == model.CoordinatorKey {
 				number = m.APIKey
@@ -52,6 +55,7 @@ func checkPrefixRoundTrip(t *testing.T, catalog *layout.Catalog, m *model.Messag
 	if err != nil || !d.OK() {
 		t.Fatalf("Decode(%x) = %+v, %v", src, d, err)
 	}
+
 	text, err := d.Envelope()
 	if err != nil {
 		t.Fatalf("Envelope: %v", err)
@@ -65,16 +69,23 @@ func checkPrefixRoundTrip(t *testing.T, catalog *layout.Catalog, m *model.Messag
 // the nodes of a reading with a prefix cover all bytes.
 func FuzzReadings(f *testing.F) {
 	catalog := embedded(f)
-	names := []string{"ConsumerGroupMetadataValue", "GroupMetadataKey", "OffsetCommitValue", "ConsumerProtocolSubscription"}
+	names := []string{
+		"ConsumerGroupMetadataValue",
+		"GroupMetadataKey",
+		"OffsetCommitValue",
+		"ConsumerProtocolSubscription",
+	}
 	f.Add([]byte("\x00\x00\x00\x00\x01\x2c\x00"), uint8(0))
 	f.Add([]byte("\x00\x02\x00\x01g"), uint8(1))
 	f.Add([]byte("\x00\x03\x00"), uint8(2))
+
 	f.Fuzz(func(t *testing.T, src []byte, which uint8) {
 		m := find(t, catalog, names[int(which)%len(names)])
 		r := catalog.Readings(m, src)
 		if r == nil || !r.PreferPrefixed {
 			return
 		}
+
 		d, err := catalog.Decode(src, m, r.Version, layout.WithPrefix, layout.Options{})
 		if err != nil {
 			t.Fatal(err)

@@ -25,6 +25,7 @@ func (r *reader) field(f *model.Field, tagged bool) any {
 			name = strcase.ToSnake(name)
 		}
 	}
+
 	n := r.begin(name, typ, f.About)
 	defer r.end(n)
 	if f.Type.Kind == model.StructKind && nullable && !r.present(tagged) {
@@ -42,6 +43,7 @@ func (r *reader) present(tagged bool) bool {
 	if tagged {
 		null, typ, read = 0, "uvarint", r.readUvarint
 	}
+
 	marker := r.numberNode("present", typ, fmt.Sprintf("1 if the struct follows, %d for null", null), read)
 	if marker != 1 && marker != null {
 		r.fail(start, fmt.Sprintf("invalid presence marker %d; want 1 or %d", marker, null),
@@ -80,6 +82,7 @@ func (r *reader) value(n *Node, f *model.Field, t model.Type, nullable bool) any
 		r.set(n, "struct", "")
 		return r.structure(t.Struct)
 	}
+
 	number := r.number(t.Kind)
 	isError := number != 0 && r.message.Type == model.Response && strings.HasSuffix(f.Name, "ErrorCode")
 	if isError && len(r.errorCodes) < maxErrorCodes && !slices.Contains(r.errorCodes, int16(number)) {
@@ -127,6 +130,7 @@ func (r *reader) str(n *Node, f *model.Field, nullable bool) any {
 			"a string of up to 32767 bytes", phrase.Count(length, "byte"))
 	}
 	content, isNull := r.content(length)
+
 	if n != nil && r.fault == nil {
 		n.Form = r.lengthForm(f, 2, length, "len")
 		n.Value = "null"
@@ -134,6 +138,7 @@ func (r *reader) str(n *Node, f *model.Field, nullable bool) any {
 			n.Value = r.quoted(content)
 		}
 	}
+
 	r.rememberString(f, content)
 	if !r.opts.Values || isNull {
 		return nil
@@ -145,6 +150,7 @@ func (r *reader) bytes(n *Node, f *model.Field, nullable bool) any {
 	length := r.length(f, 4, nullable)
 	start := r.at
 	content, isNull := r.content(length)
+
 	if n != nil && r.fault == nil {
 		n.Form = r.lengthForm(f, 4, length, "len")
 		n.Value = "null"
@@ -153,6 +159,7 @@ func (r *reader) bytes(n *Node, f *model.Field, nullable bool) any {
 			r.openBytes(n, f, start, content)
 		}
 	}
+
 	if isNull {
 		return nil
 	}
@@ -176,6 +183,7 @@ func (r *reader) array(n *Node, f *model.Field, elem model.Type) any {
 		r.describeCount(part, f, count)
 	}
 	r.end(part)
+
 	if r.fault != nil {
 		return nil
 	}
@@ -183,6 +191,7 @@ func (r *reader) array(n *Node, f *model.Field, elem model.Type) any {
 		r.set(n, "null", "")
 		return nil
 	}
+
 	if n != nil {
 		r.set(n, phrase.Count(count, "element"), "")
 	}
@@ -190,6 +199,7 @@ func (r *reader) array(n *Node, f *model.Field, elem model.Type) any {
 		r.truncatedArray(start, count, func(i int) { r.element(f, elem, i) })
 		return nil
 	}
+
 	list := []any{}
 	r.elements(count, func(i int) {
 		v := r.element(f, elem, i)
@@ -246,6 +256,7 @@ func (r *reader) element(f *model.Field, elem model.Type, i int) any {
 	if r.hidden > 0 {
 		return r.value(nil, f, elem, false)
 	}
+
 	name := f.Name
 	if elem.Kind == model.StructKind {
 		name = elem.Struct.Name
@@ -266,6 +277,7 @@ func (r *reader) length(f *model.Field, width int, nullable bool) int {
 	} else {
 		n = int(r.integer(width))
 	}
+
 	switch {
 	case n < -1:
 		r.failInvalid(start, "length", int64(n))

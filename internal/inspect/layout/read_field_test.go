@@ -20,10 +20,12 @@ func outlineOf(t *testing.T, schema string, version int16, digits string) string
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	checkNodes(t.Errorf, d.Root, len(src))
 	if d.Fault != nil {
 		return d.Fault.String()
 	}
+
 	var text strings.Builder
 	for _, n := range d.Root.Children[0].Children {
 		outline(&text, "", n)
@@ -64,6 +66,7 @@ I64 int64 = -2 [0x000e, 8B]
 Ratio float64 = 12.34 [0x0016, 8B]
 Id uuid = AAECAwQFBgcICQoLDA0ODw [0x001e, 16B]
 `
+
 	for _, test := range []struct {
 		version      int16
 		digits, want string
@@ -110,11 +113,16 @@ tagged_fields uvarint = 0 [0x0032, 1B]
 // TestCutValues: a value that is truncated must not be shown as 0 or null.
 func TestCutValues(t *testing.T) {
 	catalog := own(t, map[string]string{"kafka/Test.json": kinds})
-	for version, rest := range []string{"0001 61 00000001 ff 00000001 ff 00000002 05 fb", "02 61 02 ff 02 ff 03 05 fb 00"} {
+	for version, rest := range []string{
+		"0001 61 00000001 ff 00000001 ff 00000002 05 fb",
+		"02 61 02 ff 02 ff 03 05 fb 00",
+	} {
 		src := hextest.Bytes(t, numbers+rest)
 		for cut := range src {
-			d, err := catalog.Decode(src[:cut], find(t, catalog, "Test"), int16(version), layout.BodyOnly, layout.Options{})
+			d, err := catalog.Decode(src[:cut], find(t, catalog, "Test"), int16(version),
+				layout.BodyOnly, layout.Options{})
 			if err != nil {
+
 				t.Fatal(err)
 			}
 			found := false
@@ -129,6 +137,7 @@ func TestCutValues(t *testing.T) {
 				}
 			}
 			visit(d.Root)
+
 			if !found {
 				t.Errorf("version %d, first %d bytes: no node has the fault", version, cut)
 			}
@@ -145,6 +154,7 @@ func TestNullableStructs(t *testing.T) {
 		{"name": "Tagged", "type": "B", "versions": "0+", "nullableVersions": "0+", "taggedVersions": "0+", "tag": 0, "about": "A.", "fields": [
 			{"name": "N", "type": "int8", "versions": "0+", "about": "A."}]}
 	]}`
+
 	for digits, want := range map[string]string{
 		"ff 01 00 01 00": `Plain nullable A = null [0x0000, 1B]
   present int8 = -1 [0x0000, 1B]
@@ -204,6 +214,7 @@ func TestCounts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var got []string
 	for _, n := range named(d.Root, "length") {
 		got = append(got, n.About)

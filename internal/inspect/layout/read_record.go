@@ -16,6 +16,7 @@ func (r *reader) record(i int, control bool) {
 	r.category = Record
 	n := r.begin("Record["+strconv.Itoa(i)+"]", "", "")
 	defer r.end(n)
+
 	start := r.at
 	length := r.varint("length", "number of bytes that follow in this record")
 	if length < 0 || length > int64(r.left()) {
@@ -24,15 +25,18 @@ func (r *reader) record(i int, control bool) {
 	if r.fault != nil {
 		return
 	}
+
 	whole := r.src
 	defer func() { r.src = whole }()
 	r.src = whole[:r.at+int(length)]
 
 	r.int("attributes", 1, "not used yet")
-	r.numberNode("timestamp_delta", "varlong", "milliseconds since the base timestamp", func() int64 { return r.zigzag(10) })
+	r.numberNode("timestamp_delta", "varlong", "milliseconds since the base timestamp",
+		func() int64 { return r.zigzag(10) })
 	r.varint("offset_delta", "offset, relative to the base offset")
 	key := r.varBytes("key", "bytes", true)
 	value := r.varBytes("value", "bytes", true)
+
 	headers := r.begin("headers", "[]Header", "")
 	countAt := r.at
 	count := r.varint("length", "number of headers")
@@ -42,6 +46,7 @@ func (r *reader) record(i int, control bool) {
 	r.set(headers, phrase.Count(int(count), "element"), "")
 	r.elements(int(count), r.header)
 	r.end(headers)
+
 	r.expectEnd("record")
 	if r.fault == nil && n != nil {
 		r.explainRecord(control, key, value)
@@ -69,11 +74,13 @@ type bytesPart struct {
 func (r *reader) varBytes(name, typ string, nullable bool) bytesPart {
 	n := r.begin(name, typ, "")
 	defer r.end(n)
+
 	start := r.at
 	length := r.zigzag(5)
 	if length < 0 && !nullable {
 		r.failInvalid(start, name+" length", length)
 	}
+
 	contentAt := r.at
 	content, _ := r.content(int(length))
 	if n != nil {
@@ -120,6 +127,7 @@ func (r *reader) legacyMessage(i, size int, magic int8, depth int) {
 	r.category = Record
 	n := r.begin(fmt.Sprintf("Message[%d]", i), fmt.Sprintf("v%d", magic), "message in a format used before Kafka 0.11")
 	defer r.end(n)
+
 	whole := r.src
 	defer func() { r.src = whole }()
 	start := r.at
@@ -133,6 +141,7 @@ func (r *reader) legacyMessage(i, size int, magic int8, depth int) {
 	if magic == 1 {
 		r.timestamp("timestamp", "milliseconds since the Unix epoch")
 	}
+
 	r.intBytes("key")
 	if codec == records.None || depth == maxDepth {
 		r.intBytes("value")

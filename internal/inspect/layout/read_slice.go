@@ -18,6 +18,7 @@ func (r *reader) skipBatchEnd() {
 	if len(rest) == 0 || mayBeSnapshotBatch(rest) {
 		return // the slice begins with a batch, even if it is corrupt or incomplete
 	}
+
 	part := rest[:findBatch(rest)]
 	r.category = RecordBatch
 	n := r.begin("part of a batch", "", "the slice begins within a batch, so this part cannot be decoded")
@@ -45,6 +46,7 @@ func findBatch(data []byte) int {
 		if !mayBeSnapshotBatch(rest) || size > int64(len(rest)) {
 			continue
 		}
+
 		if rest[:size].checksumMatches() {
 			return i
 		}

@@ -16,6 +16,7 @@ func (r *reader) structure(t *model.Struct) *value.Struct {
 	if r.opts.Values {
 		s = value.New(t)
 	}
+
 	for i, f := range t.Fields {
 		if !f.Versions.Contains(r.version) || f.Tagged.Contains(r.version) {
 			continue
@@ -25,6 +26,7 @@ func (r *reader) structure(t *model.Struct) *value.Struct {
 			s.Fields[i] = v
 		}
 	}
+
 	if r.message.Flexible.Contains(r.version) {
 		r.tags(t, s)
 	}
@@ -44,6 +46,7 @@ func (r *reader) tags(t *model.Struct, s *value.Struct) {
 	}
 	section := r.begin("tagged_fields", "uvarint", about)
 	defer r.end(section)
+
 	start := r.at
 	count := r.uvarint()
 	if r.fault != nil {
@@ -54,18 +57,25 @@ func (r *reader) tags(t *model.Struct, s *value.Struct) {
 		r.failCount(start, "tagged field count", int64(count), "a valid number of tagged fields")
 		return
 	}
+
 	if section != nil {
 		section.Value = strconv.FormatUint(uint64(count), 10)
 		if count > 0 {
 			// The count becomes a child, because the node now contains more than it.
 			section.Type, section.About = "", "tagged fields in this struct"
 			section.Children = append(section.Children, &Node{
-				Name: "count", Type: "uvarint", Value: section.Value, Offset: start, Length: r.at - start,
-				About: about, Category: TaggedFields,
+				Name:     "count",
+				Type:     "uvarint",
+				Value:    section.Value,
+				Offset:   start,
+				Length:   r.at - start,
+				About:    about,
+				Category: TaggedFields,
 			})
 			section.Value = phrase.Count(int(count), "field")
 		}
 	}
+
 	previous := int64(-1)
 	r.elements(int(count), func(int) {
 		// After a fault, the field may be read again.
@@ -80,6 +90,7 @@ func (r *reader) tags(t *model.Struct, s *value.Struct) {
 func (r *reader) tag(t *model.Struct, s *value.Struct, previous int64, content Category) int64 {
 	node := r.begin("tag", "", "")
 	defer r.end(node)
+
 	start := r.at
 	number := r.numberNode("tag", "uvarint", "number of the tagged field", r.readUvarint)
 	if number <= previous {
@@ -90,15 +101,18 @@ func (r *reader) tag(t *model.Struct, s *value.Struct, previous int64, content C
 		r.fail(start, fmt.Sprintf("tag %d exceeds the maximum of %d", number, value.MaxTag),
 			fmt.Sprintf("a tagged field up to %d", value.MaxTag), strconv.FormatInt(number, 10))
 	}
+
 	sizeAt := r.at
 	length := r.numberNode("size", "uvarint", "bytes of the field's value", r.readUvarint)
 	if length > int64(r.left()) { // length may be too large for an int
-		r.fail(sizeAt, fmt.Sprintf("tagged field size %d exceeds the %s remaining", length, phrase.Count(r.left(), "byte")),
+		r.fail(sizeAt,
+			fmt.Sprintf("tagged field size %d exceeds the %s remaining", length, phrase.Count(r.left(), "byte")),
 			"a tagged field of "+phrase.Count(length, "byte"), strconv.Itoa(r.left()))
 	}
 	if r.fault != nil {
 		return number
 	}
+
 	size := int(length)
 	i := slices.IndexFunc(t.Fields, func(f *model.Field) bool { return int64(f.Tag) == number })
 	switch {
@@ -112,7 +126,9 @@ func (r *reader) tag(t *model.Struct, s *value.Struct, previous int64, content C
 			s.Unknown = append(s.Unknown, value.Tag{Number: uint32(number), Data: data})
 		}
 	case !t.Fields[i].Tagged.Contains(r.version):
-		r.fail(start, fmt.Sprintf("tag %d (%s) is not valid in version %d, only in %s", number, t.Fields[i].Name, r.version, t.Fields[i].Tagged),
+		r.fail(start,
+			fmt.Sprintf("tag %d (%s) is not valid in version %d, only in %s",
+				number, t.Fields[i].Name, r.version, t.Fields[i].Tagged),
 			fmt.Sprintf("a tagged field of version %d", r.version),
 			fmt.Sprintf("%d (%s), which exists in versions %s", number, t.Fields[i].Name, t.Fields[i].Tagged))
 	default:
@@ -135,10 +151,12 @@ func (r *reader) knownTag(f *model.Field, size int, content Category) any {
 	r.category = content
 	start := r.at
 	r.src = whole[:start+size]
+
 	v := r.field(f, true)
 	if r.left() > 0 {
 		r.fail(start, phrase.Count(r.left(), "byte")+" of trailing data in tagged field",
-			fmt.Sprintf("a value of %s, the size of the tagged field", phrase.Count(size, "byte")), strconv.Itoa(r.at-start))
+			fmt.Sprintf("a value of %s, the size of the tagged field", phrase.Count(size, "byte")),
+			strconv.Itoa(r.at-start))
 	}
 	return v
 }
@@ -160,6 +178,7 @@ func (r *reader) elements(count int, read func(i int)) {
 		if r.fault != nil {
 			return
 		}
+
 		limited := !r.opts.Full && r.hidden == 0
 		overLimit := i >= maxElements || r.nodes > maxNodes
 		if limited && overLimit && count-i > 1 { // a node for the rest would not be shorter than one element
@@ -182,6 +201,7 @@ func (r *reader) skipElements(first, count int, read func(i int)) {
 		if r.fault == nil {
 			continue
 		}
+
 		r.at, r.fault = start, nil
 		r.showSkipped(n, i-first)
 		read(i)

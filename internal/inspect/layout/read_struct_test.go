@@ -33,7 +33,8 @@ func TestTags(t *testing.T) {
 		{"01 ffffffff07 00", 1, "tag 2147483647 exceeds the maximum of 2147483646"},
 		{"02 00 01 05 00 01 05", 4, "tag 0 follows tag 0; tags must increase"},
 		{"02 0c 00 0b 00", 3, "tag 11 follows tag 12; tags must increase"},
-		{"66 05 00 04 00" + strings.Repeat("0000", 100), 3, "tag 4 follows tag 5; tags must increase"}, // only the first fault is reported
+		// Only the first fault is reported.
+		{"66 05 00 04 00" + strings.Repeat("0000", 100), 3, "tag 4 follows tag 5; tags must increase"},
 		{"01 05 03 aabb", 2, "tagged field size 3 exceeds the 2 bytes remaining"},
 		{"01 01 01 05", 1, "tag 1 (B) is not valid in version 0, only in 1"},
 		{"01 00 02 05 00", 3, "1 byte of trailing data in tagged field"},
@@ -48,6 +49,7 @@ func TestTags(t *testing.T) {
 			t.Fatal(err)
 		}
 		checkNodes(t.Errorf, d.Root, len(src))
+
 		f := &layout.Fault{}
 		got := ""
 		if d.Fault != nil {
@@ -59,10 +61,12 @@ func TestTags(t *testing.T) {
 		if n := named(d.Root, "tagged_fields")[0]; n.Fault != nil && n.Value != "" {
 			t.Errorf("%s: the tree shows an invalid number of fields: %s", test.digits, n.Value)
 		}
+
 		quick, err := catalog.Decode(src, find(t, catalog, "Test"), 0, layout.BodyOnly, layout.Options{NoTree: true})
 		if err != nil || !cmp.Equal(quick.Fault, d.Fault, cmp.AllowUnexported(layout.Fault{})) {
 			t.Errorf("%s: without a tree, found the fault %v, error %v", test.digits, quick.Fault, err)
 		}
+
 		if d.Fault != nil {
 			continue
 		}
@@ -106,6 +110,7 @@ func TestValues(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			if !opts.Values {
 				if d.Body != nil {
 					t.Errorf("%s: found unexpected values: %v", test.digits, d.Body)
@@ -123,7 +128,8 @@ func TestValues(t *testing.T) {
 func TestOneMore(t *testing.T) {
 	catalog := embedded(t)
 	for count, want := range map[int]int{101: 0, 102: 1} {
-		src := append([]byte{0, 0, 0, byte(count)}, make([]byte, 2*count+4)...) // DeleteTopicsRequest v1 with empty names
+		// DeleteTopicsRequest v1 with empty names.
+		src := append([]byte{0, 0, 0, byte(count)}, make([]byte, 2*count+4)...)
 		d, err := catalog.Decode(src, find(t, catalog, "DeleteTopicsRequest"), 1, layout.BodyOnly, layout.Options{})
 		if err != nil || !d.OK() {
 			t.Fatal(err, d.Fault)

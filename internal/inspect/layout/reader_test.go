@@ -49,6 +49,7 @@ func TestLengths(t *testing.T) {
 			t.Errorf("%s: %q, want %q", length, got, want)
 		}
 	}
+
 	if f := fault(t, "HeartbeatRequest", 4, "808002"+strings.Repeat("67", 32767)+"00000001 02 6d 00 00"); f != nil {
 		t.Errorf("longest string: found the fault %v", f)
 	}
@@ -59,7 +60,9 @@ func TestLengths(t *testing.T) {
 func rawBatch(t *testing.T, attributes uint16, record string) []byte {
 	t.Helper()
 	content := binary.BigEndian.AppendUint16(nil, attributes)
-	content = append(content, hextest.Bytes(t, "00000000 0000000000000000 0000000000000000 ffffffffffffffff ffff ffffffff 00000001"+record)...)
+	content = append(content, hextest.Bytes(t,
+		"00000000 0000000000000000 0000000000000000 ffffffffffffffff ffff ffffffff 00000001"+record)...)
+
 	batch := binary.BigEndian.AppendUint32(make([]byte, 8), uint32(9+len(content)))
 	batch = append(batch, 0, 0, 0, 0, 2)
 	batch = binary.BigEndian.AppendUint32(batch, crc32.Checksum(content, crc32.MakeTable(crc32.Castagnoli)))
@@ -86,6 +89,7 @@ func TestRecordNumbers(t *testing.T) {
 		record := "00" + test.timestamp + test.offset + "01 01 00" // null key, null value, no headers
 		tree := embedded(t).Batches(rawBatch(t, 0, withLength(t, record)), "orders", layout.Options{})
 		checkNodes(t.Errorf, tree.Root, len(tree.Bytes))
+
 		var text strings.Builder
 		if err := tree.WriteText(&text, layout.Palette{}); err != nil {
 			t.Fatal(err)
@@ -120,6 +124,7 @@ func TestRecordFaults(t *testing.T) {
 	} {
 		tree := embedded(t).Batches(rawBatch(t, 0, digits), "orders", layout.Options{})
 		checkNodes(t.Errorf, tree.Root, len(tree.Bytes))
+
 		got := ""
 		if tree.Fault != nil {
 			got = tree.Fault.String()
@@ -135,7 +140,8 @@ func TestRecordFaults(t *testing.T) {
 func TestFaultyRecordOfKafka(t *testing.T) {
 	const key = "18 0001 0001 67 0001 74 00000003" // the key of a committed offset, with its length
 	for end, want := range map[string]int{"01 00": 1, "01 00 00": 0} {
-		tree := embedded(t).Batches(rawBatch(t, 0, withLength(t, "000000"+key+end)), "__consumer_offsets", layout.Options{})
+		tree := embedded(t).Batches(rawBatch(t, 0, withLength(t, "000000"+key+end)),
+			"__consumer_offsets", layout.Options{})
 		if got := len(named(tree.Root, "OffsetCommitKey")); got != want {
 			t.Errorf("ending with %s: found %d decoded keys, want %d", end, got, want)
 		}
@@ -175,7 +181,8 @@ func TestBatchFaults(t *testing.T) {
 		tree := embedded(t).Batches(slices.Concat(good, test.batch), "orders", layout.Options{})
 		checkNodes(t.Errorf, tree.Root, len(tree.Bytes))
 		if f := tree.Fault; f == nil || f.Offset != test.at || f.String() != test.want || len(tree.RecordFaults) > 0 {
-			t.Errorf("%x: found %+v, want at %d: %s; corruption: %v", test.batch, f, test.at, test.want, tree.RecordFaults)
+			t.Errorf("%x: found %+v, want at %d: %s; corruption: %v",
+				test.batch, f, test.at, test.want, tree.RecordFaults)
 		}
 	}
 }
@@ -187,7 +194,8 @@ func TestShortBatch(t *testing.T) {
 	batch[11] = 30 - 12
 	tree := embedded(t).Batches(batch, "orders", layout.Options{})
 	checkNodes(t.Errorf, tree.Root, len(batch))
-	if tree.Fault == nil || tree.Fault.String() != "want 8 bytes, have 3" || len(named(tree.Root, "max_timestamp")) > 0 {
+	if tree.Fault == nil || tree.Fault.String() != "want 8 bytes, have 3" ||
+		len(named(tree.Root, "max_timestamp")) > 0 {
 		t.Errorf("found the fault %v and the next field %v", tree.Fault, values(named(tree.Root, "max_timestamp")))
 	}
 }
@@ -209,6 +217,7 @@ func gzipped(t *testing.T, record string) []byte {
 func TestCompressed(t *testing.T) {
 	good := gzipped(t, withLength(t, "000000 01 01 00"))
 	good[17] ^= 1
+
 	for want, batch := range map[string][]byte{
 		"checksum mismatch":                            good,
 		"invalid record length -1":                     gzipped(t, "01"),
@@ -216,7 +225,8 @@ func TestCompressed(t *testing.T) {
 	} {
 		tree := embedded(t).Batches(batch, "orders", layout.Options{})
 		checkNodes(t.Errorf, tree.Root, len(batch))
-		if len(tree.RecordFaults) != 1 || !strings.HasPrefix(tree.RecordFaults[0].String(), want) || named(tree.Root, "records")[0].Inner == nil {
+		if len(tree.RecordFaults) != 1 || !strings.HasPrefix(tree.RecordFaults[0].String(), want) ||
+			named(tree.Root, "records")[0].Inner == nil {
 			t.Errorf("found the corruption %v, want %s", tree.RecordFaults, want)
 		}
 	}
@@ -225,7 +235,10 @@ func TestCompressed(t *testing.T) {
 // TestTimestamps: only times that people live in have a date.
 func TestTimestamps(t *testing.T) {
 	for ms, want := range map[int64]string{
-		0: "0", 1: "1 (1970-01-01T00:00:00.001Z)", 1<<43 - 1: "8796093022207 (2248-09-26T15:10:22.207Z)", 1 << 43: "8796093022208",
+		0:         "0",
+		1:         "1 (1970-01-01T00:00:00.001Z)",
+		1<<43 - 1: "8796093022207 (2248-09-26T15:10:22.207Z)",
+		1 << 43:   "8796093022208",
 	} {
 		batch := rawBatch(t, 0x40, "")
 		binary.BigEndian.PutUint64(batch[27:], uint64(ms))
@@ -240,7 +253,12 @@ func TestTimestamps(t *testing.T) {
 // its size, if that is known.
 func TestCutBatches(t *testing.T) {
 	whole := legacy(t, 0, 0, "ffffffff ffffffff")
-	for size, want := range map[int]string{1: "1 byte of a batch", 11: "11 bytes of a batch", 12: "12 bytes of a batch of 26", 25: "25 bytes of a batch of 26"} {
+	for size, want := range map[int]string{
+		1:  "1 byte of a batch",
+		11: "11 bytes of a batch",
+		12: "12 bytes of a batch of 26",
+		25: "25 bytes of a batch of 26",
+	} {
 		tree := embedded(t).Batches(whole[:size], "orders", layout.Options{})
 		if got := tree.Root.Children[0]; !tree.OK() || got.Value != "truncated" || got.About != want {
 			t.Errorf("first %d bytes: found %s, %s, want %s", size, got.Heading(), got.About, want)
@@ -261,11 +279,14 @@ func TestNestedMessages(t *testing.T) {
 		}
 		message = legacy(t, 0, 1, fmt.Sprintf("ffffffff %08x %x", packed.Len(), packed.Bytes()))
 	}
+
 	for name, tree := range map[string]*layout.Tree{
-		"batches": embedded(t).Batches(message, "orders", layout.Options{}), "in a request": &produce(t, message, layout.Options{}).Tree,
+		"batches":      embedded(t).Batches(message, "orders", layout.Options{}),
+		"in a request": &produce(t, message, layout.Options{}).Tree,
 	} {
 		if opened, closed := len(named(tree.Root, "messages")), len(named(tree.Root, "value")); !tree.OK() || opened != 4 || closed != 1 {
-			t.Errorf("%s: found %d decoded messages and %d values, want 4 and 1; corruption: %v", name, opened, closed, tree.RecordFaults)
+			t.Errorf("%s: found %d decoded messages and %d values, want 4 and 1; corruption: %v",
+				name, opened, closed, tree.RecordFaults)
 		}
 	}
 }
@@ -285,7 +306,9 @@ func TestInflated(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	most, more := rawBatch(t, snappy, "8080808001 00"), rawBatch(t, snappy, "8180808001 00") // sizes of 2^28 bytes and of one more
+	// These claim 2^28 bytes, and one more.
+	most, more := rawBatch(t, snappy, "8080808001 00"), rawBatch(t, snappy, "8180808001 00")
+
 	for _, test := range []struct {
 		partitions [][]byte
 		closed     bool
@@ -296,14 +319,19 @@ func TestInflated(t *testing.T) {
 		{[][]byte{small, most}, true},
 	} {
 		// ProduceRequest v3 with one topic
-		src := binary.BigEndian.AppendUint32(hextest.Bytes(t, "ffff 0001 00000001 00000001 0000"), uint32(len(test.partitions)))
+		src := binary.BigEndian.AppendUint32(
+			hextest.Bytes(t, "ffff 0001 00000001 00000001 0000"),
+			uint32(len(test.partitions)),
+		)
 		for _, p := range test.partitions {
 			src = append(binary.BigEndian.AppendUint32(append(src, 0, 0, 0, 0), uint32(len(p))), p...)
 		}
+
 		d, err := embedded(t).Decode(src, find(t, embedded(t), "ProduceRequest"), 3, layout.BodyOnly, layout.Options{})
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		packed := slices.DeleteFunc(named(d.Root, "records"), func(n *layout.Node) bool { return n.Type != "snappy" })
 		last := packed[len(packed)-1]
 		// The records are not valid snappy, so decompressing them is reported.
@@ -311,7 +339,8 @@ func TestInflated(t *testing.T) {
 		rightFaults := d.OK() == closed && (closed || len(d.RecordFaults) == 1)
 		rightNode := last.Value == "6 bytes" && last.Category == layout.Record
 		if closed != test.closed || !rightFaults || !rightNode {
-			t.Errorf("%d partitions: found %s, corruption %v, want compressed: %v", len(test.partitions), last.About, d.RecordFaults, test.closed)
+			t.Errorf("%d partitions: found %s, corruption %v, want compressed: %v",
+				len(test.partitions), last.About, d.RecordFaults, test.closed)
 		}
 	}
 }
@@ -361,6 +390,7 @@ func TestShort(t *testing.T) {
 			t.Errorf("%s: found %+v, want short: %v", digits, f, want)
 		}
 	}
+
 	const want = "array length 5 exceeds the 1 byte remaining"
 	if f := fault(t, "OffsetDeleteRequest", 0, "0001 67 00000005 00"); f == nil || f.String() != want || !f.Short {
 		t.Errorf("found %+v, want %s", f, want)
@@ -383,11 +413,13 @@ func TestTruncatedArrayShowsItsElements(t *testing.T) {
 	catalog := embedded(t)
 	src := []byte("\x7f\xff\xff\xff" + strings.Repeat("\x00\x01g", 150) + "\x00")
 	for full, want := range map[bool]int{false: 100, true: 150} {
-		d, err := catalog.Decode(src, find(t, catalog, "DeleteGroupsRequest"), 0, layout.BodyOnly, layout.Options{Full: full, Values: true})
+		d, err := catalog.Decode(src, find(t, catalog, "DeleteGroupsRequest"), 0, layout.BodyOnly,
+			layout.Options{Full: full, Values: true})
 		if err != nil {
 			t.Fatal(err)
 		}
 		checkNodes(t.Errorf, d.Root, len(src))
+
 		var text strings.Builder
 		outline(&text, "", d.Root)
 		if got := strings.Count(text.String(), `"g"`); got != want {

@@ -68,7 +68,13 @@ func values(nodes []*layout.Node) []string {
 }
 
 var twoRecords = []records.Record{
-	{Offset: 0, Timestamp: 1_700_000_000_000, Key: []byte("k1"), Value: []byte("value one"), Headers: []records.Header{{Key: "h", Value: []byte{1, 2}}}},
+	{
+		Offset:    0,
+		Timestamp: 1_700_000_000_000,
+		Key:       []byte("k1"),
+		Value:     []byte("value one"),
+		Headers:   []records.Header{{Key: "h", Value: []byte{1, 2}}},
+	},
 	{Offset: 1, Timestamp: 1_700_000_000_005, Value: []byte("value two")},
 }
 
@@ -90,11 +96,14 @@ func TestBatches(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			d := produce(t, content, layout.Options{})
 			if !d.OK() {
-				t.Errorf("found the fault %v, %d bytes left over and the corruption %v", d.Fault, d.Leftover, d.RecordFaults)
+				t.Errorf("found the fault %v, %d bytes left over and the corruption %v",
+					d.Fault, d.Leftover, d.RecordFaults)
 			}
 			checkNodes(t.Errorf, d.Root, len(d.Bytes))
+
 			got := map[string][]string{}
 			for _, name := range []string{"base_timestamp", "timestamp_delta", "offset_delta", "key", "value"} {
 				got[name] = values(named(d.Root, name))
@@ -120,11 +129,14 @@ func TestMessageSets(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			d := produce(t, content, layout.Options{})
 			if !d.OK() {
-				t.Errorf("magic %d, %v: found the fault %v and the corruption %v", magic, codec, d.Fault, d.RecordFaults)
+				t.Errorf("magic %d, %v: found the fault %v and the corruption %v",
+					magic, codec, d.Fault, d.RecordFaults)
 			}
 			checkNodes(t.Errorf, d.Root, len(d.Bytes))
+
 			var got []string
 			for _, n := range named(d.Root, "value") {
 				got = append(got, n.Value)
@@ -149,6 +161,7 @@ func TestEmptyBatch(t *testing.T) {
 	for _, n := range batch.Children {
 		got = append(got, fmt.Sprintf("%d+%d %s", n.Offset-batch.Offset, n.Length, n.Heading()))
 	}
+
 	want := []string{
 		"0+8 base_offset int64 = 0", "8+4 batch_length int32 = 49", "12+4 partition_leader_epoch int32 = -1",
 		"16+1 magic int8 = 2", "17+4 crc uint32 = 0x3830a8fa", "21+2 attributes int16 = 0 (compression none)",
@@ -180,6 +193,7 @@ func TestCorruptRecords(t *testing.T) {
 		change(spoilt)
 		return spoilt
 	}
+
 	tests := map[string]struct {
 		content []byte
 		want    string // part of a fault, or empty for none
@@ -192,6 +206,7 @@ func TestCorruptRecords(t *testing.T) {
 		"truncated":        {batch[:len(batch)-3], ""},
 		"very short":       {batch[:5], ""},
 	}
+
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			d := produce(t, test.content, layout.Options{})
@@ -199,8 +214,10 @@ func TestCorruptRecords(t *testing.T) {
 				t.Errorf("found the fault %v and %d bytes left over in the message", d.Fault, d.Leftover)
 			}
 			checkNodes(t.Errorf, d.Root, len(d.Bytes))
+
 			if test.want == "" {
-				if len(d.RecordFaults) > 0 || !strings.Contains(values(named(d.Root, "RecordBatch[0]"))[0], "truncated") {
+				if len(d.RecordFaults) > 0 ||
+					!strings.Contains(values(named(d.Root, "RecordBatch[0]"))[0], "truncated") {
 					t.Errorf("found the corruption %v, want an incomplete batch", d.RecordFaults)
 				}
 				return
@@ -228,6 +245,7 @@ func TestManyElements(t *testing.T) {
 	src = binary.BigEndian.AppendUint16(src, 0)
 	src = binary.BigEndian.AppendUint32(src, count)
 	src = append(src, make([]byte, 4*count)...)
+
 	d, err := catalog.Decode(src, m, 0, layout.BodyOnly, layout.Options{})
 	if err != nil || !d.OK() {
 		t.Fatalf("found error %v, fault %v", err, d.Fault)
@@ -237,6 +255,7 @@ func TestManyElements(t *testing.T) {
 	if len(rest) != 1 || rest[0].Value != fmt.Sprintf("%d more", count-100) {
 		t.Errorf("hidden elements: %v, want all but 100", values(rest))
 	}
+
 	cut, err := catalog.Decode(src[:len(src)-2], m, 0, layout.BodyOnly, layout.Options{})
 	if err != nil || cut.Fault == nil {
 		t.Fatalf("no fault in an incomplete array, error %v", err)
@@ -261,8 +280,13 @@ func TestManyNodes(t *testing.T) {
 	catalog := embedded(t)
 	// CreateTopicsRequest v2 with 6 topics of 100 partitions, with 100 replicas each.
 	partition := hextest.Bytes(t, "00000000 00000064"+strings.Repeat("00000001", 100))
-	topic := slices.Concat(hextest.Bytes(t, "0000 ffffffff ffff 00000064"), bytes.Repeat(partition, 100), make([]byte, 4))
+	topic := slices.Concat(
+		hextest.Bytes(t, "0000 ffffffff ffff 00000064"),
+		bytes.Repeat(partition, 100),
+		make([]byte, 4),
+	)
 	src := slices.Concat(hextest.Bytes(t, "00000006"), bytes.Repeat(topic, 6), make([]byte, 5))
+
 	b, err := records.NewBuilder(nil, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -276,6 +300,7 @@ func TestManyNodes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for name, read := range map[string]func(opts layout.Options) *layout.Tree{
 		"array": func(opts layout.Options) *layout.Tree {
 			d, err := catalog.Decode(src, find(t, catalog, "CreateTopicsRequest"), 2, layout.BodyOnly, opts)
@@ -287,7 +312,10 @@ func TestManyNodes(t *testing.T) {
 		"partitions": func(opts layout.Options) *layout.Tree {
 			// ProduceRequest v3 with a topic of 65 partitions, with a batch each.
 			partition := append(binary.BigEndian.AppendUint32(make([]byte, 4), uint32(len(batch))), batch...)
-			src := slices.Concat(hextest.Bytes(t, "ffff 0001 00000001 00000001 0000 00000041"), bytes.Repeat(partition, 65))
+			src := slices.Concat(
+				hextest.Bytes(t, "ffff 0001 00000001 00000001 0000 00000041"),
+				bytes.Repeat(partition, 65),
+			)
 			d, err := catalog.Decode(src, find(t, catalog, "ProduceRequest"), 3, layout.BodyOnly, opts)
 			if err != nil {
 				t.Fatal(err)
@@ -299,6 +327,7 @@ func TestManyNodes(t *testing.T) {
 		},
 	} {
 		few, all := read(layout.Options{}), read(layout.Options{Full: true})
+
 		if !few.OK() || !all.OK() {
 			t.Errorf("%s: found faults", name)
 		}
@@ -326,6 +355,7 @@ func TestManyRecordsFields(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		checkNodes(t.Errorf, d.Root, len(src))
 		if got := len(named(d.Root, "RecordBatch[0]")); !d.OK() || got != want {
 			t.Errorf("found %d batches, want %d; fault %v", got, want, d.Fault)
@@ -349,6 +379,7 @@ func TestManyRecordsOfKafka(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	tree := embedded(t).Batches(batch, "__cluster_metadata", layout.Options{})
 	got, rest := named(tree.Root, "NoOpRecord"), named(tree.Root, "...")
 	hidesTwo := len(rest) == 1 && rest[0].Heading() == "... = 2 more" && rest[0].About == "not shown"
@@ -367,6 +398,7 @@ func TestManyTags(t *testing.T) {
 		src = append(binary.AppendUvarint(src, number), 1, 0xaa)
 	}
 	src = append(src, "\x95\x01\x05\xaa"...) // number 149 with a size of 5, but only one byte
+
 	d, err := catalog.Decode(src, m, 4, layout.BodyOnly, layout.Options{})
 	if err != nil || d.Fault == nil {
 		t.Fatalf("no fault, error %v", err)
@@ -374,6 +406,7 @@ func TestManyTags(t *testing.T) {
 	if got := d.Fault.String(); got != "tagged field size 5 exceeds the 1 byte remaining" {
 		t.Errorf("found the fault %s", got)
 	}
+
 	checkNodes(t.Errorf, d.Root, len(src))
 	if count := named(d.Root, "count"); len(count) != 1 || count[0].Value != "150" {
 		t.Errorf("found the number of fields %v, want 150", values(count))

@@ -49,7 +49,8 @@ func ReadSegment(src io.Reader, r *SegmentReader) error {
 			case err != nil:
 				return err
 			case !found && n > 0:
-				r.Corruption(fmt.Sprintf("at byte %d: zeros, followed by bytes that are not a batch; cannot read the rest", at))
+				r.Corruption(fmt.Sprintf(
+					"at byte %d: zeros, followed by bytes that are not a batch; cannot read the rest", at))
 				return nil
 			case !found:
 				r.Zeros(at)
@@ -59,14 +60,17 @@ func ReadSegment(src io.Reader, r *SegmentReader) error {
 			at += n
 			continue
 		case err != nil:
-			r.Corruption(fmt.Sprintf("at byte %d: the segment ends with %s of a batch%s", at, phrase.Count(len(head), "byte"), offsetOf(head)))
+			r.Corruption(fmt.Sprintf("at byte %d: the segment ends with %s of a batch%s",
+				at, phrase.Count(len(head), "byte"), offsetOf(head)))
 			return nil
 		}
+
 		size, _ := BatchStart(head).Size()
 		if size < magicEnd || size > maxBatch {
 			r.Corruption(fmt.Sprintf("at byte %d: invalid batch size %d; cannot read the rest", at, size))
 			return nil
 		}
+
 		// The size may be wrong, so memory grows only with the data that exists.
 		batch, err := io.ReadAll(io.LimitReader(b, size))
 		if err != nil {
@@ -77,6 +81,7 @@ func ReadSegment(src io.Reader, r *SegmentReader) error {
 				at, len(batch), size, offsetOf(batch)))
 			return nil
 		}
+
 		if err := r.Batch(at, batch); err != nil {
 			return err
 		}

@@ -44,31 +44,48 @@ func TestReadSegment(t *testing.T) {
 	claim := func(length uint32, more int) []byte {
 		return append(binary.BigEndian.AppendUint32([]byte{7, 7, 7, 7, 7, 7, 7, 7}, length), make([]byte, more)...)
 	}
+
 	tests := map[string]struct {
 		segment []byte
 		want    []string
 	}{
-		"empty":                  {nil, nil},
-		"two":                    {slices.Concat(one, one), []string{"batch at 0", "batch at 70"}},
-		"cut":                    {slices.Concat(one, one[:69]), []string{"batch at 0", "at byte 70: the segment ends within a batch, with 69 of 70 bytes; its base offset is 0"}},
-		"a byte":                 {slices.Concat(one, []byte{7}), []string{"batch at 0", "at byte 70: the segment ends with 1 byte of a batch"}},
-		"a batch without length": {slices.Concat(one, []byte("\x00\x00\x00\x00\x00\x00\x00\x09\x00")), []string{"batch at 0", "at byte 70: the segment ends with 9 bytes of a batch; its base offset is 9"}},
-		"a few bytes":            {slices.Concat(one, []byte{0, 0, 0, 0, 7}), []string{"batch at 0", "at byte 70: the segment ends with 5 bytes of a batch"}},
-		"zeros at the end":       {slices.Concat(one, zeros(50)), []string{"batch at 0", "zeros from 70"}},
-		"many zeros at the end":  {slices.Concat(one, zeros(200_000)), []string{"batch at 0", "zeros from 70"}},
-		"zeros alone":            {zeros(5), []string{"zeros from 0"}},
+		"empty": {nil, nil},
+		"two":   {slices.Concat(one, one), []string{"batch at 0", "batch at 70"}},
+		"cut": {
+			slices.Concat(one, one[:69]),
+			[]string{
+				"batch at 0",
+				"at byte 70: the segment ends within a batch, with 69 of 70 bytes; its base offset is 0",
+			},
+		},
+		"a byte": {slices.Concat(one, []byte{7}),
+			[]string{"batch at 0", "at byte 70: the segment ends with 1 byte of a batch"}},
+		"a batch without length": {slices.Concat(one, []byte("\x00\x00\x00\x00\x00\x00\x00\x09\x00")),
+			[]string{"batch at 0", "at byte 70: the segment ends with 9 bytes of a batch; its base offset is 9"}},
+		"a few bytes": {slices.Concat(one, []byte{0, 0, 0, 0, 7}),
+			[]string{"batch at 0", "at byte 70: the segment ends with 5 bytes of a batch"}},
+		"zeros at the end":      {slices.Concat(one, zeros(50)), []string{"batch at 0", "zeros from 70"}},
+		"many zeros at the end": {slices.Concat(one, zeros(200_000)), []string{"batch at 0", "zeros from 70"}},
+		"zeros alone":           {zeros(5), []string{"zeros from 0"}},
 		"zeros within": {slices.Concat(one, zeros(50), one),
 			[]string{"batch at 0", "at byte 70: 50 bytes of zeros before the next batch", "batch at 120"}},
 		"many zeros within": {slices.Concat(one, zeros(200_000), one),
 			[]string{"batch at 0", "at byte 70: 200000 bytes of zeros before the next batch", "batch at 200070"}},
-		"zeros and no batch": {slices.Concat(one, zeros(50), []byte("text")), []string{"batch at 0", "at byte 70: zeros, followed by bytes that are not a batch; cannot read the rest"}},
-		"no batch":           {[]byte("this is no log segment"), []string{"at byte 0: invalid batch size 1852776568; cannot read the rest"}},
-		"a negative length":  {claim(0xffff_ffec, 20), []string{"at byte 0: invalid batch size -8; cannot read the rest"}},
-		"too short":          {claim(4, 20), []string{"at byte 0: invalid batch size 16; cannot read the rest"}},
-		"just long enough":   {claim(5, 5), []string{"batch at 0"}}, // for the magic
-		"as long as can be":  {claim(256<<20-12, 8), []string{"at byte 0: the segment ends within a batch, with 20 of 268435456 bytes; its base offset is 506381209866536711"}},
-		"too long":           {claim(256<<20-11, 8), []string{"at byte 0: invalid batch size 268435457; cannot read the rest"}},
+		"zeros and no batch": {slices.Concat(one, zeros(50), []byte("text")),
+			[]string{"batch at 0", "at byte 70: zeros, followed by bytes that are not a batch; cannot read the rest"}},
+		"no batch": {[]byte("this is no log segment"),
+			[]string{"at byte 0: invalid batch size 1852776568; cannot read the rest"}},
+		"a negative length": {claim(0xffff_ffec, 20),
+			[]string{"at byte 0: invalid batch size -8; cannot read the rest"}},
+		"too short":        {claim(4, 20), []string{"at byte 0: invalid batch size 16; cannot read the rest"}},
+		"just long enough": {claim(5, 5), []string{"batch at 0"}}, // for the magic
+		"as long as can be": {claim(256<<20-12, 8), []string{
+			"at byte 0: the segment ends within a batch, with 20 of 268435456 bytes; its base offset is 506381209866536711",
+		}},
+		"too long": {claim(256<<20-11, 8),
+			[]string{"at byte 0: invalid batch size 268435457; cannot read the rest"}},
 	}
+
 	for name, test := range tests {
 		if d := cmp.Diff(test.want, readSegment(t, test.segment)); d != "" {
 			t.Errorf("%s (-want +got):\n%s", name, d)
@@ -79,7 +96,8 @@ func TestReadSegment(t *testing.T) {
 // TestAfterZeros: after 100 zeros, a batch must be found, but not bytes that
 // only look like one.
 func TestAfterZeros(t *testing.T) {
-	one := batchOf(t, &records.BuilderOptions{BaseOffset: 0x20000000}, []byte("k"), []byte("v")) // the offset could be mistaken for a size
+	// The offset could be mistaken for a size.
+	one := batchOf(t, &records.BuilderOptions{BaseOffset: 0x20000000}, []byte("k"), []byte("v"))
 	changed := func(b []byte, at int, to byte) []byte {
 		b = bytes.Clone(b)
 		b[at] = to
@@ -93,6 +111,7 @@ func TestAfterZeros(t *testing.T) {
 		return set
 	}
 	small := messages(0, records.None) // 26 bytes
+
 	for name, test := range map[string]struct {
 		behind []byte
 		found  bool
@@ -128,8 +147,14 @@ func TestAfterZeros(t *testing.T) {
 func TestSegmentErrors(t *testing.T) {
 	one := batchOf(t, nil, []byte("k"), []byte("v"))
 	broken := errors.New("broken")
+
 	for name, start := range map[string][]byte{
-		"at once": nil, "after a batch": one, "after a few bytes": []byte("few"), "in a batch": one[:30], "in a few zeros": make([]byte, 5), "in zeros": make([]byte, 50),
+		"at once":           nil,
+		"after a batch":     one,
+		"after a few bytes": []byte("few"),
+		"in a batch":        one[:30],
+		"in a few zeros":    make([]byte, 5),
+		"in zeros":          make([]byte, 50),
 	} {
 		file := io.MultiReader(bytes.NewReader(start), iotest.ErrReader(broken))
 		err := layout.ReadSegment(file, &layout.SegmentReader{
@@ -141,9 +166,12 @@ func TestSegmentErrors(t *testing.T) {
 			t.Errorf("%s: found the error %v, want %v", name, err, broken)
 		}
 	}
+
 	stop := errors.New("stop")
 	calls := 0
-	err := layout.ReadSegment(bytes.NewReader(slices.Concat(one, one)), &layout.SegmentReader{Batch: func(int64, []byte) error { calls++; return stop }})
+	err := layout.ReadSegment(bytes.NewReader(slices.Concat(one, one)), &layout.SegmentReader{
+		Batch: func(int64, []byte) error { calls++; return stop },
+	})
 	if err != stop || calls != 1 {
 		t.Errorf("found the error %v after %d calls, want the first one", err, calls)
 	}

@@ -12,6 +12,7 @@ func (r *reader) checkSnapshotCRC(body *Node) {
 	if r.fault != nil || r.message.Name != "ProducerSnapshot" {
 		return
 	}
+
 	stored, computed := binary.BigEndian.Uint32(r.src[at:]), crc32.Checksum(r.src[end:], crc32.MakeTable(crc32.Castagnoli))
 	if stored != computed {
 		n := body.Children[0]

@@ -48,6 +48,7 @@ func (w *treeWriter) line(prefix string, n *Node) {
 		w.WriteString(" " + printable.Line(shortened(n.About)))
 	}
 	w.WriteByte('\n')
+
 	if n.Fault != nil {
 		w.WriteString(strings.Repeat(" ", len(prefix)))
 		w.WriteString(w.palette.Bad(fmt.Sprintf("^ at 0x%04x: %s", n.Fault.Offset, n.Fault)))

@@ -32,6 +32,7 @@ func TestTexts(t *testing.T) {
 		}
 		return &d.Tree
 	}
+
 	build := func(o records.BuilderOptions, recs ...records.Record) []byte {
 		b, err := records.NewBuilder(nil, &o)
 		if err != nil {
@@ -48,6 +49,7 @@ func TestTexts(t *testing.T) {
 		}
 		return batch
 	}
+
 	messages := func(magic int8, recs ...records.Record) []byte {
 		set, err := records.AppendMessages(nil, magic, records.None, 0, recs)
 		if err != nil {
@@ -55,9 +57,20 @@ func TestTexts(t *testing.T) {
 		}
 		return set
 	}
-	rec := records.Record{Timestamp: 1000, Key: []byte("k"), Value: []byte("a value"), Headers: []records.Header{{Key: "h", Value: []byte{1, 2}}, {Key: "null"}}}
+
+	rec := records.Record{
+		Timestamp: 1000,
+		Key:       []byte("k"),
+		Value:     []byte("a value"),
+		Headers:   []records.Header{{Key: "h", Value: []byte{1, 2}}, {Key: "null"}},
+	}
 	long := records.Record{Timestamp: 990, Value: bytes.Repeat([]byte("0123456789"), 20)}
-	plain := build(records.BuilderOptions{BaseOffset: 7, Producer: &records.Producer{ID: 5, Epoch: 1, BaseSequence: 9}, Transactional: true}, rec, long)
+	plain := build(records.BuilderOptions{
+		BaseOffset:    7,
+		Producer:      &records.Producer{ID: 5, Epoch: 1, BaseSequence: 9},
+		Transactional: true,
+	}, rec, long)
+
 	corrupt := bytes.Clone(plain)
 	corrupt[len(corrupt)-1] ^= 1
 	miscounted := bytes.Clone(plain)
@@ -66,9 +79,10 @@ func TestTexts(t *testing.T) {
 	negative[57] = 0xff
 
 	for name, tree := range map[string]*layout.Tree{
-		"batch":          batches(plain, layout.Options{}),
-		"batch-in-full":  batches(plain, layout.Options{Full: true}),
-		"two-batches":    batches(append(bytes.Clone(plain), build(records.BuilderOptions{BaseOffset: 9}, rec)...), layout.Options{}),
+		"batch":         batches(plain, layout.Options{}),
+		"batch-in-full": batches(plain, layout.Options{Full: true}),
+		"two-batches": batches(append(bytes.Clone(plain), build(records.BuilderOptions{BaseOffset: 9}, rec)...),
+			layout.Options{}),
 		"corrupt":        batches(corrupt, layout.Options{}),
 		"miscounted":     batches(miscounted, layout.Options{}),
 		"negative-count": batches(negative, layout.Options{}),
@@ -76,15 +90,20 @@ func TestTexts(t *testing.T) {
 		"cut-in-record":  batches(plain[:80], layout.Options{}),
 		"cut-in-length":  batches(plain[:10], layout.Options{}),
 		// Snappy in Java's framing; gzip around messages of magic 0 and 1.
-		"snappy":      batches(hextest.Bytes(t, "000000000000000300000063000000000269a3f445000200000001000000000000000a000000000000000bffffffffffffffffffffffffffff0000000282534e415050590000000001000000010000000b092016000000026108736e0000000f0d3061700012000202026204707900"), layout.Options{}),
-		"messages-0":  batches(messages(0, records.Record{Offset: 3, Key: []byte("k")}, records.Record{Offset: 4, Value: []byte("v")}), layout.Options{}),
-		"messages-1":  batches(messages(1, records.Record{Offset: 3, Timestamp: 77, Value: []byte{}}), layout.Options{}),
-		"gzip-in-0":   batches(hextest.Bytes(t, "000000000000002a00000053b1fe59100001ffffffff000000451f8b08000000000000ff636000030d20166a9b5ee403e631651b80c83203882483264836fcb9671e54d6102c6b0895d502c9fe6763f284ca1a81658d00ca8718145a000000"), layout.Options{}),
-		"request":     decode("MetadataRequest", 9, layout.WholeFrame, "0000001d 0003 0009 00000007 0002 6d65 00 02 03 6162 00 01 00 00 00"+"0000000000000000"),
-		"short-frame": decode("MetadataRequest", 9, layout.WholeFrame, "0000001c 0003 0009 00000007 ffff 00 00 01 00 00 00"),
+		"snappy": batches(hextest.Bytes(t, "000000000000000300000063000000000269a3f445000200000001000000000000000a000000000000000bffffffffffffffffffffffffffff0000000282534e415050590000000001000000010000000b092016000000026108736e0000000f0d3061700012000202026204707900"), layout.Options{}),
+		"messages-0": batches(messages(0, records.Record{Offset: 3, Key: []byte("k")}, records.Record{Offset: 4, Value: []byte("v")}),
+			layout.Options{}),
+		"messages-1": batches(messages(1, records.Record{Offset: 3, Timestamp: 77, Value: []byte{}}),
+			layout.Options{}),
+		"gzip-in-0": batches(hextest.Bytes(t, "000000000000002a00000053b1fe59100001ffffffff000000451f8b08000000000000ff636000030d20166a9b5ee403e631651b80c83203882483264836fcb9671e54d6102c6b0895d502c9fe6763f284ca1a81658d00ca8718145a000000"), layout.Options{}),
+		"request": decode("MetadataRequest", 9, layout.WholeFrame,
+			"0000001d 0003 0009 00000007 0002 6d65 00 02 03 6162 00 01 00 00 00"+"0000000000000000"),
+		"short-frame": decode("MetadataRequest", 9, layout.WholeFrame,
+			"0000001c 0003 0009 00000007 ffff 00 00 01 00 00 00"),
 		"unknown-tag": decode("MetadataRequest", 9, layout.BodyOnly, "01 01 00 00 01 07 02 aabb"),
 		"nothing":     decode("MetadataRequest", 9, layout.BodyOnly, ""),
-		"long-string": decode("MetadataRequest", 9, layout.BodyOnly, "02 818002"+strings.Repeat("61", 32768)+"00 00 00 00 00"),
+		"long-string": decode("MetadataRequest", 9, layout.BodyOnly,
+			"02 818002"+strings.Repeat("61", 32768)+"00 00 00 00 00"),
 	} {
 		var got bytes.Buffer
 		palette := layout.Palette{Colored: name == "request" || name == "corrupt" || name == "messages-1"}
@@ -109,6 +128,7 @@ func expectText(t *testing.T, name string, got []byte) {
 			t.Fatal(err)
 		}
 	}
+
 	want, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
@@ -126,11 +146,13 @@ func TestWholePages(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		var text bytes.Buffer
 		if err := page.WriteText(&text, layout.Palette{Colored: true}); err != nil {
 			t.Fatal(err)
 		}
 		expectText(t, "page-"+name+".txt", text.Bytes())
+
 		encoded, err := json.MarshalIndent(page, "", " ")
 		if err != nil {
 			t.Fatal(err)
@@ -148,6 +170,7 @@ func TestPlainPage(t *testing.T) {
 		t.Fatal(err)
 	}
 	catalog.Sets[0].Files = nil
+
 	const want = `Plain
 
 Encoded at           v0
@@ -164,11 +187,13 @@ Plain message v0 [0x0000, 1B]
 +-- Plain struct [0x0000, 1B] message body, version 0
     +-- Flag bool = false [0x0000, 1B] A flag.
 `
+
 	var text bytes.Buffer
 	err = page.WriteText(&text, layout.Palette{})
 	if diff := cmp.Diff(want, text.String()); err != nil || diff != "" {
 		t.Errorf("%v (-want +got):\n%s", err, diff)
 	}
+
 	if encoded, err := json.Marshal(page); err != nil || !strings.Contains(string(encoded), `"schema":""`) {
 		t.Errorf("as JSON: found %s, error %v", encoded, err)
 	}
@@ -176,15 +201,25 @@ Plain message v0 [0x0000, 1B]
 
 // TestFacts: a page must show deprecated and unstable versions.
 func TestFacts(t *testing.T) {
-	catalog := own(t, map[string]string{"kafka/PingRequest.json": strings.Replace(requestSchema, `"fields"`, `"deprecatedVersions": "0-1", "latestVersionUnstable": true, "fields"`, 1),
-		"kafka/RequestHeader.json": newHeader})
+	catalog := own(t, map[string]string{
+		"kafka/PingRequest.json": strings.Replace(requestSchema, `"fields"`,
+			`"deprecatedVersions": "0-1", "latestVersionUnstable": true, "fields"`, 1),
+		"kafka/RequestHeader.json": newHeader,
+	})
 	page, err := catalog.Page("PingRequest", catalog.Messages("PingRequest"), 2, nil, layout.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	want := []layout.Fact{
-		{"API key", "1"}, {"Encoded at", "v2"}, {"Flexible versions", "2+"}, {"Headers", "request v2"},
-		{"Request versions", "0-2 (2 is unstable)"}, {"Listeners", "broker"}, {"Deprecated versions", "0-1"}, {"Request size", "6 bytes"},
+		{"API key", "1"},
+		{"Encoded at", "v2"},
+		{"Flexible versions", "2+"},
+		{"Headers", "request v2"},
+		{"Request versions", "0-2 (2 is unstable)"},
+		{"Listeners", "broker"},
+		{"Deprecated versions", "0-1"},
+		{"Request size", "6 bytes"},
 	}
 	if diff := cmp.Diff(want, page.Facts()); diff != "" {
 		t.Errorf("-want +got:\n%s", diff)
@@ -225,6 +260,7 @@ func TestFull(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for name, write := range map[string]func(w io.Writer) error{
 		"page":  func(w io.Writer) error { return page.WriteText(w, layout.Palette{}) },
 		"tree":  func(w io.Writer) error { return page.Examples[0].WriteText(w, layout.Palette{}) },
@@ -234,6 +270,7 @@ func TestFull(t *testing.T) {
 		if err := write(&whole); err != nil {
 			t.Fatal(err)
 		}
+
 		for missing := 1; missing <= whole.Len(); missing += 500 {
 			limit := narrow(whole.Len() - missing)
 			if err := write(&limit); err != errFull {

@@ -17,13 +17,22 @@ func (c *Catalog) Versioned(src []byte, name string, opts Options) (*Tree, error
 		}
 		return nil, fmt.Errorf("%s: %s", name, content.Why)
 	}
-	r := &reader{src: src, opts: opts, catalog: c, message: m, version: content.Version, category: bodyCategory(m)}
+
+	r := &reader{
+		src:      src,
+		opts:     opts,
+		catalog:  c,
+		message:  m,
+		version:  content.Version,
+		category: bodyCategory(m),
+	}
 	root := r.begin(name, fmt.Sprintf("message v%d", content.Version), "")
 	r.int("version", 2, "version of the message")
 	body := r.begin(name, "struct", "")
 	r.structure(m.Body)
 	r.end(body)
 	r.checkSnapshotCRC(body)
+
 	t := &Tree{Bytes: src}
 	r.finish(root, t)
 	return t, nil

@@ -27,6 +27,7 @@ func TestVersioned(t *testing.T) {
 			t.Fatal(err)
 		}
 		checkNodes(t.Errorf, tree.Root, len(tree.Bytes))
+
 		var text strings.Builder
 		if err := tree.WriteText(&text, layout.Palette{}); err != nil {
 			t.Fatal(err)
@@ -35,10 +36,12 @@ func TestVersioned(t *testing.T) {
 			t.Errorf("OK returned %v; want %q in\n%s", tree.OK(), test.want, text.String())
 		}
 	}
+
 	// Other messages have no checksum.
 	if tree, err := embedded(t).Versioned(hextest.Bytes(t, "0000 00000000 ffffffff"), "ConsumerProtocolSubscription", layout.Options{}); err != nil || !tree.OK() {
 		t.Errorf("subscription: found %v, error %v", tree, err)
 	}
+
 	for _, test := range []struct {
 		src        []byte
 		name, want string
@@ -48,7 +51,8 @@ func TestVersioned(t *testing.T) {
 		{[]byte{0}, "ProducerSnapshot", "ProducerSnapshot: 1 byte is too short for a version"},
 		{[]byte{0, 2}, "ProducerSnapshot", "ProducerSnapshot: unknown version 2 of ProducerSnapshot (known: 1)"},
 	} {
-		if _, err := embedded(t).Versioned(test.src, test.name, layout.Options{}); err == nil || err.Error() != test.want {
+		if _, err := embedded(t).Versioned(test.src, test.name, layout.Options{}); err == nil ||
+			err.Error() != test.want {
 			t.Errorf("%x: found the error %v, want %s", test.src, err, test.want)
 		}
 	}

@@ -29,6 +29,7 @@ func (r *reader) bytesContent(f *model.Field, content []byte) *Content {
 	if m == nil || (r.protocol != "" && r.protocol != payloads.ConsumerGroups) {
 		return nil
 	}
+
 	found := versionInside(m, content)
 	if known.VersionFirst {
 		found = versionBefore(m, content)
@@ -36,6 +37,8 @@ func (r *reader) bytesContent(f *model.Field, content []byte) *Content {
 	if found == nil || found.Message == nil {
 		return nil
 	}
+
+	// Try it without nodes first, because the field may hold anything.
 	body := found.Body(content)
 	trial := &reader{src: body, catalog: r.catalog, message: found.Message, version: found.Version, hidden: 1}
 	trial.structure(found.Message.Body)
@@ -83,6 +86,7 @@ func (r *reader) openRequest(n *Node, f *model.Field, start int, content []byte)
 	if err != nil {
 		return
 	}
+
 	read := func(r *reader) {
 		r.rpcHeader(header, m.HeaderVersion(version))
 		r.message, r.version, r.category = m, version, RequestBody
@@ -90,11 +94,13 @@ func (r *reader) openRequest(n *Node, f *model.Field, start int, content []byte)
 		r.structure(m.Body)
 		r.end(body)
 	}
+
 	trial := &reader{src: content, catalog: r.catalog, hidden: 1}
 	read(trial)
 	if trial.fault != nil || trial.left() > 0 {
 		return
 	}
+
 	part := r.newBytesPart(n, f, start, content)
 	part.appendLength()
 	inside := r.child(n, start, start+len(content))

@@ -7,6 +7,7 @@ import "encoding/binary"
 func Append(dst []byte, s Segment) []byte {
 	const header, tcpProtocol, hops = 20, 6, 64
 	size := header + len(s.Data)
+
 	start := len(dst)
 	if s.From.Addr().Is4() {
 		dst = append(dst, 0x45, 0)
@@ -23,6 +24,7 @@ func Append(dst []byte, s Segment) []byte {
 	if s.From.Addr().Is4() {
 		binary.BigEndian.PutUint16(dst[start+10:], checksum(0, dst[start:]))
 	}
+
 	dst = binary.BigEndian.AppendUint16(dst, s.From.Port())
 	dst = binary.BigEndian.AppendUint16(dst, s.To.Port())
 	dst = binary.BigEndian.AppendUint32(dst, s.Seq)
@@ -31,6 +33,7 @@ func Append(dst []byte, s Segment) []byte {
 	dst = append(dst, header/4<<4, s.flags())
 	dst = binary.BigEndian.AppendUint16(dst, window)
 	dst = append(append(dst, 0, 0, 0, 0), s.Data...)
+
 	// The checksum includes the addresses, the protocol and the size.
 	binary.BigEndian.PutUint16(dst[segment+16:], checksum(tcpProtocol+uint32(size), dst[addresses:]))
 	return dst

@@ -10,7 +10,8 @@ import (
 const (
 	// maxContent is the largest payload of an IP packet.
 	maxContent = 1<<16 - 1
-	// maxFragmented limits the packets that are reassembled concurrently. Beyond it, the oldest is dropped and reported.
+	// maxFragmented limits the packets that are reassembled concurrently.
+	// Beyond it, the oldest is dropped and reported.
 	maxFragmented = 64
 	// maxEvicted limits the IDs of evicted packets that are remembered.
 	maxEvicted = 1 << 14
@@ -56,12 +57,14 @@ func (f *Fragments) add(id packetID, at time.Time, offset int, isLast bool, data
 		f.Unused++
 		return nil
 	}
+
 	if p.complete {
 		if offset <= p.size && bytes.HasPrefix(p.content[offset:p.size], data) {
 			return nil // captured twice
 		}
 		p.reset(id, at) // the sender reused the ID
 	}
+
 	f.Unused++
 	p.insert(offset, isLast, data)
 	if !p.complete {
@@ -79,6 +82,7 @@ func (f *Fragments) lookup(id packetID, at time.Time) *reassembly {
 			return p
 		}
 	}
+
 	p := f.makeRoom(id, at)
 	if p == nil {
 		return nil
@@ -95,6 +99,7 @@ func (f *Fragments) makeRoom(id packetID, at time.Time) *reassembly {
 	if len(f.recent) < maxFragmented {
 		return &reassembly{content: make([]byte, maxContent+1)}
 	}
+
 	i := slices.IndexFunc(f.recent, func(p *reassembly) bool { return p.complete })
 	if i < 0 {
 		if f.evicted[id] && !f.recent[0].expired(at) {
@@ -106,6 +111,7 @@ func (f *Fragments) makeRoom(id packetID, at time.Time) *reassembly {
 		i = 0
 		f.evicted[f.recent[i].id] = true
 	}
+
 	p := f.recent[i]
 	f.recent = slices.Delete(f.recent, i, i+1)
 	return p
@@ -126,6 +132,7 @@ func (p *reassembly) insert(offset int, isLast bool, data []byte) {
 	} else {
 		end -= end % unit // the fragment may be truncated
 	}
+
 	copy(p.content[offset:end], data)
 	clear(p.content[end : units(end)*unit])
 	for i := offset / unit; i < units(end); i++ {

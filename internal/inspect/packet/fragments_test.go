@@ -32,8 +32,10 @@ func TestInterleavedFragmentsLoseOnlyTheExcess(t *testing.T) {
 				}
 			}
 		}
+
 		if lost := 3 * (packets - 64); complete != 64 || fragments.Unused != lost {
-			t.Errorf("%d packets: %d complete, %d fragments lost, want 64 and %d", packets, complete, fragments.Unused, lost)
+			t.Errorf("%d packets: %d complete, %d fragments lost, want 64 and %d",
+				packets, complete, fragments.Unused, lost)
 		}
 	}
 }
@@ -62,6 +64,7 @@ func TestLoneFragmentsReuseBuffers(t *testing.T) {
 			packet.Decode(fragment(whole, id, 1), &fragments)
 		}
 	})
+
 	if allocated > 32<<20 || fragments.Unused != n {
 		t.Errorf("allocated %d bytes and lost %d fragments, want under 32 MiB and %d", allocated, fragments.Unused, n)
 	}

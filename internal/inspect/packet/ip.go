@@ -29,9 +29,11 @@ func ipv4(d *decoder, b []byte) (layer, []byte) {
 	if header < 20 || size < header || len(b) < header {
 		return nil, nil
 	}
+
 	d.recordSize(uint16At(b, 2), len(b))
 	b = b[:min(size, len(b))]
 	d.from, d.to = netip.AddrFrom4([4]byte(b[12:])), netip.AddrFrom4([4]byte(b[16:]))
+
 	const moreFollow, offset = 0x2000, 0x1fff
 	if part := uint16At(b, 6); part&(moreFollow|offset) != 0 {
 		id := packetID{protocol: b[9], number: uint32(uint16At(b, 4))}
@@ -50,6 +52,7 @@ func ipv6(d *decoder, b []byte) (layer, []byte) {
 	if size := uint16At(b, 4); size > 0 {
 		b = b[:min(header+size, len(b))]
 	}
+
 	d.from, d.to = netip.AddrFrom16([16]byte(b[8:])).Unmap(), netip.AddrFrom16([16]byte(b[24:])).Unmap()
 	return protocol(b[6]), b[header:]
 }
@@ -96,6 +99,7 @@ func fragmentHeader(d *decoder, b []byte) (layer, []byte) {
 	if len(b) < 8 {
 		return nil, nil
 	}
+
 	const moreFollow, offset = 1, 0xfff8
 	if part := uint16At(b, 2); part&(moreFollow|offset) != 0 {
 		id := packetID{protocol: b[0], number: binary.BigEndian.Uint32(b[4:])}
@@ -113,6 +117,7 @@ func tcp(d *decoder, b []byte) (layer, []byte) {
 	if header < minHeader {
 		return nil, nil
 	}
+
 	const fin, syn, rst, ack = 1, 2, 4, 16
 	flags := b[13]
 	d.result = TCP
@@ -121,7 +126,10 @@ func tcp(d *decoder, b []byte) (layer, []byte) {
 		To:   netip.AddrPortFrom(d.to, binary.BigEndian.Uint16(b[2:])),
 		Seq:  binary.BigEndian.Uint32(b[4:]),
 		Ack:  binary.BigEndian.Uint32(b[8:]),
-		SYN:  flags&syn != 0, ACK: flags&ack != 0, FIN: flags&fin != 0, RST: flags&rst != 0,
+		SYN:  flags&syn != 0,
+		ACK:  flags&ack != 0,
+		FIN:  flags&fin != 0,
+		RST:  flags&rst != 0,
 		Data: after(b, header),
 	}
 	return nil, nil

@@ -64,6 +64,7 @@ func cooked(n, offset int) layer {
 		if len(b) < n {
 			return nil, nil
 		}
+
 		const novell, logicalLink = 1, 4 // instead of an EtherType
 		switch t := uint16At(b, offset); t {
 		case novell:
@@ -175,6 +176,7 @@ func pktap(d *decoder, b []byte) (layer, []byte) {
 	if len(b) < 12 {
 		return nil, nil
 	}
+
 	size, link := d.order.Uint32(b), d.order.Uint32(b[8:])
 	if size < 12 || uint64(size) > uint64(len(b)) || link > 1<<16-1 {
 		return nil, nil
@@ -207,6 +209,7 @@ func wifi(_ *decoder, b []byte) (layer, []byte) {
 		betweenAccessPoints         = 0x03 // bits of the second byte
 		encrypted, throughputFields = 0x40, 0x80
 	)
+
 	if len(b) < 2 {
 		return nil, nil
 	}
@@ -214,6 +217,7 @@ func wifi(_ *decoder, b []byte) (layer, []byte) {
 	if !hasData || b[1]&encrypted != 0 {
 		return nil, nil
 	}
+
 	size := 24
 	if b[1]&betweenAccessPoints == betweenAccessPoints {
 		size += 6 // a fourth address
@@ -224,6 +228,7 @@ func wifi(_ *decoder, b []byte) (layer, []byte) {
 			size += 4
 		}
 	}
+
 	b = after(b, size)
 	// Some drivers pad the header to a multiple of 4 bytes.
 	if size%4 != 0 && !isSNAP(b) {

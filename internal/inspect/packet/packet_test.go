@@ -24,8 +24,12 @@ const inner = "4500002c 00000000 40060000 0a000001 0a000002 0fa02384 00000007 00
 
 func segment() packet.Segment {
 	return packet.Segment{
-		From: netip.MustParseAddrPort("10.0.0.1:4000"), To: netip.MustParseAddrPort("10.0.0.2:9092"),
-		Seq: 7, Ack: 9, ACK: true, Data: []byte("kgen"),
+		From: netip.MustParseAddrPort("10.0.0.1:4000"),
+		To:   netip.MustParseAddrPort("10.0.0.2:9092"),
+		Seq:  7,
+		Ack:  9,
+		ACK:  true,
+		Data: []byte("kgen"),
 	}
 }
 
@@ -37,17 +41,24 @@ func packets(t testing.TB, file, more string, f func(name string, p pcap.Packet)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for line := range strings.Lines(string(text)) {
 		parts := strings.Split(strings.TrimSpace(line), "|")
 		if len(parts) != 3 {
 			continue
 		}
+
 		link, err := strconv.Atoi(strings.TrimSpace(parts[1]))
 		if err != nil {
 			t.Fatal(err)
 		}
 		data := hextest.Bytes(t, parts[2]+more)
-		f(strings.TrimSpace(parts[0]), pcap.Packet{Link: pcap.LinkType(link), Data: data, Size: len(data), Order: binary.LittleEndian})
+		f(strings.TrimSpace(parts[0]), pcap.Packet{
+			Link:  pcap.LinkType(link),
+			Data:  data,
+			Size:  len(data),
+			Order: binary.LittleEndian,
+		})
 	}
 }
 
@@ -67,6 +78,7 @@ func TestHeaders(t *testing.T) {
 		if d := cmp.Diff(segment(), got, compareAddresses); d != "" || result != packet.TCP {
 			t.Errorf("%s: result %d, -want +got:\n%s", name, result, d)
 		}
+
 		for size := range len(whole) - 24 { // up to the header of TCP
 			p.Data = whole[:size]
 			if got, result := packet.Decode(p, &packet.Fragments{}); result == packet.TCP {
@@ -86,20 +98,31 @@ func TestOthers(t *testing.T) {
 		{"first fragment", 101, strings.Replace(inner, "00000000", "00002000", 1), packet.Fragment},
 		{"last fragment", 101, strings.Replace(inner, "00000000", "00000010", 1), packet.Fragment},
 		{"fragment beyond the largest packet", 101, strings.Replace(inner, "00000000", "00001fff", 1), packet.Fragment},
-		{"IPv6 fragment", 101, "60000000 0010 2c 40 " + strings.Repeat("00", 32) + "06 00 0001 00000001 0000000000000000", packet.Fragment},
+		{"IPv6 fragment", 101,
+			"60000000 0010 2c 40 " + strings.Repeat("00", 32) + "06 00 0001 00000001 0000000000000000", packet.Fragment},
 		{"UDP", 101, "4500 001c 0000 0000 40 11 0000 c0a80001 c0a80002 c350 0035 0008 0000", packet.NotTCP},
-		{"size unknown, because the network card splits the packet", 101, strings.Replace(inner, "4500002c", "45000000", 1), packet.TCP},
+		{"size unknown, because the network card splits the packet", 101,
+			strings.Replace(inner, "4500002c", "45000000", 1), packet.TCP},
 		// tshark does not know Generic UDP Encapsulation.
-		{"GUE", 101, "4500 004c 0000 0000 40 11 0000 c0a80001 c0a80002 c350 17c0 0038 0000 00 04 0000" + inner, packet.TCP},
-		{"GUE with a field", 101, "4500 0050 0000 0000 40 11 0000 c0a80001 c0a80002 c350 17c0 003c 0000 01 04 0000 00000000" + inner, packet.TCP},
-		{"GUE without a header", 101, "4500 0048 0000 0000 40 11 0000 c0a80001 c0a80002 c350 17c0 0034 0000" + inner, packet.TCP},
-		{"GUE control message", 101, "4500 004c 0000 0000 40 11 0000 c0a80001 c0a80002 c350 17c0 0038 0000 20 04 0000" + inner, packet.NotTCP},
-		{"ERSPAN III without Ethernet", 101, "4500 0050 0000 0000 40 2f 0000 c0a80001 c0a80002 0000 22eb 2001 0001 00000000 0000 0800" + inner, packet.TCP},
+		{"GUE", 101,
+			"4500 004c 0000 0000 40 11 0000 c0a80001 c0a80002 c350 17c0 0038 0000 00 04 0000" + inner, packet.TCP},
+		{"GUE with a field", 101,
+			"4500 0050 0000 0000 40 11 0000 c0a80001 c0a80002 c350 17c0 003c 0000 01 04 0000 00000000" + inner,
+			packet.TCP},
+		{"GUE without a header", 101,
+			"4500 0048 0000 0000 40 11 0000 c0a80001 c0a80002 c350 17c0 0034 0000" + inner, packet.TCP},
+		{"GUE control message", 101,
+			"4500 004c 0000 0000 40 11 0000 c0a80001 c0a80002 c350 17c0 0038 0000 20 04 0000" + inner, packet.NotTCP},
+		{"ERSPAN III without Ethernet", 101,
+			"4500 0050 0000 0000 40 2f 0000 c0a80001 c0a80002 0000 22eb 2001 0001 00000000 0000 0800" + inner,
+			packet.TCP},
 		{"ARP", 1, "000000000000 000000000000 0806" + strings.Repeat("00", 28), packet.NotTCP},
-		{"encrypted wireless", 105, "0841 0000 000000000000 000000000000 000000000000 0000 aaaa03 000000 0800" + inner, packet.NotTCP},
+		{"encrypted wireless", 105,
+			"0841 0000 000000000000 000000000000 000000000000 0000 aaaa03 000000 0800" + inner, packet.NotTCP},
 		{"unknown link type", 300, inner, packet.UnknownLink},
 		{"no data", 101, "", packet.NotTCP},
 	}
+
 	for _, test := range tests {
 		data := hextest.Bytes(t, test.packet)
 		if got, result := packet.Decode(pcap.Packet{Link: test.link, Data: data, Size: len(data), Order: binary.LittleEndian}, &packet.Fragments{}); result != test.want || (result == packet.TCP && !cmp.Equal(got, segment(), compareAddresses)) {
@@ -115,6 +138,7 @@ func TestAppend(t *testing.T) {
 	if d := cmp.Diff(hextest.Bytes(t, want), packet.Append(nil, segment())); d != "" {
 		t.Errorf("-want +got:\n%s", d)
 	}
+
 	v6 := segment()
 	v6.From, v6.To, v6.ACK, v6.Data = netip.MustParseAddrPort("[fd00::1]:1"), netip.MustParseAddrPort("[fd00::2]:9092"), false, nil
 	v6.SYN, v6.Data = true, []byte{}
@@ -142,6 +166,7 @@ func TestFragments(t *testing.T) {
 			}
 		}
 	})
+
 	if fragments.Unused != 2 {
 		t.Errorf("%d fragments are unused, want the two of other packets", fragments.Unused)
 	}
@@ -152,9 +177,15 @@ func TestFragments(t *testing.T) {
 func TestIncomplete(t *testing.T) {
 	first, last := hextest.Bytes(t, "45000024 00012000 40060000 0a000001 0a000002 0fa0238400000007000000095018ffff"), hextest.Bytes(t, "4500001c 00010002 40060000 0a000001 0a000002 97bc00006b67656e")
 	decode := func(fragments *packet.Fragments, data []byte, after time.Duration) packet.Result {
-		_, result := packet.Decode(pcap.Packet{Link: pcap.RawIP, Time: time.Unix(0, 0).Add(after), Data: data, Size: len(data)}, fragments)
+		_, result := packet.Decode(pcap.Packet{
+			Link: pcap.RawIP,
+			Time: time.Unix(0, 0).Add(after),
+			Data: data,
+			Size: len(data),
+		}, fragments)
 		return result
 	}
+
 	for _, test := range []struct {
 		name     string
 		captured int // bytes of the first fragment
@@ -174,6 +205,7 @@ func TestIncomplete(t *testing.T) {
 			other[4] = byte(1 + i)
 			decode(&fragments, other, 0)
 		}
+
 		if got := decode(&fragments, last, test.pause); got != test.want {
 			t.Errorf("%s: got result %d, want %d", test.name, got, test.want)
 		}
@@ -188,6 +220,7 @@ func FuzzFragments(f *testing.F) {
 	packets(f, "fragments.txt", "", func(_ string, p pcap.Packet) { list = append(list, p) })
 	f.Add([]byte{0, 1, 2}, uint16(0), byte(0x45))
 	f.Add([]byte{12, 13, 0, 2, 1}, uint16(6), byte(0x3f))
+
 	f.Fuzz(func(t *testing.T, order []byte, at uint16, value byte) {
 		var fragments packet.Fragments
 		for _, i := range order {
@@ -198,6 +231,7 @@ func FuzzFragments(f *testing.F) {
 				t.Errorf("got result %d with %d bytes", result, len(s.Data))
 			}
 		}
+
 		if fragments.Unused < 0 || fragments.Unused > len(order) {
 			t.Errorf("%d of %d fragments are unused", fragments.Unused, len(order))
 		}
@@ -212,7 +246,13 @@ func FuzzDecode(f *testing.F) {
 		if guess := packet.Sniff(data); !bytes.Contains(data, guess.Payload) {
 			t.Errorf("Sniff returned the payload %x, which is not in the packet", guess.Payload)
 		}
-		s, result := packet.Decode(pcap.Packet{Link: pcap.LinkType(link), Data: data, Size: len(data), Order: binary.BigEndian}, &packet.Fragments{})
+
+		s, result := packet.Decode(pcap.Packet{
+			Link:  pcap.LinkType(link),
+			Data:  data,
+			Size:  len(data),
+			Order: binary.BigEndian,
+		}, &packet.Fragments{})
 		if len(s.Data) > len(data) || (result != packet.TCP && s.Data != nil) {
 			t.Errorf("got result %d with %d bytes", result, len(s.Data))
 		}

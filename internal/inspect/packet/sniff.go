@@ -41,6 +41,7 @@ func Sniff(data []byte) Guess {
 	if hasLoopbackHeader(data) {
 		links = append(links, bsdLoopback)
 	}
+
 	var best Guess
 	for _, link := range links {
 		d := decoder{fragments: new(Fragments)}

@@ -10,6 +10,7 @@ func udp(_ *decoder, b []byte) (layer, []byte) {
 	if size := uint16At(b, 4); size >= 8 {
 		b = b[:min(size, len(b))]
 	}
+
 	next := tunnel(uint16At(b, 2))
 	if next == nil {
 		next = tunnel(uint16At(b, 0))
@@ -46,11 +47,13 @@ func gtp(_ *decoder, b []byte) (layer, []byte) {
 	if len(b) < 8 || b[1] != userData {
 		return nil, nil
 	}
+
 	flags := b[0]
 	b = b[8:]
 	if flags&7 == 0 {
 		return ipOrPPP(b)
 	}
+
 	// The last byte of each header is the type of the next one, or 0.
 	for size := 4; size > 0 && size <= len(b); {
 		next := b[size-1]
@@ -78,6 +81,7 @@ func gue(_ *decoder, b []byte) (layer, []byte) {
 	if len(b) < 4 {
 		return nil, nil
 	}
+
 	const control = 0x20
 	switch {
 	case b[0]>>6 == 1:
@@ -94,6 +98,7 @@ func gre(_ *decoder, b []byte) (layer, []byte) {
 	}
 	const checksum, routing, key, sequence, acknowledgement = 0x8000, 0x4000, 0x2000, 0x1000, 0x80
 	flags, next := uint16At(b, 0), uint16At(b, 2)
+
 	size := 4
 	if flags&(checksum|routing) != 0 {
 		size += 4
@@ -107,6 +112,7 @@ func gre(_ *decoder, b []byte) (layer, []byte) {
 		size += 4
 	}
 	b = after(b, size)
+
 	for flags&routing != 0 && len(b) >= 4 {
 		family, length := uint16At(b, 0), int(b[3])
 		b = after(b, 4+length)
@@ -114,6 +120,7 @@ func gre(_ *decoder, b []byte) (layer, []byte) {
 			break
 		}
 	}
+
 	if next == erspan2Type && flags&sequence == 0 {
 		return ethernet, b // ERSPAN type I has neither a sequence number nor a header
 	}
@@ -134,6 +141,7 @@ func erspan3(_ *decoder, b []byte) (layer, []byte) {
 	if hasSubheader := b[11]&1 != 0; hasSubheader {
 		size += 8
 	}
+
 	switch frameType := b[10] >> 2 & 0x1f; frameType {
 	case 0:
 		return ethernet, after(b, size)
@@ -171,6 +179,7 @@ func ppp(_ *decoder, b []byte) (layer, []byte) {
 	if len(b) < 2 {
 		return nil, nil
 	}
+
 	number, size := binary.BigEndian.Uint16(b), 2
 	if b[0]&1 != 0 { // numbers may be shortened to one byte, which is odd
 		number, size = uint16(b[0]), 1

@@ -26,6 +26,7 @@ func (r *Reader) openClassic() error {
 	if err != nil {
 		return err
 	}
+
 	r.headerSize, r.tick = packetHeaderSize, time.Microsecond
 	for _, r.order = range []binary.ByteOrder{binary.LittleEndian, binary.BigEndian} {
 		switch r.order.Uint32(magic) {
@@ -51,6 +52,7 @@ func (r *Reader) readFileHeader() error {
 	if major != 2 {
 		return fmt.Errorf("unsupported pcap version %d.%d", major, minor)
 	}
+
 	r.oldVersion = minor < 4
 	r.link = LinkType(r.order.Uint32(header[20:])) // the upper bits describe checksums
 	r.next = r.nextClassic
@@ -65,6 +67,7 @@ func (r *Reader) nextClassic() (Packet, error) {
 	if err != nil {
 		return Packet{}, err
 	}
+
 	seconds, ticks := r.order.Uint32(header), r.order.Uint32(header[4:])
 	captured, size := int(r.order.Uint32(header[8:])), int(r.order.Uint32(header[12:]))
 	if r.oldVersion && captured > size {
@@ -73,6 +76,7 @@ func (r *Reader) nextClassic() (Packet, error) {
 	if captured < 0 || captured > maxPacket {
 		return Packet{}, tooLarge("packet", uint32(captured))
 	}
+
 	data, err := r.read(captured)
 	if err != nil {
 		return Packet{}, err

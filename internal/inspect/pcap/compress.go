@@ -43,6 +43,7 @@ func decompress(file io.Reader) (*bufio.Reader, error) {
 	if err := skipSkippableFrames(r); err != nil {
 		return nil, err
 	}
+
 	head, _ := r.Peek(4) // a short file is reported later
 	var plain io.Reader
 	var err error
@@ -62,6 +63,7 @@ func decompress(file io.Reader) (*bufio.Reader, error) {
 	if err != nil {
 		return nil, fmt.Errorf("invalid compression header: %w", err)
 	}
+
 	return bufio.NewReaderSize(&boundedReader{plain: countingReader{r: plain}, compressed: compressed}, bufferSize), nil
 }
 
@@ -77,6 +79,7 @@ func skipSkippableFrames(r *bufio.Reader) error {
 		if err != nil {
 			return noEOF(err)
 		}
+
 		size := headerSize + int64(binary.LittleEndian.Uint32(header[4:]))
 		if _, err := io.CopyN(io.Discard, r, size); err != nil {
 			return noEOF(err)

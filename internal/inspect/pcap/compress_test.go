@@ -39,12 +39,17 @@ func compress(t testing.TB, codec string, data []byte) string {
 		w, err = zstd.NewWriter(&out)
 	case "lz4":
 		z := lz4.NewWriter(&out)
-		err = z.Apply(lz4.BlockChecksumOption(true), lz4.SizeOption(uint64(len(data))), lz4.BlockSizeOption(lz4.Block64Kb))
+		err = z.Apply(
+			lz4.BlockChecksumOption(true),
+			lz4.SizeOption(uint64(len(data))),
+			lz4.BlockSizeOption(lz4.Block64Kb),
+		)
 		w = z
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if _, err := w.Write(data); err != nil {
 		t.Fatal(err)
 	}
@@ -68,6 +73,7 @@ func compressedCaptures(t testing.TB) map[string]string {
 		"lz4, empty compressed block": lz4Header + "\x01\x00\x00\x00\x00" + lz4Block(src) + lz4End,
 		"lz4, empty frames":           strings.Repeat(lz4Header+lz4End, 200) + compress(t, "lz4", src),
 	}
+
 	for _, codec := range codecs {
 		first, second := compress(t, codec, front), compress(t, codec, back)
 		files[codec] = compress(t, codec, src)
@@ -151,6 +157,7 @@ func TestDecompressionLimits(t *testing.T) {
 	head := hextest.Bytes(t, "0a0d0d0a 1c000000 4d3c2b1a 01000000 ffffffffffffffff 1c000000 99000000 00000040")
 	rawBlock := append(binary.LittleEndian.AppendUint32(nil, uint32(len(head))<<3)[:3], head...)
 	zeros := bytes.Repeat([]byte{2, 0, 0x10, 0}, 600) // run-length blocks of 128 KiB
+
 	for windowLog, want := range map[byte]string{
 		20: "the compression ratio exceeds the limit of 4096; decompress the capture first",
 		30: "the Zstandard window exceeds the limit of 512 MiB; decompress the capture first",
@@ -170,6 +177,7 @@ func FuzzLZ4(f *testing.F) {
 		}
 	}
 	earlier := []byte(compress(f, "lz4", file(f, "blocks.hex")))
+
 	f.Fuzz(func(t *testing.T, rest string) {
 		src := []byte(lz4Header[:4] + rest)
 		first := list(src)

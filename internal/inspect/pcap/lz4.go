@@ -28,10 +28,12 @@ func (r *lz4Reader) Read(p []byte) (int, error) {
 			}
 			r.frame = lz4.NewReader(frame)
 		}
+
 		n, err := r.frame.Read(p)
 		if !errors.Is(err, io.EOF) {
 			return n, err
 		}
+
 		// Reset recycles the buffers but keeps the history, so the reader is not reused.
 		r.frame.Reset(nil)
 		r.frame = nil
@@ -62,6 +64,7 @@ func openLZ4Frame(src *bufio.Reader) (*lz4Frame, error) {
 	if err := skipSkippableFrames(src); err != nil {
 		return nil, err
 	}
+
 	const minHeaderSize = 7
 	header, err := src.Peek(minHeaderSize)
 	switch {
@@ -72,6 +75,7 @@ func openLZ4Frame(src *bufio.Reader) (*lz4Frame, error) {
 	case string(header[:len(lz4Magic)]) != lz4Magic:
 		return nil, lz4.ErrInvalidFrame
 	}
+
 	f := &lz4Frame{src: src, flags: header[len(lz4Magic)]}
 	f.remaining = minHeaderSize + f.optional(lz4ContentSize, 8)
 	return f, nil
@@ -86,6 +90,7 @@ func (f *lz4Frame) Read(p []byte) (int, error) {
 			return 0, noEOF(err)
 		}
 	}
+
 	n, err := f.src.Read(p[:min(int64(len(p)), f.remaining)])
 	f.remaining -= int64(n)
 	return n, noEOF(err)
@@ -98,6 +103,7 @@ func (f *lz4Frame) nextPart() error {
 	if err != nil {
 		return err
 	}
+
 	length := binary.LittleEndian.Uint32(prefix)
 	blockSize := prefixSize + int64(length&^uncompressed) + f.optional(lz4BlockChecksum, 4)
 	switch length {

@@ -68,6 +68,7 @@ func NewReader(r io.Reader) (*Reader, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	reader := &Reader{r: plain}
 	magic, err := plain.Peek(4)
 	switch {
@@ -78,6 +79,7 @@ func NewReader(r io.Reader) (*Reader, error) {
 	case binary.BigEndian.Uint32(magic) == sectionHeader:
 		return reader, reader.openNG()
 	}
+
 	if program := unsupportedFormat(plain); program != "" {
 		return nil, fmt.Errorf("unsupported %s format; convert it with Wireshark: editcap FILE new.pcapng", program)
 	}
@@ -112,6 +114,7 @@ func IsCapture(head []byte) bool {
 	if err != nil {
 		return errors.Is(err, ErrDecompressionLimit) // let NewReader report it
 	}
+
 	known := []uint32{sectionHeader, microseconds, nanoseconds, modified}
 	return slices.Contains(known, binary.LittleEndian.Uint32(magic)) ||
 		slices.Contains(known, binary.BigEndian.Uint32(magic)) ||
@@ -132,6 +135,7 @@ func (r *Reader) read(n int) ([]byte, error) {
 		_, err := io.ReadFull(r.r, b)
 		return b, noEOF(err)
 	}
+
 	// Grow the buffer as data arrives, so that a corrupt size allocates
 	// nothing.
 	if _, err := io.CopyN(&r.data, r.r, int64(n)); err != nil {

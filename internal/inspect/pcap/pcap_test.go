@@ -25,6 +25,7 @@ func file(t testing.TB, name string) []byte {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var b []byte
 	for line := range strings.Lines(string(text)) {
 		if strings.HasPrefix(line, "#") {
@@ -45,6 +46,7 @@ func list(src []byte) []string {
 	if err != nil {
 		return []string{err.Error()}
 	}
+
 	var lines []string
 	for {
 		p, err := r.Next()
@@ -54,6 +56,7 @@ func list(src []byte) []string {
 		if err != nil {
 			return append(lines, err.Error())
 		}
+
 		at := "no time"
 		if !p.Time.IsZero() {
 			at = p.Time.UTC().Format("15:04:05.999999999")
@@ -64,9 +67,17 @@ func list(src []byte) []string {
 
 // The times that tshark prints for blocks.hex.
 var blocks = []string{
-	"03:04:05.123456 link 101, 20 of 20", "03:04:05 link 101, 20 of 20", "03:04:05.123 link 101, 20 of 20", "03:04:05.123456789 link 101, 20 of 20",
-	"03:04:05 link 101, 20 of 20", "03:04:05.5 link 101, 20 of 20", "03:04:05.25 link 101, 20 of 20", "03:04:05.000007 link 101, 20 of 20",
-	"03:04:06 link 101, 20 of 20", "no time link 101, 20 of 20", "03:04:07 link 101, 20 of 1500",
+	"03:04:05.123456 link 101, 20 of 20",
+	"03:04:05 link 101, 20 of 20",
+	"03:04:05.123 link 101, 20 of 20",
+	"03:04:05.123456789 link 101, 20 of 20",
+	"03:04:05 link 101, 20 of 20",
+	"03:04:05.5 link 101, 20 of 20",
+	"03:04:05.25 link 101, 20 of 20",
+	"03:04:05.000007 link 101, 20 of 20",
+	"03:04:06 link 101, 20 of 20",
+	"no time link 101, 20 of 20",
+	"03:04:07 link 101, 20 of 1500",
 }
 
 func TestFormats(t *testing.T) {
@@ -91,6 +102,7 @@ func TestVersions(t *testing.T) {
 	if got := list(unknown); len(got) != 1 || got[0] != "unsupported pcapng version" {
 		t.Errorf("an unknown version: got %q", got)
 	}
+
 	r, err := pcap.NewReader(bytes.NewReader(append(unknown, known...)))
 	if err != nil || r.Skipped != 1 {
 		t.Fatalf("skipped %d sections, %v", r.Skipped, err)
@@ -107,6 +119,7 @@ func TestCorruptFiles(t *testing.T) {
 	first := list(src)[:1]
 	large := bytes.Clone(src)
 	copy(large[24+36+8:], "\xff\xff\xff\xff")
+
 	for name, test := range map[string]struct {
 		src  []byte
 		want string
@@ -119,8 +132,12 @@ func TestCorruptFiles(t *testing.T) {
 			t.Errorf("%s: -want +got:\n%s", name, d)
 		}
 	}
+
 	for text, want := range map[string]string{
-		"": "file too short", "abc": "file too short", "text": "unknown magic", "snoop\x00\x00\x00": "unsupported snoop",
+		"":                  "file too short",
+		"abc":               "file too short",
+		"text":              "unknown magic",
+		"snoop\x00\x00\x00": "unsupported snoop",
 	} {
 		if got := list([]byte(text)); len(got) != 1 || !strings.HasPrefix(got[0], want) {
 			t.Errorf("%q: got %q", text, got)
@@ -135,14 +152,19 @@ func TestBlocks(t *testing.T) {
 		link     = "01000000 14000000 65000000 00000000 14000000"
 		enhanced = "06000000 24000000 00000000 00000000 00000000 04000000 09000000 61626364 24000000"
 	)
+
 	for _, test := range []struct{ name, blocks, want string }{
 		{"zero time", section + link + enhanced, "00:00:00 link 101, 4 of 9"},
 		{"picoseconds", section + "01000000 1c000000 65000000 00000000 09000100 0c000000 1c000000" +
-			"06000000 24000000 00000000 90000000 15d35028 04000000 09000000 61626364 24000000", "00:00:00.619151676 link 101, 4 of 9"},
-		{"limited simple packet", section + "01000000 14000000 65000000 04000000 14000000 03000000 18000000 09000000 6162636465666768 18000000", "no time link 101, 4 of 9"},
+			"06000000 24000000 00000000 90000000 15d35028 04000000 09000000 61626364 24000000",
+			"00:00:00.619151676 link 101, 4 of 9"},
+		{"limited simple packet",
+			section + "01000000 14000000 65000000 04000000 14000000 03000000 18000000 09000000 6162636465666768 18000000",
+			"no time link 101, 4 of 9"},
 		{"byte order", strings.Replace(section, "4d3c2b1a", "4d3c2b1b", 1), "invalid byte order in a section header"},
 		{"short block", section + "06000000 08000000 08000000", "invalid block length 8"},
-		{"large block", section + "06000000 00000002 00000000", "block of 33554432 bytes exceeds the packet size limit of 16 MiB"},
+		{"large block", section + "06000000 00000002 00000000",
+			"block of 33554432 bytes exceeds the packet size limit of 16 MiB"},
 		{"length swallows a packet", section + link + strings.Replace(enhanced, "24", "48", 1) + enhanced,
 			"block length is 72 in the header but 36 in the trailer"},
 		{"length of a skipped block swallows a packet", section + link + "05000000 30000000 0c000000" + enhanced,
@@ -152,7 +174,8 @@ func TestBlocks(t *testing.T) {
 		{"short interface", section + "01000000 10000000 65000000 10000000", "invalid interface description"},
 		{"short packet", section + link + "06000000 10000000 00000000 10000000", "truncated packet header"},
 		{"no interface", section + enhanced, "a packet belongs to interface 0, which is not described"},
-		{"large packet", section + link + strings.Replace(enhanced, "04000000 09", "05000000 09", 1), "a packet claims to have 5 bytes, but its block has 4"},
+		{"large packet", section + link + strings.Replace(enhanced, "04000000 09", "05000000 09", 1),
+			"a packet claims to have 5 bytes, but its block has 4"},
 	} {
 		src, err := hex.DecodeString(strings.ReplaceAll(test.blocks, " ", ""))
 		if err != nil {
@@ -174,6 +197,7 @@ func TestPacketSizeLimit(t *testing.T) {
 	if err := w.Flush(); err != nil {
 		t.Fatal(err)
 	}
+
 	want := []string{
 		"00:00:00 link 101, 16777216 of 16777216",
 		"packet of 16777217 bytes exceeds the packet size limit of 16 MiB",
@@ -185,8 +209,16 @@ func TestPacketSizeLimit(t *testing.T) {
 
 func TestIsCapture(t *testing.T) {
 	for head, want := range map[string]bool{
-		"\xa1\xb2\xc3\xd4": true, "\x4d\x3c\xb2\xa1": true, "\x0a\x0d\x0d\x0a": true, "snoop\x00\x00\x00": true, "GMBU\x00\x02\x01\x00": true,
-		"snoopy==": false, "GMBU": false, "abc": false, "": false, "\x1f\x8b": false,
+		"\xa1\xb2\xc3\xd4":     true,
+		"\x4d\x3c\xb2\xa1":     true,
+		"\x0a\x0d\x0d\x0a":     true,
+		"snoop\x00\x00\x00":    true,
+		"GMBU\x00\x02\x01\x00": true,
+		"snoopy==":             false,
+		"GMBU":                 false,
+		"abc":                  false,
+		"":                     false,
+		"\x1f\x8b":             false,
 	} {
 		if got := pcap.IsCapture([]byte(head)); got != want {
 			t.Errorf("%q: got %v, want %v", head, got, want)
@@ -205,7 +237,12 @@ func TestWriter(t *testing.T) {
 	if err := w.Flush(); err != nil {
 		t.Fatal(err)
 	}
-	want := []string{"03:04:05.000000006 link 101, 5 of 9", "03:04:05.000000006 link 1, 6 of 9", "03:04:05.000000006 link 101, 7 of 9"}
+
+	want := []string{
+		"03:04:05.000000006 link 101, 5 of 9",
+		"03:04:05.000000006 link 1, 6 of 9",
+		"03:04:05.000000006 link 101, 7 of 9",
+	}
 	if d := cmp.Diff(want, list(out.Bytes())); d != "" {
 		t.Errorf("-want +got:\n%s", d)
 	}
@@ -213,15 +250,23 @@ func TestWriter(t *testing.T) {
 
 // FuzzReader: the reader must end for all data, with packets that fit into it.
 func FuzzReader(f *testing.F) {
-	for _, name := range []string{"blocks.hex", "microseconds.hex", "nanoseconds.hex", "modified.hex", "version2.3.hex"} {
+	for _, name := range []string{
+		"blocks.hex",
+		"microseconds.hex",
+		"nanoseconds.hex",
+		"modified.hex",
+		"version2.3.hex",
+	} {
 		f.Add(file(f, name))
 	}
+
 	f.Fuzz(func(t *testing.T, src []byte) {
 		for _, magic := range []string{"\x1f\x8b", "\x28\xb5", "\x04\x22"} {
 			if bytes.Contains(src, []byte(magic)) {
 				return // compressed data may be large
 			}
 		}
+
 		r, err := pcap.NewReader(bytes.NewReader(src))
 		for err == nil {
 			var p pcap.Packet

@@ -96,6 +96,7 @@ func (r *Reader) block() (kind uint32, body []byte, err error) {
 	if err != nil {
 		return 0, nil, noEOF(err)
 	}
+
 	if binary.BigEndian.Uint32(start) == sectionHeader {
 		r.order = binary.LittleEndian
 		if binary.BigEndian.Uint32(start[8:]) == byteOrderMagic {
@@ -104,11 +105,13 @@ func (r *Reader) block() (kind uint32, body []byte, err error) {
 			return 0, nil, errors.New("invalid byte order in a section header")
 		}
 	}
+
 	kind = r.order.Uint32(start)
 	length := r.order.Uint32(start[4:])
 	if length < blockFraming {
 		return 0, nil, fmt.Errorf("invalid block length %d", length)
 	}
+
 	if _, err := r.r.Discard(8); err != nil {
 		return 0, nil, err
 	}
@@ -167,6 +170,7 @@ func (r *Reader) describe(body []byte) networkInterface {
 		if code == 0 || len(options) < size {
 			break
 		}
+
 		switch {
 		case code == timestampResolution && size >= 1:
 			i.resolution = options[0]
@@ -188,6 +192,7 @@ func (r *Reader) packet(kind uint32, body []byte) (Packet, error) {
 		return Packet{}, errors.New("truncated packet header")
 	}
 	header, data := body[:headerSize], body[headerSize:]
+
 	number := 0
 	switch kind {
 	case oldPacket:
@@ -198,6 +203,7 @@ func (r *Reader) packet(kind uint32, body []byte) (Packet, error) {
 	if number < 0 || number >= len(r.interfaces) {
 		return Packet{}, fmt.Errorf("a packet belongs to interface %d, which is not described", number)
 	}
+
 	i := r.interfaces[number]
 	p := Packet{Link: i.link, Order: r.order}
 	captured := 0
@@ -211,6 +217,7 @@ func (r *Reader) packet(kind uint32, body []byte) (Packet, error) {
 		p.Time = i.time(uint64(r.order.Uint32(header[4:]))<<32 | uint64(r.order.Uint32(header[8:])))
 		captured, p.Size = int(r.order.Uint32(header[12:])), int(r.order.Uint32(header[16:]))
 	}
+
 	if captured < 0 || captured > len(data) {
 		return Packet{}, fmt.Errorf("a packet claims to have %d bytes, but its block has %d", captured, len(data))
 	}
@@ -235,6 +242,7 @@ func (i networkInterface) time(units uint64) time.Time {
 		nanoseconds, _ := bits.Mul64(fraction, 1e9)
 		return time.Unix(int64(seconds)+i.offset, int64(nanoseconds)).UTC()
 	}
+
 	for ; exponent > 9; exponent-- {
 		units /= 10 // to nanoseconds
 	}

@@ -33,6 +33,7 @@ func (w *Writer) Write(p Packet) {
 		w.interfaces[p.Link] = number
 		w.describe(p.Link)
 	}
+
 	nanoseconds := uint64(p.Time.UnixNano())
 	body := binary.LittleEndian.AppendUint32(w.block[:0], uint32(number))
 	body = binary.LittleEndian.AppendUint32(body, uint32(nanoseconds>>32))
@@ -60,6 +61,7 @@ func (w *Writer) writeBlock(kind uint32, body []byte) {
 	size := uint32(12 + len(body) + padding)
 	start := binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint32(nil, kind), size)
 	end := binary.LittleEndian.AppendUint32(make([]byte, padding, 8), size)
+
 	for _, part := range [][]byte{start, body, end} {
 		if _, err := w.w.Write(part); err != nil && w.err == nil {
 			w.err = err

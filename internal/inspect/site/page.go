@@ -56,6 +56,7 @@ func (s *subject) page(catalog *layout.Catalog, set string) ([]byte, error) {
 		part.Latest = version == latest
 		p.Versions = append(p.Versions, part)
 	}
+
 	for _, m := range s.messages {
 		p.Messages = append(p.Messages, newMessagePart(catalog, m))
 	}
@@ -76,6 +77,7 @@ func Single(w io.Writer, catalog *layout.Catalog, one *layout.Page) error {
 	for _, d := range one.Examples {
 		p.Messages = append(p.Messages, newMessagePart(catalog, d.Message))
 	}
+
 	content, err := execute("page.html.tmpl", p)
 	if err != nil {
 		return err
@@ -93,6 +95,7 @@ func newVersionPart(one *layout.Page) versionPart {
 	case m.Deprecated.Contains(one.Version):
 		part.Note = "deprecated"
 	}
+
 	for _, d := range one.Examples {
 		var b bytes.Buffer
 		markup.Example(&b, layout.Title(d.Message), d.Summary(), &d.Tree)
@@ -106,6 +109,7 @@ func newMessagePart(catalog *layout.Catalog, m *model.Message) messagePart {
 	for version := m.Valid.Low; version <= m.Valid.High; version++ {
 		part.Versions = append(part.Versions, version)
 	}
+
 	for _, paragraph := range strings.Split(strings.Join(m.Comments, "\n"), "\n\n") {
 		if paragraph != "" {
 			part.History = append(part.History, printableLines(paragraph))
@@ -151,6 +155,7 @@ func fields(catalog *layout.Catalog, m *model.Message) []field {
 			for _, versions := range []*model.Versions{&here.Versions, &here.Nullable, &here.Tagged} {
 				*versions = versions.Intersect(within)
 			}
+
 			row := newField(m, &here, depth)
 			if inner := catalog.MessageIn(m, f); inner != nil {
 				row.Holds = inner.Name
@@ -166,7 +171,14 @@ func fields(catalog *layout.Catalog, m *model.Message) []field {
 }
 
 func newField(m *model.Message, f *model.Field, depth int) field {
-	row := field{Name: f.Name, Depth: depth, Type: f.Type.String(), Versions: f.Versions.String(), About: printable.Line(f.About)}
+	row := field{
+		Name:     f.Name,
+		Depth:    depth,
+		Type:     f.Type.String(),
+		Versions: f.Versions.String(),
+		About:    printable.Line(f.About),
+	}
+
 	var notes []string
 	if !f.Nullable.Empty() {
 		notes = append(notes, "nullable "+f.Nullable.String())
@@ -184,6 +196,7 @@ func newField(m *model.Message, f *model.Field, depth int) field {
 		notes = append(notes, "key of its array")
 	}
 	row.Notes = printable.Line(strings.Join(notes, ", "))
+
 	for version := m.Valid.Low; version <= m.Valid.High; version++ {
 		row.Cells = append(row.Cells, newCell(f, version))
 	}
@@ -222,6 +235,7 @@ func defaultText(f *model.Field) string {
 	if f.Default.Null {
 		v = nil
 	}
+
 	var text strings.Builder
 	encoder := json.NewEncoder(&text)
 	encoder.SetEscapeHTML(false) // the template escapes it

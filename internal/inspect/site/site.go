@@ -52,11 +52,13 @@ func Files(catalog *layout.Catalog, program *Program) ([]File, error) {
 		}
 		list = append(list, decoder...)
 	}
+
 	var groups []group
 	seen := map[string]string{"index.html": "the index"} // owners of files, by name in lower case
 	for _, file := range list {
 		seen[file.Name] = "another file of the site"
 	}
+
 	for _, set := range catalog.Sets {
 		g := group{Name: set.Name}
 		for _, s := range subjects(&set) {
@@ -69,6 +71,7 @@ func Files(catalog *layout.Catalog, program *Program) ([]File, error) {
 				return nil, fmt.Errorf("%s of set %s and %s need the same file name", s.name, set.Name, other)
 			}
 			seen[strings.ToLower(file)] = "the one of set " + set.Name
+
 			e := s.entry()
 			if !s.versions().Empty() {
 				content, err := s.page(catalog, set.Name)
@@ -82,6 +85,7 @@ func Files(catalog *layout.Catalog, program *Program) ([]File, error) {
 		}
 		groups = append(groups, g)
 	}
+
 	data := indexPage{Title: title(catalog), Kgen: kgenVersion(), Groups: groups, Decoder: program != nil}
 	index, err := execute("index.html.tmpl", data)
 	if err != nil {
@@ -96,6 +100,7 @@ func (p *Program) files() ([]File, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	// The program is in a script, because pages opened from a disk can load only
 	// scripts.
 	var packed bytes.Buffer
@@ -109,9 +114,13 @@ func (p *Program) files() ([]File, error) {
 	if err := w.Close(); err != nil {
 		return nil, err
 	}
+
 	program := fmt.Appendf(nil, "const kgenProgram = %q;\n", base64.StdEncoding.EncodeToString(packed.Bytes()))
 	return []File{
-		{"decoder.html", page}, {"decoder.js", asset("decoder.js")}, {"wasm_exec.js", p.Runner}, {"program.js", program},
+		{"decoder.html", page},
+		{"decoder.js", asset("decoder.js")},
+		{"wasm_exec.js", p.Runner},
+		{"program.js", program},
 	}, nil
 }
 
@@ -173,6 +182,7 @@ func subjects(set *layout.Set) []*subject {
 		}
 		s.messages = append(s.messages, m) // sorted by name, so the request comes first
 	}
+
 	slices.SortStableFunc(list, func(a, b *subject) int {
 		return cmp.Or(cmp.Compare(a.order(), b.order()), strings.Compare(a.name, b.name))
 	})
@@ -223,6 +233,7 @@ func (s *subject) entry() entry {
 		e.Kind = "API"
 	}
 	e.About = firstSentence(m.Comments)
+
 	words := map[string]bool{}
 	for _, m := range s.messages {
 		for _, name := range append(fieldNames(m), m.Name) {
@@ -230,6 +241,7 @@ func (s *subject) entry() entry {
 		}
 	}
 	delete(words, strings.ToLower(s.name))
+
 	sorted := make([]string, 0, len(words))
 	for word := range words {
 		sorted = append(sorted, word)
@@ -255,6 +267,7 @@ func firstSentence(comments []string) string {
 	if end < 0 {
 		end = len(comments)
 	}
+
 	paragraph := printable.Line(strings.Join(comments[:end], " "))
 	if sentence, _, found := strings.Cut(paragraph, ". "); found {
 		return sentence + "."

@@ -46,6 +46,7 @@ var links = regexp.MustCompile(`(?:href|src)="([^"]*)"`)
 func TestSite(t *testing.T) {
 	catalog := catalogOf(t, schemas.FS(), "kafka", "metadata", "streams")
 	files := wholeSite(t, catalog)
+
 	for name, content := range files {
 		if !strings.HasSuffix(name, ".html") {
 			continue
@@ -67,6 +68,7 @@ func TestSite(t *testing.T) {
 			t.Errorf("%s does not have the generator tag", name)
 		}
 	}
+
 	for _, set := range catalog.Sets {
 		for _, m := range set.Messages {
 			name := m.APIName() + ".html"
@@ -94,6 +96,7 @@ func TestPages(t *testing.T) {
 			t.Errorf("%s: want %q", file, want)
 		}
 	}
+
 	page := files["DeleteRecords.html"]
 	for _, want := range []string{
 		`<section class="version latest" id="v2">`,
@@ -110,6 +113,7 @@ func TestPages(t *testing.T) {
 			t.Errorf("want %s", want)
 		}
 	}
+
 	// Fields that exist only in some versions, or are nullable or tagged.
 	page = files["Fetch.html"]
 	for _, want := range []string{
@@ -153,14 +157,18 @@ func TestHostileTexts(t *testing.T) {
 		t.Fatal(diagnostics)
 	}
 	catalog := &layout.Catalog{Sets: []layout.Set{{Name: "<b>evil</b>", Set: set, Files: []*schema.File{file}}}}
+
 	for name, content := range wholeSite(t, catalog) {
-		if strings.HasSuffix(name, ".html") && (strings.Contains(content, "<script>alert") || strings.Contains(content, "<img") || strings.Contains(content, "<b>evil")) {
+		if strings.HasSuffix(name, ".html") && (strings.Contains(content, "<script>alert") ||
+			strings.Contains(content, "<img") ||
+			strings.Contains(content, "<b>evil")) {
 			t.Errorf("%s contains unescaped HTML from a schema:\n%s", name, content)
 		}
 	}
 	if page := wholeSite(t, catalog)["Evil.html"]; !strings.Contains(page, `<td>default &#34;&lt;&amp;&gt;&#34;</td>`) {
 		t.Errorf("want the default as in the schema:\n%s", page)
 	}
+
 	var single bytes.Buffer
 	page, err := catalog.Page("Evil", []*model.Message{set.Messages[0]}, 0, nil, layout.Options{})
 	if err != nil {
@@ -169,6 +177,7 @@ func TestHostileTexts(t *testing.T) {
 	if err := site.Single(&single, catalog, page); err != nil {
 		t.Fatal(err)
 	}
+
 	if strings.Contains(single.String(), "<script>alert") || strings.Contains(single.String(), "<img") {
 		t.Errorf("the single page contains unescaped HTML from a schema:\n%s", single.String())
 	}
@@ -183,12 +192,15 @@ func TestHostileTexts(t *testing.T) {
 // of the site, need the same file. Upper and lower case do not count.
 func TestNameClash(t *testing.T) {
 	for _, name := range []string{"Index", "Decoder"} {
-		text := fmt.Sprintf(`{"type": "data", "name": %q, "validVersions": "0", "flexibleVersions": "none", "fields": []}`, name)
+		text := fmt.Sprintf(`{"type": "data", "name": %q, "validVersions": "0", "flexibleVersions": "none", "fields": []}`,
+			name)
 		files := fstest.MapFS{"own/" + name + ".json": {Data: []byte(text)}}
-		if _, err := site.Files(catalogOf(t, files, "own"), &site.Program{}); err == nil || !strings.Contains(err.Error(), "need the same file name") {
+		if _, err := site.Files(catalogOf(t, files, "own"), &site.Program{}); err == nil ||
+			!strings.Contains(err.Error(), "need the same file name") {
 			t.Errorf("%s: found the error %v", name, err)
 		}
 	}
+
 	catalog := catalogOf(t, schemas.FS(), "streams", "streams")
 	if _, err := site.Files(catalog, nil); err == nil || !strings.Contains(err.Error(), "need the same file name") {
 		t.Errorf("two equal sets: found the error %v", err)

@@ -36,6 +36,7 @@ func Summary(w io.Writer, title string, r *summary.Report) error {
 		p.Duration = r.Last.Sub(*r.First).Round(time.Millisecond)
 	}
 	p.plot(r.Calls)
+
 	content, err := execute("summary.html.tmpl", p)
 	if err != nil {
 		return err
@@ -56,11 +57,13 @@ func (p *summaryPage) plot(list []*summary.Calls) {
 	if least > most {
 		return
 	}
+
 	first := math.Floor(math.Log10(max(least, summary.Least)))
 	last := math.Max(math.Ceil(math.Log10(max(most, summary.Least))), first+1)
 	for exponent := first; exponent <= last; exponent++ {
 		p.Decades = append(p.Decades, summary.Seconds(math.Pow(10, exponent)))
 	}
+
 	for _, c := range list {
 		if c.Latency.Count > 1 {
 			p.Plots = append(p.Plots, plot{fmt.Sprintf("%s v%d", c.API, c.Version), c.Latency.Count, bars(&c.Latency, first, last)})
@@ -77,10 +80,12 @@ func bars(h *summary.Histogram, first, last float64) template.HTML {
 	for _, class := range classes {
 		most = max(most, class.Count)
 	}
+
 	var b strings.Builder
 	for exponent := first + 1; exponent < last; exponent++ {
 		fmt.Fprintf(&b, `<path d="M%.1f 0v%.0f"/>`, width*(exponent-first)/(last-first), height)
 	}
+
 	for _, class := range classes {
 		x := width * (math.Log10(class.Low) - first) / (last - first)
 		top := height * float64(class.Count) / float64(most)

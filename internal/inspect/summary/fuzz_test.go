@@ -27,20 +27,31 @@ func FuzzCall(f *testing.F) {
 		}
 		f.Add(frames[0], frames[1], int64(1000))
 	}
+
 	f.Fuzz(func(t *testing.T, request, response []byte, after int64) {
 		m, version, err := known.Identify(request, layout.WholeFrame)
 		if err != nil {
 			return
 		}
+
 		s := summary.New(known, func(string) {})
 		at := time.Unix(1, 0)
 		call := &capture.Call{
-			Request: request, Response: response, RequestSize: len(request), Message: m, Version: version, APIKey: int16(m.APIKey),
-			Outcome: capture.Answered, Time: at, ResponseTime: at.Add(time.Duration(after)),
+			Request:      request,
+			Response:     response,
+			RequestSize:  len(request),
+			Message:      m,
+			Version:      version,
+			APIKey:       int16(m.APIKey),
+			Outcome:      capture.Answered,
+			Time:         at,
+			ResponseTime: at.Add(time.Duration(after)),
 		}
+
 		if err := s.Call(call); err != nil {
 			t.Fatal(err)
 		}
+
 		r := s.Report()
 		if len(r.Calls) != 1 || r.Calls[0].Count != 1 || r.Calls[0].RequestBytes != int64(len(request)) {
 			t.Errorf("found the calls %+v, want one", r.Calls)

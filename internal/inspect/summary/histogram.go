@@ -25,6 +25,7 @@ func (h *Histogram) Add(n float64) {
 	if h.Count == 0 {
 		h.Min, h.Max, h.classes = n, n, map[int]int{}
 	}
+
 	h.Count++
 	h.Sum += n
 	h.Min, h.Max = min(h.Min, n), max(h.Max, n)

@@ -18,21 +18,39 @@ func TestMemory(t *testing.T) {
 	heartbeat := known.Message("HeartbeatRequest")
 	before := alloc.InUse()
 	s := summary.New(known, func(string) {})
+
 	const n = 1 << 16
 	at := time.Unix(1, 0)
 	for i := range n {
-		unknown := &capture.Call{APIKey: int16(i), Version: int16(i >> 3), RequestSize: 12, Time: at, ResponseTime: at.Add(time.Duration(i) << (i % 40)), Outcome: capture.Answered}
+		unknown := &capture.Call{
+			APIKey:       int16(i),
+			Version:      int16(i >> 3),
+			RequestSize:  12,
+			Time:         at,
+			ResponseTime: at.Add(time.Duration(i) << (i % 40)),
+			Outcome:      capture.Answered,
+		}
 		resp := framed(number(1) + string(binary.BigEndian.AppendUint16(nil, uint16(i))))
-		failed := &capture.Call{APIKey: 12, Message: heartbeat, RequestSize: 12, Response: resp, Time: at, ResponseTime: at, Outcome: capture.Answered}
+		failed := &capture.Call{
+			APIKey:       12,
+			Message:      heartbeat,
+			RequestSize:  12,
+			Response:     resp,
+			Time:         at,
+			ResponseTime: at,
+			Outcome:      capture.Answered,
+		}
 		for _, c := range []*capture.Call{unknown, failed} {
 			if err := s.Call(c); err != nil {
 				t.Fatal(err)
 			}
 		}
 	}
+
 	if used := alloc.InUse() - before; used > 16<<20 {
 		t.Errorf("%d KB in use, want at most 16 MiB", used>>10)
 	}
+
 	r := s.Report()
 	calls, errors := 0, 0
 	for _, c := range r.Calls {
@@ -41,6 +59,7 @@ func TestMemory(t *testing.T) {
 	for _, e := range r.Errors {
 		errors += e.Count
 	}
+
 	if calls != 2*n || errors != n-1 {
 		t.Errorf("%d calls and %d errors, want %d and %d", calls, errors, 2*n, n-1)
 	}

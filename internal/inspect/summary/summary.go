@@ -132,6 +132,7 @@ func (s *Summary) Call(c *capture.Call) error {
 	if c.Time.After(s.last) {
 		s.last = c.Time
 	}
+
 	counted.Count++
 	counted.RequestBytes += int64(c.RequestSize)
 	switch outcome := c.Outcome; {
@@ -147,6 +148,7 @@ func (s *Summary) Call(c *capture.Call) error {
 	default:
 		counted.Missing++
 	}
+
 	s.message(c, counted.API, c.Request, model.Request)
 	s.message(c, counted.API, c.Response, model.Response)
 	return nil
@@ -159,6 +161,7 @@ func (s *Summary) countersFor(c *capture.Call) *Calls {
 	if !isKnown && s.calls[key] == nil && len(s.calls) >= maxUnknown {
 		key = callKey{-1, -1, false}
 	}
+
 	counted := s.calls[key]
 	if counted == nil {
 		counted = &Calls{API: s.catalog.APIName(key.key), Version: key.version}
@@ -179,6 +182,7 @@ func (s *Summary) message(c *capture.Call, api string, frame []byte, t model.Mes
 	if d == nil {
 		return
 	}
+
 	name := fmt.Sprintf("%s v%d, correlation ID %d", d.Message.Name, d.Version, c.CorrelationID)
 	if !d.OK() {
 		s.Remark(name + ": " + d.Problem())
@@ -237,6 +241,7 @@ func (s *Summary) Records(name string, src []byte) {
 			s.Remark(name + ": " + err.Error())
 			return
 		}
+
 		if checksum != nil {
 			s.Remark(name + ": " + checksum.Error())
 		}
@@ -261,6 +266,7 @@ func (s *Summary) batch(b *records.Batch, size int) error {
 		counted = &Batches{Codec: key.codec.String(), Magic: key.magic}
 		s.batches[key] = counted
 	}
+
 	counted.Count++
 	counted.Bytes += int64(size)
 	counted.sizes.Add(float64(size))
@@ -297,18 +303,21 @@ func (s *Summary) Report() *Report {
 	if !s.first.IsZero() {
 		r.First, r.Last = &s.first, &s.last
 	}
+
 	r.Calls = slices.SortedFunc(maps.Values(s.calls), func(a, b *Calls) int {
 		return cmp.Or(b.Count-a.Count, cmp.Compare(a.API, b.API), int(a.Version)-int(b.Version))
 	})
 	for _, c := range r.Calls {
 		c.Seconds = c.Latency.Quantiles()
 	}
+
 	for key, n := range s.errors {
 		r.Errors = append(r.Errors, Error{key.api, key.code, kerror.Code(key.code).String(), n})
 	}
 	slices.SortFunc(r.Errors, func(a, b Error) int {
 		return cmp.Or(b.Count-a.Count, cmp.Compare(a.API, b.API), int(a.Code)-int(b.Code))
 	})
+
 	r.Batches = slices.SortedFunc(maps.Values(s.batches), func(a, b *Batches) int {
 		return cmp.Or(b.Count-a.Count, cmp.Compare(a.Codec, b.Codec), int(a.Magic)-int(b.Magic))
 	})

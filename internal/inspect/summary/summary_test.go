@@ -56,24 +56,41 @@ func TestSummary(t *testing.T) {
 	c := catalog(t)
 	s := summary.New(c, func(string) {})
 	start := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
+
 	plain, packed := batch(t, records.None, "one", "two"), batch(t, records.Gzip, strings.Repeat("x", 1000))
 	for i, src := range []string{plain, packed} {
-		request := framed("\x00\x00\x00\x03" + number(i) + "\xff\xff" + "\xff\xff\x00\x00" + number(7) + number(1) + "\x00\x01t" + number(1) + number(0) + number(len(src)) + src)
+		request := framed("\x00\x00\x00\x03" + number(i) + "\xff\xff" +
+			"\xff\xff\x00\x00" + number(7) + number(1) + "\x00\x01t" +
+			number(1) + number(0) + number(len(src)) + src)
 		if err := s.Call(&capture.Call{
-			Time: start, APIKey: 0, Version: 3, Message: c.Message("ProduceRequest"), Request: request, RequestSize: len(request), Outcome: capture.NotExpected,
+			Time:        start,
+			APIKey:      0,
+			Version:     3,
+			Message:     c.Message("ProduceRequest"),
+			Request:     request,
+			RequestSize: len(request),
+			Outcome:     capture.NotExpected,
 		}); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	for i, code := range []string{"\x00\x00", "\x00\x1b", "\x00\x1b"} {
 		request := framed("\x00\x0c\x00\x00" + number(i) + "\xff\xff" + "\x00\x01g" + number(7) + "\x00\x01m")
 		if err := s.Call(&capture.Call{
-			Time: start.Add(time.Second), ResponseTime: start.Add(time.Second + time.Duration(i+1)*100*time.Millisecond), APIKey: 12, Message: c.Message("HeartbeatRequest"),
-			Request: request, RequestSize: len(request), Response: framed(number(i) + code), Outcome: capture.Answered,
+			Time:         start.Add(time.Second),
+			ResponseTime: start.Add(time.Second + time.Duration(i+1)*100*time.Millisecond),
+			APIKey:       12,
+			Message:      c.Message("HeartbeatRequest"),
+			Request:      request,
+			RequestSize:  len(request),
+			Response:     framed(number(i) + code),
+			Outcome:      capture.Answered,
 		}); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	s.Remark("something is missing")
 	r := s.Report()
 	text, err := json.Marshal(r)
@@ -85,6 +102,7 @@ func TestSummary(t *testing.T) {
 	if err := json.Unmarshal(text, &got); err != nil {
 		t.Fatal(err)
 	}
+
 	size := func(n int) part {
 		f := float64(n)
 		return part{"min": f, "p50": f, "p90": f, "p99": f, "max": f}
@@ -93,28 +111,62 @@ func TestSummary(t *testing.T) {
 	latency := got["calls"].([]any)[0].(part)["latencySeconds"].(part)
 	delete(latency, "p50")
 	want := part{
-		"first": "2026-01-02T03:04:05Z", "last": "2026-01-02T03:04:06Z", "notes": 1.0,
+		"first": "2026-01-02T03:04:05Z",
+		"last":  "2026-01-02T03:04:06Z",
+		"notes": 1.0,
 		"calls": []any{
 			part{
-				"api": "Heartbeat", "version": 0.0, "count": 3.0, "requestBytes": 72.0, "responseBytes": 30.0,
+				"api":            "Heartbeat",
+				"version":        0.0,
+				"count":          3.0,
+				"requestBytes":   72.0,
+				"responseBytes":  30.0,
 				"latencySeconds": part{"min": 0.1, "p90": 0.3, "p99": 0.3, "max": 0.3},
 			},
-			part{"api": "Produce", "version": 3.0, "count": 2.0, "requestBytes": float64(2*41 + len(plain) + len(packed)), "responseBytes": 0.0, "notExpected": 2.0},
+			part{
+				"api":           "Produce",
+				"version":       3.0,
+				"count":         2.0,
+				"requestBytes":  float64(2*41 + len(plain) + len(packed)),
+				"responseBytes": 0.0,
+				"notExpected":   2.0,
+			},
 		},
 		"errors": []any{part{"api": "Heartbeat", "code": 27.0, "name": "REBALANCE_IN_PROGRESS", "count": 2.0}},
 		"batches": []any{
-			part{"codec": "gzip", "magic": 2.0, "batches": 1.0, "records": 1.0, "bytes": float64(len(packed)), "unpackedBytes": 1003.0, "batchBytes": size(len(packed))},
-			part{"codec": "none", "magic": 2.0, "batches": 1.0, "records": 2.0, "bytes": float64(len(plain)), "unpackedBytes": 12.0, "batchBytes": size(len(plain))},
+			part{
+				"codec":         "gzip",
+				"magic":         2.0,
+				"batches":       1.0,
+				"records":       1.0,
+				"bytes":         float64(len(packed)),
+				"unpackedBytes": 1003.0,
+				"batchBytes":    size(len(packed)),
+			},
+			part{
+				"codec":         "none",
+				"magic":         2.0,
+				"batches":       1.0,
+				"records":       2.0,
+				"bytes":         float64(len(plain)),
+				"unpackedBytes": 12.0,
+				"batchBytes":    size(len(plain)),
+			},
 		},
 	}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("-want +got:\n%s", d)
 	}
+
 	var b strings.Builder
 	if err := r.WriteText(&b); err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"from 2026-01-02 03:04:05.000 UTC, for 1s", "Heartbeat  27    REBALANCE_IN_PROGRESS  2", "2 acks=0"} {
+	for _, want := range []string{
+		"from 2026-01-02 03:04:05.000 UTC, for 1s",
+		"Heartbeat  27    REBALANCE_IN_PROGRESS  2",
+		"2 acks=0",
+	} {
 		if !strings.Contains(b.String(), want) {
 			t.Errorf("want %q in\n%s", want, b.String())
 		}
@@ -124,7 +176,16 @@ func TestSummary(t *testing.T) {
 // TestSeconds: times must have three significant digits.
 func TestSeconds(t *testing.T) {
 	for seconds, want := range map[float64]string{
-		0: "0s", 1e-9: "1ns", 0.000000999: "999ns", 0.0001234: "123\u00b5s", 0.00242649: "2.43ms", 0.0999: "99.9ms", 0.9996: "1s", 12.345: "12.3s", 61.2: "1m1.2s", 3725: "1h2m10s",
+		0:           "0s",
+		1e-9:        "1ns",
+		0.000000999: "999ns",
+		0.0001234:   "123\u00b5s",
+		0.00242649:  "2.43ms",
+		0.0999:      "99.9ms",
+		0.9996:      "1s",
+		12.345:      "12.3s",
+		61.2:        "1m1.2s",
+		3725:        "1h2m10s",
 	} {
 		if got := summary.Seconds(seconds); got != want {
 			t.Errorf("%v seconds: found %q, want %q", seconds, got, want)
@@ -144,6 +205,7 @@ func TestQuantiles(t *testing.T) {
 			h.Add(x)
 		}
 		slices.Sort(list)
+
 		for _, share := range []float64{0.01, 0.5, 0.9, 0.99, 1} {
 			want := list[int(math.Ceil(share*float64(n)))-1]
 			if got := h.Quantile(share); math.Abs(got/want-1) > 0.05 {
@@ -154,6 +216,7 @@ func TestQuantiles(t *testing.T) {
 			t.Errorf("%d numbers: found %d from %v to %v, want %v to %v", n, h.Count, h.Min, h.Max, list[0], list[n-1])
 		}
 	}
+
 	var h summary.Histogram
 	h.Add(-1)
 	if h.Min != 0 || h.Quantile(0.5) != 0 || (&summary.Histogram{}).Quantiles() != nil {
@@ -184,6 +247,7 @@ func TestCorruptBatches(t *testing.T) {
 		b[at]++
 		return b
 	}
+
 	for _, test := range []struct {
 		name   string
 		src    []byte
@@ -198,12 +262,14 @@ func TestCorruptBatches(t *testing.T) {
 		reports := ""
 		s := summary.New(catalog(t), func(text string) { reports += text })
 		s.Records("here", test.src)
+
 		counts := 0
 		for _, b := range s.Report().Batches {
 			counts += b.Count
 		}
 		if counts != test.counts || !strings.HasPrefix(reports, test.want) || (reports == "") != (test.want == "") {
-			t.Errorf("%s: %d batches, want %d; reported %q, want %q", test.name, counts, test.counts, reports, test.want)
+			t.Errorf("%s: %d batches, want %d; reported %q, want %q",
+				test.name, counts, test.counts, reports, test.want)
 		}
 	}
 }

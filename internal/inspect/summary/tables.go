@@ -101,10 +101,12 @@ func appendTable[T any](list []Table, title string, columns []column[T], entries
 	if len(entries) == 0 {
 		return list
 	}
+
 	t := Table{Title: title}
 	for _, c := range columns {
 		t.Columns = append(t.Columns, c.Column)
 	}
+
 	for _, entry := range entries {
 		var row []any
 		for _, c := range columns {
@@ -130,6 +132,7 @@ func (c *Calls) unanswered() string {
 			text += strconv.Itoa(part.n) + part.why
 		}
 	}
+
 	if text == "" {
 		return "0"
 	}

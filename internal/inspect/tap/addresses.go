@@ -19,7 +19,13 @@ import (
 // addresses for clients. Responses of other APIs may have addresses of controllers or
 // applications.
 var addressAPIs = map[int16]string{
-	0: "Produce", 1: "Fetch", 3: "Metadata", 10: "FindCoordinator", 60: "DescribeCluster", 78: "ShareFetch", 79: "ShareAcknowledge",
+	0:  "Produce",
+	1:  "Fetch",
+	3:  "Metadata",
+	10: "FindCoordinator",
+	60: "DescribeCluster",
+	78: "ShareFetch",
+	79: "ShareAcknowledge",
 }
 
 // mayHaveAddresses reports whether the response to r may contain broker addresses.
@@ -28,9 +34,11 @@ func mayHaveAddresses(catalog *layout.Catalog, r request) bool {
 	if m == nil {
 		return addressAPIs[r.key] != ""
 	}
+
 	for _, name := range addressAPIs {
 		if m.APIName() == name { // a fork may use another key
-			return r.version > m.Valid.High || hasHostField(m.Body, max(r.version, m.Valid.Low), map[*model.Struct]bool{})
+			return r.version > m.Valid.High ||
+				hasHostField(m.Body, max(r.version, m.Valid.Low), map[*model.Struct]bool{})
 		}
 	}
 	return false
@@ -42,6 +50,7 @@ func hasHostField(s *model.Struct, version int16, seen map[*model.Struct]bool) b
 		return false
 	}
 	seen[s] = true
+
 	return slices.ContainsFunc(s.Fields, func(f *model.Field) bool {
 		if !f.Versions.Contains(version) {
 			return false
@@ -69,6 +78,7 @@ func (f *forwarder) rewritten(frame []byte, r request) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if d.Version != r.version && hasUnknownTags(d.Body) {
 		// They may hold addresses, as those that version 10 added to Produce do.
 		f.tap.warnNotRewritten(r, errUnknownTags)
@@ -76,6 +86,7 @@ func (f *forwarder) rewritten(frame []byte, r request) ([]byte, error) {
 	if !hasAddress(d.Body) {
 		return frame, nil
 	}
+
 	if again, err := f.encode(d); err != nil || !bytes.Equal(again, frame) {
 		return nil, errors.New("replacing them would change other bytes")
 	}
@@ -95,7 +106,9 @@ func (f *forwarder) decode(frame []byte, r request) (*layout.Decoded, error) {
 	if m == nil {
 		return nil, errNoSchema
 	}
-	d, err := f.tap.catalog.Decode(frame, m, min(r.version, m.Valid.High), layout.WholeFrame, layout.Options{NoTree: true, Values: true})
+
+	d, err := f.tap.catalog.Decode(frame, m, min(r.version, m.Valid.High), layout.WholeFrame,
+		layout.Options{NoTree: true, Values: true})
 	switch {
 	case err != nil, d.Version != r.version && !d.OK():
 		return nil, errNoSchema
@@ -122,6 +135,7 @@ func (t *Tap) warnNotRewritten(r request, reason error) {
 	if _, isRepeated := t.warned.LoadOrStore(r, true); isRepeated {
 		return
 	}
+
 	name := addressAPIs[r.key]
 	if m := t.catalog.ByKey(model.Response, r.key); m != nil {
 		name = m.APIName()
@@ -155,6 +169,7 @@ func eachAddress(v any, visit func(s *value.Struct, host, port int)) {
 		if host < 0 || port < 0 {
 			return
 		}
+
 		// A coordinator that is not available has no address.
 		if name, ok := s.Fields[host].(string); ok && name != "" {
 			visit(s, host, port)

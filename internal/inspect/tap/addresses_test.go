@@ -20,6 +20,7 @@ func TestRewriteOrWarn(t *testing.T) {
 		tagged   = "\x00\x01" + number(0) + "\x01\x09\x06" + broker
 	)
 	known := catalog(t)
+
 	for _, test := range []struct {
 		name, api, response string
 		catalog             *layout.Catalog
@@ -28,17 +29,25 @@ func TestRewriteOrWarn(t *testing.T) {
 	}{
 		{"exact", "\x00\x03\x00\x0d", metadata, known, true, ""},
 		{"trailing bytes", "\x00\x03\x00\x0d", metadata + "\x00ab", known, true, ""},
-		{"trailing bytes in FindCoordinator", "\x00\x0a\x00\x03", "\x00" + number(0) + "\x00\x00\x00" + number(1) + broker + "\x00?", known, true, ""},
-		{"truncated", "\x00\x03\x00\x0d", metadata[:len(metadata)-2], known, false, "Metadata v13: the response is malformed at byte"},
-		{"padded varint", "\x00\x03\x00\x0d", "\x80" + metadata, known, false, "Metadata v13: replacing them would change other bytes"},
+		{"trailing bytes in FindCoordinator", "\x00\x0a\x00\x03",
+			"\x00" + number(0) + "\x00\x00\x00" + number(1) + broker + "\x00?",
+			known, true, ""},
+		{"truncated", "\x00\x03\x00\x0d", metadata[:len(metadata)-2], known, false,
+			"Metadata v13: the response is malformed at byte"},
+		{"padded varint", "\x00\x03\x00\x0d", "\x80" + metadata, known, false,
+			"Metadata v13: replacing them would change other bytes"},
 		{"newer version, same layout", "\x00\x03\x00\x63", metadata, known, true, ""},
-		{"newer version, more fields", "\x00\x03\x00\x63", metadata + number(0), known, false, "Metadata v99: the schemas lack this version"},
+		{"newer version, more fields", "\x00\x03\x00\x63", metadata + number(0), known, false,
+			"Metadata v99: the schemas lack this version"},
 		{"newer version, no addresses", "\x00\x00\x00\x63", produce, known, false, ""},
-		{"newer version, unknown tagged field", "\x00\x00\x00\x63", tagged, known, false, "Produce v99: the schemas lack some of its tagged fields"},
+		{"newer version, unknown tagged field", "\x00\x00\x00\x63", tagged, known, false,
+			"Produce v99: the schemas lack some of its tagged fields"},
 		{"known version, unknown tagged field", "\x00\x00\x00\x0a", tagged, known, false, ""},
-		{"newer Produce, more fields", "\x00\x00\x00\x63", produce + number(0), known, false, "Produce v99: the schemas lack this version"},
+		{"newer Produce, more fields", "\x00\x00\x00\x63", produce + number(0), known, false,
+			"Produce v99: the schemas lack this version"},
 		{"malformed in a version without addresses", "\x00\x00\x00\x09", "\x00\x7f", known, false, ""},
-		{"API without a schema", "\x00\x03\x00\x0d", metadata, &layout.Catalog{}, false, "Metadata v13: the schemas lack this version"},
+		{"API without a schema", "\x00\x03\x00\x0d", metadata, &layout.Catalog{}, false,
+			"Metadata v13: the schemas lack this version"},
 	} {
 		var requests, responses, want []byte
 		for id := range 2 {
@@ -49,6 +58,7 @@ func TestRewriteOrWarn(t *testing.T) {
 		if !test.isRewritten {
 			want = responses
 		}
+
 		var log log
 		if _, got := tap.ForwardAndLog(test.catalog, requests, responses, log.add); !bytes.Equal(got, want) {
 			t.Errorf("%s: the client received %x, want %x", test.name, got, want)
@@ -80,7 +90,8 @@ func checkWarning(t *testing.T, name string, lines []string, want string) {
 	if want == "" && len(lines) == 0 {
 		return
 	}
-	if want == "" || len(lines) != 1 || !strings.Contains(lines[0], want) || !strings.HasPrefix(lines[0], "warning: clients may bypass the tap: ") {
+	if want == "" || len(lines) != 1 || !strings.Contains(lines[0], want) ||
+		!strings.HasPrefix(lines[0], "warning: clients may bypass the tap: ") {
 		t.Errorf("%s: got the log %q, want the warning %q", name, lines, want)
 	}
 }

@@ -11,7 +11,9 @@ import (
 
 // StartWithLimit is [Start] with another limit for the data that waits for the
 // watcher.
-func StartWithLimit(catalog *layout.Catalog, listen, broker string, w Watcher, log func(text string), limit int) (*Tap, error) {
+func StartWithLimit(
+	catalog *layout.Catalog, listen, broker string, w Watcher, log func(text string), limit int,
+) (*Tap, error) {
 	t, err := Start(catalog, listen, broker, w, log)
 	if err == nil {
 		t.watch.mu.Lock()
@@ -43,10 +45,17 @@ func Forward(catalog *layout.Catalog, requests, responses []byte) (toServer, toC
 
 // ForwardAndLog is [Forward] with a log.
 func ForwardAndLog(catalog *layout.Catalog, requests, responses []byte, log func(string)) (toServer, toClient []byte) {
-	t := &Tap{catalog: catalog, watch: newQueue(All{}), log: log, ports: map[string]int{"b:1": 7}, closed: true}
+	t := &Tap{
+		catalog: catalog,
+		watch:   newQueue(All{}),
+		log:     log,
+		ports:   map[string]int{"b:1": 7},
+		closed:  true,
+	}
 	client, server := &memoryConn{Reader: bytes.NewReader(requests)}, &memoryConn{Reader: bytes.NewReader(responses)}
 	f := newForwarder(t, 1, client, server)
 	f.requests()
+
 	f.responses()
 	t.watch.close()
 	return server.Bytes(), client.Bytes()
@@ -59,12 +68,14 @@ func Flood(w Watcher, limit, n int, data []byte, release func(), inUse func() in
 	q.mu.Lock()
 	q.limit = limit
 	q.mu.Unlock()
+
 	before := inUse()
 	q.connect(1, &net.TCPAddr{}, &net.TCPAddr{})
 	for range n {
 		q.sent(1, true, data, time.Now())
 	}
 	used := inUse() - before
+
 	release()
 	q.closeConnection(1)
 	q.close()

@@ -58,6 +58,7 @@ func (f *forwarder) requests() {
 	if head, err := s.r.Peek(4); err == nil && capture.IsTLS(head) {
 		f.tap.warnedTLS.Do(func() { f.tap.warnBypass("cannot rewrite the addresses in TLS connections") })
 	}
+
 	for {
 		head, size := s.head(requestIDEnd)
 		if len(head) == requestIDEnd {
@@ -75,12 +76,14 @@ func (f *forwarder) remember(head []byte) {
 	if !mayHaveAddresses(f.tap.catalog, r) {
 		return
 	}
+
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if len(f.awaited) == maxAwaited {
 		f.older = f.awaited
 		f.awaited = map[int32]request{}
 	}
+
 	id := int32(binary.BigEndian.Uint32(head[8:]))
 	// Only the first response with an ID is rewritten. Produce may never get one.
 	if earlier, isPending := f.awaited[id]; isPending && earlier.key != produceKey {
@@ -101,6 +104,7 @@ func (f *forwarder) responses() {
 			f.tap.warnNotRewritten(r, fmt.Errorf("the response has %d bytes (limit %d)", size, maxRewritten))
 			found = false
 		}
+
 		switch {
 		case found:
 			if !s.rewrite(int(size), func(frame []byte) []byte { return f.rewriteAddresses(frame, r) }) {
@@ -118,6 +122,7 @@ func (f *forwarder) awaitedRequest(head []byte) (request, bool) {
 		return request{}, false
 	}
 	id := int32(binary.BigEndian.Uint32(head[4:]))
+
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	r, found := f.awaited[id]
@@ -155,6 +160,7 @@ func (s *stream) head(n int) (head []byte, size int64) {
 		return nil, -1
 	}
 	size += 4
+
 	// Do not read past the frame: a SASL token may be shorter than n, and its
 	// sender is waiting for a response.
 	head, err = s.r.Peek(int(min(int64(n), size)))
@@ -182,6 +188,7 @@ func (s *stream) forward(n int64) bool {
 		if n > 0 {
 			part = part[:min(n, chunk)]
 		}
+
 		got, err := s.r.Read(part)
 		if got > 0 {
 			if !s.send(part[:got], part[:got]) {

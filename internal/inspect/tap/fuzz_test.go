@@ -20,10 +20,15 @@ func FuzzForward(f *testing.F) {
 	f.Add(ask, metadata(1, "c:1"))
 	f.Add(ask, framed(string(metadata(1, "b:1")[4:])+"\x00"))
 	for _, request := range []string{
-		"\x00\x03\x00\x0d", "\x00\x0a\x00\x06", "\x00\x3c\x00\x02", "\x00\x00\x00\x0d", "\x00\x01\x00\x12", "\x00\x4e\x00\x02", "\x00\x4f\x00\x02",
+		"\x00\x03\x00\x0d", "\x00\x0a\x00\x06", "\x00\x3c\x00\x02",
+		"\x00\x00\x00\x0d", "\x00\x01\x00\x12", "\x00\x4e\x00\x02", "\x00\x4f\x00\x02",
 	} {
-		f.Add(framed(request+number(1)+"\xff\xff\x00"), framed(number(1)+"\x00"+number(0)+"\x02"+number(0)+"\x02b"+number(1)+"\x00\x00\x00"))
+		f.Add(
+			framed(request+number(1)+"\xff\xff\x00"),
+			framed(number(1)+"\x00"+number(0)+"\x02"+number(0)+"\x02b"+number(1)+"\x00\x00\x00"),
+		)
 	}
+
 	f.Fuzz(func(t *testing.T, requests, responses []byte) {
 		toServer, toClient := tap.Forward(known, requests, responses)
 		if !bytes.Equal(requests, toServer) {
@@ -55,6 +60,7 @@ func TestRewriteAfterManyUnansweredRequests(t *testing.T) {
 	for id := range 1 << 16 {
 		produces = append(produces, framed("\x00\x00\x00\x03"+number(id+2))...)
 	}
+
 	for _, requests := range [][]byte{slices.Concat(produces, ask), slices.Concat(ask, produces)} {
 		_, got := tap.Forward(catalog(t), requests, metadata(1, "b:1"))
 		if want := metadata(1, "10.0.0.9:7"); !bytes.Equal(got, want) {

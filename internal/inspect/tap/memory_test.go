@@ -36,6 +36,7 @@ func TestMemory(t *testing.T) {
 		n := 16*limit/(size+256) + 1
 		c := &counter{wait: make(chan struct{})}
 		used := tap.Flood(c, limit, n, make([]byte, size), func() { close(c.wait) }, alloc.InUse)
+
 		if most := limit + 1<<20; used > most {
 			t.Errorf("pieces of %d bytes: %d KB in use, want at most %d", size, used>>10, most>>10)
 		}

@@ -45,6 +45,7 @@ func (p *PacketWriter) Connect(connection int, client, server net.Addr) {
 	from, to := sameVersion(client.(*net.TCPAddr).AddrPort(), server.(*net.TCPAddr).AddrPort())
 	c := &[2]end{{from, 0}, {to, 0}}
 	p.connections[connection] = c
+
 	now := time.Now()
 	p.packet(&c[0], &c[1], packet.Segment{SYN: true}, now)
 	c[0].next++

@@ -62,6 +62,7 @@ func (q *queue) run(w Watcher) {
 		if len(events) == 0 {
 			return
 		}
+
 		for i, e := range events {
 			e.call(w)
 			events[i] = event{} // frees its data
@@ -116,6 +117,7 @@ func (q *queue) sent(number int, byClient bool, data []byte, at time.Time) {
 	}
 	q.bytes += len(data) // reserves the memory, since copying happens without the lock
 	q.mu.Unlock()
+
 	kept := bytes.Clone(data)
 	q.mu.Lock()
 	defer q.mu.Unlock()

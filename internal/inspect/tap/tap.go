@@ -70,6 +70,7 @@ func Start(catalog *layout.Catalog, listen, broker string, w Watcher, log func(t
 	if _, _, err := net.SplitHostPort(broker); err != nil {
 		return nil, err
 	}
+
 	t := &Tap{
 		catalog: catalog,
 		watch:   newQueue(w),
@@ -78,6 +79,7 @@ func Start(catalog *layout.Catalog, listen, broker string, w Watcher, log func(t
 		ports:   map[string]int{},
 		conns:   map[net.Conn]bool{},
 	}
+
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if _, err := t.listen(listen, broker); err != nil {
@@ -120,6 +122,7 @@ func (t *Tap) listen(address, broker string) (port int, err error) {
 	t.ports[broker] = port
 	t.listeners = append(t.listeners, l)
 	t.log(fmt.Sprintf("%s leads to broker %s", l.Addr(), broker))
+
 	t.running.Add(1)
 	go func() {
 		defer t.running.Done()
@@ -142,6 +145,7 @@ func (t *Tap) portFor(broker string) (int, error) {
 	if len(t.listeners) >= maxBrokers {
 		return 0, fmt.Errorf("too many brokers (limit %d)", maxBrokers)
 	}
+
 	wanted := t.listeners[0].Addr().(*net.TCPAddr).Port + len(t.listeners)
 	port, err := t.listen(net.JoinHostPort(t.host, strconv.Itoa(wanted)), broker)
 	if err != nil {
@@ -161,6 +165,7 @@ func (t *Tap) accept(l net.Listener, broker string) {
 			time.Sleep(time.Second) // most likely there are too many open files
 			continue
 		}
+
 		t.running.Add(1)
 		go func() {
 			defer t.running.Done()
@@ -175,6 +180,7 @@ func (t *Tap) serve(client net.Conn, broker string) {
 	if !t.track(client) {
 		return
 	}
+
 	server, err := net.DialTimeout("tcp", broker, 10*time.Second)
 	if err != nil {
 		t.log(fmt.Sprintf("%v: cannot connect to the broker: %v", client.RemoteAddr(), err))
@@ -184,11 +190,13 @@ func (t *Tap) serve(client net.Conn, broker string) {
 	if !t.track(server) {
 		return
 	}
+
 	t.mu.Lock()
 	number := t.next
 	t.next++
 	t.mu.Unlock()
 	t.watch.connect(number, client.RemoteAddr(), server.RemoteAddr())
+
 	f := newForwarder(t, number, client, server)
 	var both sync.WaitGroup
 	for _, forward := range []func(){f.requests, f.responses} {
@@ -199,6 +207,7 @@ func (t *Tap) serve(client net.Conn, broker string) {
 		}()
 	}
 	both.Wait()
+
 	t.watch.closeConnection(number)
 }
 

@@ -75,6 +75,7 @@ func broker(t *testing.T, respond func(frame []byte) []byte) string {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { l.Close() })
+
 	go func() {
 		for {
 			c, err := l.Accept()
@@ -144,6 +145,7 @@ func TestTwoBrokers(t *testing.T) {
 		got <- frame
 		return metadata(int(binary.BigEndian.Uint32(frame[8:])), first, second)
 	})
+
 	found, remarks := &log{}, &log{}
 	var file bytes.Buffer
 	packets := tap.NewPacketWriter(&file)
@@ -152,12 +154,14 @@ func TestTwoBrokers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	request := framed(metadataRequest + number(1) + "\xff\xff" + number(0))
 	client := dial(t, tapped.Addr().String())
 	response := ask(t, client, request)
 	if d := cmp.Diff(request, <-got); d != "" {
 		t.Errorf("request at the broker (-want +got):\n%s", d)
 	}
+
 	// The port for the second broker may be any free port.
 	firstPort := tapped.Addr().(*net.TCPAddr).Port
 	secondPort := int(binary.BigEndian.Uint32(response[len(response)-8:]))
@@ -165,6 +169,7 @@ func TestTwoBrokers(t *testing.T) {
 	if d := cmp.Diff(want, response); d != "" {
 		t.Errorf("-want +got:\n%s", d)
 	}
+
 	other := dial(t, fmt.Sprintf("127.0.0.1:%d", secondPort))
 	request = framed(heartbeatRequest + number(2) + "\x00\x02me" + "\x00\x01g" + number(7) + "\x00\x01m")
 	if d := cmp.Diff(framed(number(2)+"\x00\x07"), ask(t, other, request)); d != "" {
@@ -173,6 +178,7 @@ func TestTwoBrokers(t *testing.T) {
 	if d := cmp.Diff(request, <-got); d != "" {
 		t.Errorf("request at the broker (-want +got):\n%s", d)
 	}
+
 	tapped.Close()
 	// Sizes of responses are those before the addresses are replaced.
 	calls := []string{fmt.Sprintf("#1 key 3, 18 bytes, %d back", len(want)), "#2 key 12, 26 bytes, 10 back"}
@@ -182,6 +188,7 @@ func TestTwoBrokers(t *testing.T) {
 	if len(remarks.lines) != 2 || !strings.Contains(remarks.lines[1], "leads to broker "+second) {
 		t.Errorf("log %q, want two lines and the address of the second broker", remarks.lines)
 	}
+
 	if err := packets.Flush(); err != nil {
 		t.Fatal(err)
 	}
@@ -205,11 +212,13 @@ func TestTokens(t *testing.T) {
 		}
 		return framed("")
 	})
+
 	known, found := catalog(t), &log{}
 	tapped, err := tap.Start(known, "127.0.0.1:0", address, tap.NewCalls(known, found), func(string) {})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	c := dial(t, tapped.Addr().String())
 	ask(t, c, framed("\x00\x11\x00\x00"+number(1)+str("me")+str("PLAIN")))
 	for _, token := range []string{"", "t", "\x00a\x00b"} {
@@ -218,7 +227,13 @@ func TestTokens(t *testing.T) {
 		}
 	}
 	tapped.Close()
-	want := []string{"#1 key 17, 23 bytes, 21 back", "#0 key -1, 4 bytes, 4 back", "#0 key -1, 5 bytes, 4 back", "#0 key -1, 8 bytes, 4 back"}
+
+	want := []string{
+		"#1 key 17, 23 bytes, 21 back",
+		"#0 key -1, 4 bytes, 4 back",
+		"#0 key -1, 5 bytes, 4 back",
+		"#0 key -1, 8 bytes, 4 back",
+	}
 	if d := cmp.Diff(want, found.lines); d != "" {
 		t.Errorf("-want +got:\n%s", d)
 	}
@@ -242,12 +257,14 @@ func TestForeign(t *testing.T) {
 		got, _ := io.ReadAll(c)
 		c.Write(got)
 	}()
+
 	known := catalog(t)
 	tapped, err := tap.Start(known, "127.0.0.1:0", l.Addr().String(), tap.NewCalls(known, &log{}), func(string) {})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer tapped.Close()
+
 	c := dial(t, tapped.Addr().String())
 	go func() {
 		c.Write(text)
@@ -279,12 +296,14 @@ func TestTLS(t *testing.T) {
 		}
 		io.Copy(io.Discard, c)
 	}()
+
 	known, found := catalog(t), &log{}
 	tapped, err := tap.Start(known, "127.0.0.1:0", l.Addr().String(), tap.NewCalls(known, found), func(string) {})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer tapped.Close()
+
 	c := dial(t, tapped.Addr().String())
 	if _, err := io.WriteString(c, hello); err != nil {
 		t.Fatal(err)
@@ -295,6 +314,7 @@ func TestTLS(t *testing.T) {
 		t.Errorf("received %q, want %q: %v", got, alert, err)
 	}
 	tapped.Close()
+
 	way, back := fmt.Sprintf("note: %s -> %s: ", c.LocalAddr(), l.Addr()), fmt.Sprintf("note: %s -> %s: ", l.Addr(), c.LocalAddr())
 	want := []string{
 		way + "this is TLS, so no calls can be found",
@@ -328,6 +348,7 @@ func TestSlowWatcher(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	c := dial(t, tapped.Addr().String())
 	request := func(id int) []byte {
 		return framed(heartbeatRequest + number(id) + "\x00\x02me" + "\x00\x01g" + number(7) + "\x00\x01m")
@@ -335,11 +356,13 @@ func TestSlowWatcher(t *testing.T) {
 	for id := range 30 {
 		ask(t, c, request(id))
 	}
+
 	close(w.wait)
 	for id := 30; len(found.snapshot()) < 35 && id < 10_000; id++ {
 		ask(t, c, request(id))
 	}
 	tapped.Close()
+
 	text := strings.Join(found.lines, "\n")
 	if !strings.Contains(text, "not shown, because they arrived too fast") || !strings.Contains(text, "#0 key 12") {
 		t.Errorf("want a note about lost bytes and call #0, found\n%s", text)
@@ -374,6 +397,7 @@ func TestControlCharacters(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer tapped.Close()
+
 	ask(t, dial(t, tapped.Addr().String()), framed(metadataRequest+number(1)+"\xff\xff"+number(0)))
 	if all := remarks.snapshot(); !strings.HasSuffix(all[len(all)-1], ` leads to broker a\x1bc\n:1`) {
 		t.Errorf("log %q, want the escaped host name at the end", all)
@@ -390,16 +414,19 @@ func TestManyBrokers(t *testing.T) {
 	address := broker(t, func(frame []byte) []byte {
 		return metadata(int(binary.BigEndian.Uint32(frame[8:])), named...)
 	})
+
 	remarks := &log{}
 	tapped, err := tap.Start(catalog(t), "127.0.0.1:0", address, tap.All{}, remarks.add)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer tapped.Close()
+
 	response := ask(t, dial(t, tapped.Addr().String()), framed(metadataRequest+number(1)+"\xff\xff"+number(0)))
 	if last := metadata(1, "a:600"); !bytes.HasSuffix(response, last[len(last)-11:]) {
 		t.Errorf("the address of the last broker was replaced: %q", response[len(response)-20:])
 	}
+
 	all := strings.Join(remarks.snapshot(), "\n")
 	if n := strings.Count(all, " leads to broker "); n != 500 {
 		t.Errorf("opened ports for %d brokers, want 500", n)

@@ -33,6 +33,7 @@ func LoadCatalog(opts load.ReadOptions, std base.Stdio) (*layout.Catalog, error)
 	// Nearly everything that is allocated here stays in use. Collecting garbage
 	// less often saves a sixth of the CPU time.
 	defer debug.SetGCPercent(debug.SetGCPercent(400))
+
 	sources := opts.Sources
 	if len(sources) == 0 {
 		names, err := layout.SetNames(schemas.FS())
@@ -47,6 +48,7 @@ func LoadCatalog(opts load.ReadOptions, std base.Stdio) (*layout.Catalog, error)
 	if len(opts.Overlay) > 0 && len(sources) != 1 {
 		return nil, errors.New("-overlay needs exactly one set; select it with -schemas")
 	}
+
 	catalog := &layout.Catalog{}
 	for _, source := range sources {
 		opts.Sources = base.List{source}
@@ -56,11 +58,13 @@ func LoadCatalog(opts load.ReadOptions, std base.Stdio) (*layout.Catalog, error)
 		}
 		catalog.Sets = append(catalog.Sets, set)
 	}
+
 	// Kafka 2.3 has a header, but without the versions that its requests use.
 	request := catalog.Message("RequestHeader")
 	if request != nil && request.Valid.High >= 1 && catalog.Message("ResponseHeader") != nil {
 		return catalog, nil
 	}
+
 	headers, err := loadSet(load.ReadOptions{Sources: base.List{base.DefaultSchemas}}, std)
 	if err != nil {
 		return nil, err
@@ -81,6 +85,7 @@ func loadForDecoding(opts load.ReadOptions, std base.Stdio) (*layout.Catalog, er
 	withHistory := opts
 	withHistory.History = true
 	var notes strings.Builder // discarded if this attempt fails
+
 	catalog, err := LoadCatalog(withHistory, base.Stdio{Err: &notes})
 	if err != nil {
 		return LoadCatalog(opts, std)
@@ -104,6 +109,7 @@ func loadSet(opts load.ReadOptions, std base.Stdio) (layout.Set, error) {
 		}
 		return layout.Set{}, fmt.Errorf("%s: the schemas have errors", source)
 	}
+
 	name, embedded := strings.CutPrefix(source, schema.EmbeddedPrefix)
 	if !embedded {
 		path, err := filepath.Abs(source) // source may be a dot
@@ -121,6 +127,7 @@ func findMessages(catalog *layout.Catalog, name string) ([]*model.Message, error
 	if found := catalog.Messages(name); len(found) > 0 {
 		return found, nil
 	}
+
 	if key, err := strconv.ParseInt(name, 10, 16); err == nil {
 		var found []*model.Message
 		for _, t := range []model.MessageType{model.Request, model.Response} {
@@ -133,6 +140,7 @@ func findMessages(catalog *layout.Catalog, name string) ([]*model.Message, error
 		}
 		return nil, base.Usagef("no API has the key %s", name)
 	}
+
 	return nil, base.Usagef("unknown message or API %q%s", name, base.Suggest(name, messageNames(catalog)))
 }
 

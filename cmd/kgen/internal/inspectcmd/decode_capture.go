@@ -51,6 +51,7 @@ func (p *capturePrinter) Call(c *capture.Call) error {
 		_, err := fmt.Fprintln(p.std.Out, c.Summary(p.catalog))
 		return err
 	}
+
 	request, err := c.Decode(p.catalog, c.Request, model.Request, p.opts.decodeOptions())
 	if err != nil {
 		return err
@@ -61,6 +62,7 @@ func (p *capturePrinter) Call(c *capture.Call) error {
 	}
 	p.check(c, request)
 	p.check(c, response)
+
 	if p.opts.format == base.FormatJSON {
 		return p.json(c, request, response)
 	}
@@ -90,6 +92,7 @@ func (p *capturePrinter) check(c *capture.Call, d *layout.Decoded) {
 	default:
 		return
 	}
+
 	p.found = true
 	fmt.Fprintf(p.std.Err, "%s v%d, correlation ID %d: %s\n", d.Message.Name, d.Version, c.CorrelationID, problem)
 }
@@ -112,15 +115,22 @@ type jsonCall struct {
 }
 
 var outcomeNames = map[capture.Outcome]string{
-	capture.NoResponse: "none", capture.NotExpected: "none expected",
-	capture.Missing: "missing in the capture", capture.GivenUp: "not waited for",
+	capture.NoResponse:  "none",
+	capture.NotExpected: "none expected",
+	capture.Missing:     "missing in the capture",
+	capture.GivenUp:     "not waited for",
 }
 
 func (p *capturePrinter) json(c *capture.Call, request, response *layout.Decoded) error {
 	j := jsonCall{
-		Client: c.Client, Server: c.Server, CorrelationID: c.CorrelationID, APIKey: c.APIKey, Version: c.Version,
-		Outcome: outcomeNames[c.Outcome],
+		Client:        c.Client,
+		Server:        c.Server,
+		CorrelationID: c.CorrelationID,
+		APIKey:        c.APIKey,
+		Version:       c.Version,
+		Outcome:       outcomeNames[c.Outcome],
 	}
+
 	if !c.Time.IsZero() {
 		j.Time = &c.Time
 	}
@@ -130,6 +140,7 @@ func (p *capturePrinter) json(c *capture.Call, request, response *layout.Decoded
 	if c.Token {
 		j.Outcome = "token"
 	}
+
 	for _, message := range []struct {
 		d  *layout.Decoded
 		to *json.RawMessage
@@ -146,6 +157,7 @@ func (p *capturePrinter) json(c *capture.Call, request, response *layout.Decoded
 		}
 		*message.to = text
 	}
+
 	text, err := json.Marshal(j)
 	if err != nil {
 		return err

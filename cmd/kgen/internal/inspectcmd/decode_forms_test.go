@@ -57,6 +57,7 @@ func TestEveryFormDecodesOrGetsItsFlags(t *testing.T) {
 		t.Fatal(err)
 	}
 	catalog := builtIn(t)
+
 	rnd := rand.New(rand.NewPCG(seed, 0))
 	total, classes := 0, map[string]int{}
 	for _, set := range catalog.Sets {
@@ -71,6 +72,7 @@ func TestEveryFormDecodesOrGetsItsFlags(t *testing.T) {
 			}
 		}
 	}
+
 	t.Logf("seed %d: %d inputs; with two readings: %v", seed, total, classes)
 }
 
@@ -107,11 +109,13 @@ func samples(t *testing.T, rnd *rand.Rand, m *model.Message, version int16) (lis
 	if err != nil {
 		t.Fatalf("JSON(%s v%d): %v", m.Name, version, err)
 	}
+
 	add := func(form string, before []byte) {
 		if src := slices.Concat(before, body); len(src) > 0 {
 			list = append(list, sample{reading{m.Name, form, version}, m, src, string(escapeControls(text))})
 		}
 	}
+
 	add("body", nil)
 	if m.Type == model.Request || m.Type == model.Response {
 		header := randomHeader(rnd, m, version)
@@ -173,6 +177,7 @@ func checkSample(t *testing.T, catalog *layout.Catalog, s sample) (class string)
 	if s.m.Type == model.Response {
 		checkResponseWithoutFlags(t, catalog, s)
 	}
+
 	r := decodeBytes(catalog, s.src, "-message", s.message)
 	valid, hinted := validReadings(catalog, s.m, s.src), r.hinted(s.message)
 	if !r.shows(s) && !slices.Contains(hinted, s.reading) {
@@ -183,6 +188,7 @@ func checkSample(t *testing.T, catalog *layout.Catalog, s sample) (class string)
 			t.Errorf("%v: decode -message of %x suggests %v, which is not valid: %s", s.reading, s.src, hint, r.stderr)
 		}
 	}
+
 	isWrong := r.status == 0 && !r.shows(s)
 	if !isWrong && !strings.Contains(r.stderr, "ambiguous") && !strings.Contains(r.stderr, "also valid") {
 		return ""
@@ -193,7 +199,8 @@ func checkSample(t *testing.T, catalog *layout.Catalog, s sample) (class string)
 		}
 	}
 	if twoReadings[class] == "" {
-		t.Errorf("%v: decode -message calls %x ambiguous, but its readings are %v: %s", s.reading, s.src, valid, r.stderr)
+		t.Errorf("%v: decode -message calls %x ambiguous, but its readings are %v: %s",
+			s.reading, s.src, valid, r.stderr)
 	}
 	return class
 }
@@ -211,7 +218,9 @@ func checkWithoutFlags(t *testing.T, catalog *layout.Catalog, s sample) {
 		ok = strings.Contains(r.stderr, "a valid "+s.message+" with -header")
 	case "body":
 		looksFramed := layout.ClaimedSize(s.src) == int64(len(s.src))
-		ok = slices.Contains(r.hinted(""), s.reading) || strings.Contains(r.stderr, "use -message") || (looksFramed && r.status != 0)
+		ok = slices.Contains(r.hinted(""), s.reading) ||
+			strings.Contains(r.stderr, "use -message") ||
+			(looksFramed && r.status != 0)
 	}
 	if !ok {
 		t.Errorf("%v: decode of %x gives neither the value nor its flags: %+v", s.reading, s.src, r)
@@ -233,6 +242,7 @@ func hasForm(list []reading, form string) bool {
 }
 
 // validReadings tries every form and version of m, without the search under test.
+
 func validReadings(catalog *layout.Catalog, m *model.Message, src []byte) (list []reading) {
 	for version := m.Valid.Low; m.Valid.Contains(version); version++ {
 		try := func(form string, src []byte, parts layout.Parts) {
@@ -264,6 +274,7 @@ func decodeBytes(catalog *layout.Catalog, src []byte, flags ...string) result {
 	if err == nil {
 		err = printMessages(opts, catalog, base.Stdio{Out: &stdout, Err: &stderr}, src)
 	}
+
 	switch {
 	case err == nil:
 		return result{stdout.String(), stderr.String(), 0}
@@ -281,7 +292,8 @@ func (r result) shows(s sample) bool {
 		Body           json.RawMessage
 	}
 	err := json.Unmarshal([]byte(r.stdout), &got)
-	return err == nil && r.status == 0 && reading{got.Message, got.Parts, got.Version} == s.reading && string(got.Body) == s.json
+	return err == nil && r.status == 0 &&
+		reading{got.Message, got.Parts, got.Version} == s.reading && string(got.Body) == s.json
 }
 
 var hintedFlags = regexp.MustCompile(`(?:-message (\w+) )?(-frame |-header |remove them and use )?-version (\d+(?:(?:,|,? or) \d+)*)`)
@@ -307,7 +319,8 @@ func TestOnlyTheFirstFramesAreSearched(t *testing.T) {
 	for responses, want := range map[int]int{3: 3, 100: 32} {
 		r := decodeBytes(catalog, []byte(apiVersions+strings.Repeat(heartbeatResponse, responses)))
 		if got := strings.Count(r.stderr, "-message HeartbeatResponse"); got != want {
-			t.Errorf("decode of a request and %d other responses gives %d hints, want %d: %s", responses, got, want, r.stderr)
+			t.Errorf("decode of a request and %d other responses gives %d hints, want %d: %s",
+				responses, got, want, r.stderr)
 		}
 	}
 }
@@ -332,6 +345,7 @@ func TestHintsStopAt64KiB(t *testing.T) {
 	subscription := func(size int) []byte {
 		return append(binary.BigEndian.AppendUint32(make([]byte, 6), uint32(size-10)), make([]byte, size-10)...)
 	}
+
 	for _, size := range []int{64 << 10, 64<<10 + 1} {
 		want := size <= 64<<10
 		if r := decodeBytes(catalog, request(size)); strings.Contains(r.stderr, "-header") != want {
@@ -356,6 +370,7 @@ func TestLargeResponseGetsTheGeneralAdvice(t *testing.T) {
 	frame = binary.BigEndian.AppendUint32(frame, 5)
 	frame = binary.BigEndian.AppendUint32(frame, topics)
 	frame = append(frame, make([]byte, topics*topicSize)...)
+
 	if r := decodeBytes(builtIn(t), frame); !strings.Contains(r.stderr, "use -message") {
 		t.Errorf("decode of a response of %d bytes prints %q, want the advice to use -message", len(frame), r.stderr)
 	}

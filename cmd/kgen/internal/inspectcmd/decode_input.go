@@ -27,6 +27,7 @@ func readInput(path string, std base.Stdio) ([]byte, error) {
 	if path == "-" {
 		return readAll(std.In)
 	}
+
 	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
 		if info.Size() > maxInput {
 			return nil, errInputTooLarge
@@ -79,6 +80,7 @@ func (opts *decodeOptions) open(std base.Stdio) (*source, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	in := &source{name: opts.file, data: text, Reader: bytes.NewReader(text), Closer: io.NopCloser(nil)}
 	if opts.message == "" && (opts.in == string(input.Auto) || opts.in == string(input.Raw)) {
 		in.kind = datadir.Recognize(strings.TrimPrefix(opts.file, "-"), text)
@@ -101,11 +103,13 @@ func (opts *decodeOptions) openStream() (*source, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	b := bufio.NewReader(f)
 	in := &source{name: name, kind: datadir.Capture, Reader: b, Closer: f}
 	if opts.pcap != "" {
 		return in, nil
 	}
+
 	head, err := b.Peek(datadir.HeadSize)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, errors.Join(err, f.Close())

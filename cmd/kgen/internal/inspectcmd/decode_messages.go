@@ -21,6 +21,7 @@ func printMessages(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio,
 	case len(src) == 0:
 		return errors.New("the input is empty")
 	}
+
 	parts := selectParts(opts.header, opts.frame || opts.message == "")
 	hints := inspect.Hints{Version: opts.version.Version, HasVersion: opts.version.Given, Parts: parts}
 	if opts.message != "" {
@@ -29,8 +30,12 @@ func printMessages(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio,
 			return err
 		}
 	}
+
 	p := &printer{opts: &opts.printOptions, palette: palette(opts.color, std.Out), std: std}
-	suggest := &suggester{PrefixAdviser: inspect.PrefixAdviser{Catalog: catalog, Hints: hints, Option: "-version"}, input: src}
+	suggest := &suggester{
+		PrefixAdviser: inspect.PrefixAdviser{Catalog: catalog, Hints: hints, Option: "-version"},
+		input:         src,
+	}
 	for decoded, err := range inspect.Messages(catalog, src, hints, opts.decodeOptions()) {
 		if err != nil {
 			return suggest.annotate(err)
@@ -92,6 +97,7 @@ func (p *printer) message(catalog *layout.Catalog, d *layout.Decoded) error {
 	if p.opts.format == base.FormatJSON {
 		if d.Fault != nil {
 			return nil // the value is incomplete
+
 		}
 		text, err := d.Envelope()
 		if err != nil {
@@ -102,6 +108,7 @@ func (p *printer) message(catalog *layout.Catalog, d *layout.Decoded) error {
 		}
 		return printJSON(p.std.Out, text)
 	}
+
 	if p.printed > 0 {
 		fmt.Fprintln(p.std.Out)
 	}

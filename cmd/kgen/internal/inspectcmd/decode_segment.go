@@ -40,6 +40,7 @@ func (p *segmentPrinter) file(in *source) error {
 	if in.kind == datadir.Segment || in.kind == datadir.MetadataSnapshot {
 		return p.segment(in.kind, in.name, in)
 	}
+
 	data, err := io.ReadAll(in)
 	if err != nil {
 		return err
@@ -60,9 +61,14 @@ func (p *segmentPrinter) segment(kind datadir.Kind, name string, r io.Reader) er
 	if absolute, err := filepath.Abs(name); err == nil && p.topic == "" {
 		p.topic, _ = layout.InternalTopic(filepath.Base(filepath.Dir(absolute)))
 	}
-	return layout.ReadSegment(r, &layout.SegmentReader{Batch: p.batch, Corruption: p.report, Zeros: func(at int64) {
-		fmt.Fprintf(p.std.Out, "zeros from byte %d to the end, preallocated\n", at)
-	}})
+
+	return layout.ReadSegment(r, &layout.SegmentReader{
+		Batch:      p.batch,
+		Corruption: p.report,
+		Zeros: func(at int64) {
+			fmt.Fprintf(p.std.Out, "zeros from byte %d to the end, preallocated\n", at)
+		},
+	})
 }
 
 // producerState prints a producer state snapshot as a tree.
@@ -103,6 +109,7 @@ func (p *segmentPrinter) batch(at int64, batch []byte) error {
 		fmt.Fprintf(p.std.Out, "at byte %d\n", at)
 		return t.WriteText(p.std.Out, p.palette)
 	}
+
 	b, _, checksum, err := layout.ReadBatch(batch)
 	if err == nil {
 		if checksum != nil {
@@ -117,6 +124,7 @@ func (p *segmentPrinter) batch(at int64, batch []byte) error {
 			p.record(&rec)
 		}
 	}
+
 	if err != nil {
 		p.report(fmt.Sprintf("batch at byte %d: %v", at, err))
 	}
@@ -129,7 +137,10 @@ func batchLine(at int64, b *records.Batch) string {
 	if b.Count < 0 { // only the last offset of compressed messages is known
 		offsets = fmt.Sprintf("up to %d", b.LastOffset())
 	}
-	phrases := []string{fmt.Sprintf("batch at %d: offsets %s, magic %d, %s", at, offsets, b.Magic, phrase.Count(b.Size(), "byte"))}
+
+	phrases := []string{
+		fmt.Sprintf("batch at %d: offsets %s, magic %d, %s", at, offsets, b.Magic, phrase.Count(b.Size(), "byte")),
+	}
 	if b.Count >= 0 {
 		phrases = append(phrases, phrase.Count(int(b.Count), "record"))
 	}
@@ -137,7 +148,8 @@ func batchLine(at int64, b *records.Batch) string {
 		phrases = append(phrases, b.Attributes.Codec().String())
 	}
 	if b.ProducerID != records.NoProducerID {
-		phrases = append(phrases, fmt.Sprintf("producer %d epoch %d from sequence %d", b.ProducerID, b.ProducerEpoch, b.BaseSequence))
+		phrases = append(phrases,
+			fmt.Sprintf("producer %d epoch %d from sequence %d", b.ProducerID, b.ProducerEpoch, b.BaseSequence))
 	}
 	if b.Attributes.IsTransactional() {
 		phrases = append(phrases, "transactional")
@@ -156,7 +168,9 @@ func (p *segmentPrinter) record(rec *records.Record) {
 	if rec.Timestamp != records.NoTimestamp {
 		when = time.UnixMilli(rec.Timestamp).UTC().Format("2006-01-02T15:04:05.000Z")
 	}
-	fmt.Fprintf(p.std.Out, "  #%d %s key %s value %s", rec.Offset, when, p.content(rec, rec.Key, k), p.content(rec, rec.Value, v))
+
+	fmt.Fprintf(p.std.Out, "  #%d %s key %s value %s",
+		rec.Offset, when, p.content(rec, rec.Key, k), p.content(rec, rec.Value, v))
 	for _, h := range rec.Headers {
 		fmt.Fprintf(p.std.Out, " %s=%s", printable.Line(h.Key), p.plain(h.Value))
 	}
@@ -171,7 +185,9 @@ func (p *segmentPrinter) content(rec *records.Record, data []byte, content *layo
 	case content.Message == nil:
 		return fmt.Sprintf("%s (not decoded: %s)", p.plain(data), content.Why)
 	}
-	d, err := p.catalog.Decode(content.Body(data), content.Message, content.Version, layout.BodyOnly, layout.Options{Values: true})
+
+	d, err := p.catalog.Decode(content.Body(data), content.Message, content.Version,
+		layout.BodyOnly, layout.Options{Values: true})
 	if err != nil || !d.OK() {
 		reason := fmt.Sprint(err)
 		if err == nil {
@@ -180,6 +196,7 @@ func (p *segmentPrinter) content(rec *records.Record, data []byte, content *layo
 		p.report(fmt.Sprintf("record %d: %s v%d: %s", rec.Offset, content.Message.Name, content.Version, reason))
 		return p.plain(data)
 	}
+
 	text, err := value.JSON(content.Message, d.Body, content.Version)
 	if err != nil {
 		p.report(fmt.Sprintf("record %d: %v", rec.Offset, err))
@@ -197,10 +214,12 @@ func (p *segmentPrinter) plain(data []byte) string {
 	if data == nil {
 		return "null"
 	}
+
 	shown, more := data, ""
 	if len(data) > maxPlain && !p.opts.full {
 		shown, more = data[:maxPlain], fmt.Sprintf("... (%d bytes)", len(data))
 	}
+
 	text := layout.TruncateText(data, len(shown))
 	if utf8.ValidString(text) && strings.IndexFunc(text, unicode.IsControl) < 0 {
 		return strconv.Quote(text) + more

@@ -19,6 +19,7 @@ func summarize(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, in 
 	if base.IsTerminal(std.Err) {
 		defer base.Announce(std.Err, "reading "+printable.Line(in.name))()
 	}
+
 	var err error
 	s := summary.New(catalog, func(text string) { fmt.Fprintln(std.Err, text) })
 	s.WholeOnly = opts.format == base.FormatJSON
@@ -37,6 +38,7 @@ func summarize(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, in 
 	if err != nil {
 		return err
 	}
+
 	r := s.Report()
 	switch opts.format {
 	case base.FormatHTML:

@@ -64,6 +64,7 @@ func (opts *docsOptions) Run(std base.Stdio) error {
 	if err := checkIndex(opts.out); err != nil {
 		return err
 	}
+
 	catalog, err := LoadCatalog(opts.schemas, std)
 	if err != nil {
 		return err

@@ -62,6 +62,7 @@ func (opts *encodeOptions) Complete(files []string) error {
 	if len(files) > 0 {
 		opts.file = files[0]
 	}
+
 	describesMessage := opts.frame || opts.header || opts.version.Given
 	switch {
 	case len(files) > 1:
@@ -86,6 +87,7 @@ func (opts *encodeOptions) Run(std base.Stdio) error {
 	if len(bytes.TrimSpace(text)) == 0 {
 		return errors.New("the input is empty")
 	}
+
 	if opts.message != "" {
 		encoded, err := opts.body(catalog, text)
 		if err != nil {
@@ -117,6 +119,7 @@ func (opts *encodeOptions) body(catalog *layout.Catalog, text []byte) ([]byte, e
 	if err := catalog.CheckVersion(m, version); err != nil {
 		return nil, err
 	}
+
 	body, err := value.FromJSON(m, text, version)
 	if err != nil {
 		return nil, err
@@ -130,6 +133,7 @@ func encodeEnvelopes(catalog *layout.Catalog, text []byte, format string, w io.W
 	atLine := func(err error, offset int64) error {
 		return fmt.Errorf("line %d: %w", 1+bytes.Count(text[:offset], []byte("\n")), err)
 	}
+
 	for d := json.NewDecoder(bytes.NewReader(text)); ; {
 		var one json.RawMessage
 		err := d.Decode(&one)
@@ -142,6 +146,7 @@ func encodeEnvelopes(catalog *layout.Catalog, text []byte, format string, w io.W
 		case err != nil:
 			return atLine(err, int64(len(text)))
 		}
+
 		for _, message := range messagesIn(one) {
 			encoded, err := catalog.Open(message)
 			if err != nil {
@@ -166,6 +171,7 @@ func messagesIn(text json.RawMessage) []json.RawMessage {
 	if err := json.Unmarshal(text, &call); err != nil || call.Time == nil {
 		return []json.RawMessage{text}
 	}
+
 	var list []json.RawMessage
 	for _, message := range []json.RawMessage{call.Request, call.Response} {
 		if message != nil {

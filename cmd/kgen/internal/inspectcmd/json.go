@@ -31,6 +31,7 @@ func escapeControls(text []byte) []byte {
 	if !bytes.ContainsFunc(text, isControl) {
 		return text
 	}
+
 	escaped := make([]byte, 0, len(text))
 	for _, r := range string(text) {
 		if isControl(r) {

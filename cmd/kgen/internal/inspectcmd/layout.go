@@ -76,6 +76,7 @@ func (opts *layoutOptions) Run(std base.Stdio) error {
 	if err != nil {
 		return err
 	}
+
 	switch opts.format {
 	case base.FormatHTML:
 		return site.Single(std.Out, catalog, page)
@@ -95,12 +96,14 @@ func (opts *layoutOptions) page(catalog *layout.Catalog, std base.Stdio) (*layou
 	if name != messages[0].Name {
 		name = messages[0].APIName() // and not the API key
 	}
+
 	if opts.kind != "" {
 		messages = slices.DeleteFunc(messages, func(m *model.Message) bool { return string(m.Type) != opts.kind })
 		if len(messages) == 0 {
 			return nil, base.Usagef("%s does not have a message of kind %s", name, opts.kind)
 		}
 	}
+
 	version := layout.LatestStable(messages[0])
 	if opts.version.Given {
 		version = opts.version.Version
@@ -108,10 +111,12 @@ func (opts *layoutOptions) page(catalog *layout.Catalog, std base.Stdio) (*layou
 	if err := catalog.CheckVersion(messages[0], version); err != nil {
 		return nil, err
 	}
+
 	var body *value.Struct
 	if opts.value != "" {
 		if len(messages) > 1 {
-			return nil, base.Usagef("-value needs the name of one message: %s or %s", messages[0].Name, messages[1].Name)
+			return nil, base.Usagef("-value needs the name of one message: %s or %s",
+				messages[0].Name, messages[1].Name)
 		}
 		text, err := readText(opts.value, std)
 		if err != nil {
@@ -122,5 +127,6 @@ func (opts *layoutOptions) page(catalog *layout.Catalog, std base.Stdio) (*layou
 			return nil, err
 		}
 	}
+
 	return catalog.Page(name, messages, version, body, layout.Options{Full: opts.full})
 }

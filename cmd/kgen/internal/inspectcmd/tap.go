@@ -76,6 +76,7 @@ func (opts *tapOptions) Run(std base.Stdio) error {
 	if err != nil {
 		return err
 	}
+
 	var apis []string
 	for _, name := range opts.only {
 		messages, err := findMessages(catalog, name)
@@ -84,10 +85,15 @@ func (opts *tapOptions) Run(std base.Stdio) error {
 		}
 		apis = append(apis, messages[0].APIName())
 	}
+
 	p := &tapPrinter{apis: apis, capturePrinter: capturePrinter{
-		opts: &opts.print, catalog: catalog, std: std, palette: palette(opts.print.color, std.Out),
+		opts:      &opts.print,
+		catalog:   catalog,
+		std:       std,
+		palette:   palette(opts.print.color, std.Out),
 		linesOnly: !opts.print.verbose && opts.print.format == base.FormatText,
 	}}
+
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	return opts.forward(ctx, catalog, p, std)

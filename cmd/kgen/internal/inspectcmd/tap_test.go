@@ -26,9 +26,11 @@ func TestTapReportsWriteError(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer broker.Close()
+
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	opts := &tapOptions{listen: "127.0.0.1:0", to: broker.Addr().String(), write: "/dev/full"}
+
 	err = opts.forward(ctx, &layout.Catalog{}, &tapPrinter{}, base.Stdio{Err: io.Discard})
 	if !errors.Is(err, syscall.ENOSPC) {
 		t.Errorf("forward returned %v, want ENOSPC", err)

@@ -62,6 +62,7 @@ func Explain(catalog *layout.Catalog, q *Question) *Answer {
 	if q.Message == "" {
 		kind = datadir.Recognize(q.Name, q.Data)
 	}
+
 	switch kind {
 	case datadir.Unknown:
 		err = explainMessages(&out, catalog, q, a)
@@ -76,6 +77,7 @@ func Explain(catalog *layout.Catalog, q *Question) *Answer {
 		a.Problem = err.Error()
 		return a
 	}
+
 	a.HTML = out.String()
 	return a
 }
@@ -89,11 +91,13 @@ func explainMessages(out *bytes.Buffer, catalog *layout.Catalog, q *Question, a 
 	case len(data) == 0:
 		return errors.New("the input is empty")
 	}
+
 	a.Link = link(q, data)
 	hints, err := q.hints(catalog)
 	if err != nil {
 		return err
 	}
+
 	prefixes := inspect.PrefixAdviser{Catalog: catalog, Hints: hints, Option: "Version"}
 	for d, err := range inspect.Messages(catalog, data, hints, layout.Options{}) {
 		switch err := prefixes.Annotate(err); {
@@ -116,13 +120,16 @@ func (q *Question) hints(catalog *layout.Catalog) (inspect.Hints, error) {
 	if q.Message == "" {
 		return inspect.Hints{Parts: q.Parts}, nil
 	}
+
 	m := catalog.Message(q.Message)
 	switch {
 	case m == nil:
 		return inspect.Hints{}, fmt.Errorf("unknown message %q", q.Message)
 	case q.Parts != layout.BodyOnly && m.Type != model.Request && m.Type != model.Response:
-		return inspect.Hints{}, fmt.Errorf(`%s is not a request or response, so it has neither header nor frame; choose "body only"`, m.Name)
+		return inspect.Hints{}, fmt.Errorf(
+			`%s is not a request or response, so it has neither header nor frame; choose "body only"`, m.Name)
 	}
+
 	hasVersion := q.Version >= 0 && q.Version <= model.MaxVersion
 	return inspect.Hints{Message: m, Version: int16(q.Version), HasVersion: hasVersion, Parts: q.Parts}, nil
 }
@@ -143,6 +150,7 @@ func link(q *Question, data []byte) string {
 	if len(data) > maxLink {
 		return ""
 	}
+
 	values := url.Values{"d": {base64.RawURLEncoding.EncodeToString(data)}}
 	if q.Message != "" || q.Parts == layout.WithHeader {
 		values.Set("p", strconv.Itoa(int(q.Parts)))
@@ -167,6 +175,7 @@ func ParseLink(fragment string) (*Question, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the link is corrupt: %w", err)
 	}
+
 	q := &Question{Message: values.Get("m"), Version: -1, Data: fmt.Appendf(nil, "%x", data)}
 	if v := values.Get("v"); v != "" {
 		q.Version, err = strconv.Atoi(v)
@@ -198,6 +207,7 @@ func explainEntries(out *bytes.Buffer, kind datadir.Kind, q *Question) {
 		}
 	}
 	datadir.Lines(kind, q.Name, q.Data, keep(&lines), keep(&problems))
+
 	fmt.Fprintf(out, "<h2>%s</h2>\n", kind)
 	for _, text := range problems {
 		problem(out, text)
@@ -218,6 +228,7 @@ func explainFile(out *bytes.Buffer, catalog *layout.Catalog, kind datadir.Kind, 
 		}
 		return err
 	}
+
 	topic := ""
 	if kind == datadir.MetadataSnapshot {
 		topic = layout.MetadataTopic
@@ -226,6 +237,7 @@ func explainFile(out *bytes.Buffer, catalog *layout.Catalog, kind datadir.Kind, 
 	if err != nil {
 		return err
 	}
+
 	if len(data) < len(bytes.TrimRight(q.Data, "\x00")) {
 		summary += fmt.Sprintf("; only the first %d are shown, and kgen decode -log prints them all", len(data))
 	}
@@ -271,6 +283,7 @@ func explainCapture(out *bytes.Buffer, catalog *layout.Catalog, data []byte) err
 	if err := capture.Read(bytes.NewReader(data), catalog, c); err != nil {
 		return err
 	}
+
 	out.WriteString("<h2>packet capture</h2>\n")
 	for _, text := range c.notes {
 		problem(out, text)
@@ -300,6 +313,7 @@ func (c *callCollector) Call(call *capture.Call) error {
 		return nil
 	}
 	c.shown++
+
 	fmt.Fprintf(&c.calls, "<details class=\"call\"><summary>%s</summary>\n", html.EscapeString(call.Summary(c.catalog)))
 	frames := map[model.MessageType][]byte{model.Request: call.Request, model.Response: call.Response}
 	for _, t := range []model.MessageType{model.Request, model.Response} {

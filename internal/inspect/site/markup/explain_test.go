@@ -55,8 +55,12 @@ func packets(t *testing.T) []byte {
 		t.Fatal(err)
 	}
 	data := packet.Append(nil, packet.Segment{
-		From: netip.MustParseAddrPort("10.0.0.1:1"), To: netip.MustParseAddrPort("10.0.0.2:9092"), ACK: true, Data: content,
+		From: netip.MustParseAddrPort("10.0.0.1:1"),
+		To:   netip.MustParseAddrPort("10.0.0.2:9092"),
+		ACK:  true,
+		Data: content,
 	})
+
 	var file bytes.Buffer
 	w := pcap.NewWriter(&file)
 	w.Write(pcap.Packet{Link: pcap.RawIP, Time: time.Unix(0, 0), Data: data, Size: len(data)})
@@ -71,30 +75,83 @@ func TestExplain(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for name, test := range map[string]struct {
 		q       markup.Question
 		html    []string
 		problem string
 	}{
-		"a request":       {q: markup.Question{Data: []byte(offsetDelete)}, html: []string{"OffsetDeleteRequest v0", "&lt;g&gt;"}},
-		"two requests":    {q: markup.Question{Data: []byte(offsetDelete + offsetDelete)}, html: []string{`</section>` + "\n" + `<section class="example">`}},
-		"without a size":  {q: markup.Question{Data: []byte(offsetDelete[8:]), Parts: layout.WithHeader}, html: []string{"OffsetDeleteRequest v0", "&lt;g&gt;"}},
-		"a cut request":   {q: markup.Question{Data: []byte(offsetDelete[:40])}, html: []string{`<p class="problem">at byte 0x0010: want 3 bytes, have 2</p>`}},
-		"a body":          {q: markup.Question{Data: []byte("0001 67 00000000"), Message: "OffsetDeleteRequest"}, html: []string{"OffsetDeleteRequest v0, 7 bytes"}},
-		"with a version":  {q: markup.Question{Data: []byte("0000 00000000"), Message: "HeartbeatResponse", Version: 0}, problem: ""},
-		"no bytes":        {q: markup.Question{Data: []byte(" ")}, problem: "the input is empty"},
-		"no such message": {q: markup.Question{Data: []byte("00"), Message: "Nothing"}, problem: `unknown message "Nothing"`},
-		"no version":      {q: markup.Question{Data: []byte("00"), Message: "FetchResponse", Version: -1}, problem: "the bytes do not contain the version; enter it ("},
-		"no header":       {q: markup.Question{Data: []byte("00"), Message: "OffsetCommitKey", Parts: layout.WholeFrame}, problem: "neither header nor frame"},
-		"another message": {q: markup.Question{Data: []byte(offsetDelete), Message: "FetchRequest", Version: -1, Parts: layout.WholeFrame}, problem: "the API key is that of OffsetDeleteRequest"},
-		"words":           {q: markup.Question{Data: []byte("<b>no bytes</b>")}, problem: "not hex"},
-		"a segment":       {q: markup.Question{Data: append(batch(t), make([]byte, 1000)...)}, html: []string{"<h3>log segment</h3>", "RecordBatch[0]"}},
-		"a cut segment":   {q: markup.Question{Data: append(batch(t), batch(t)[:30]...)}, html: []string{"RecordBatch[1]</b> = truncated"}},
-		"a snapshot":      {q: markup.Question{Name: "7.snapshot", Data: snapshot}, html: []string{"<h3>producer state snapshot</h3>", "ProducerEntries"}},
-		"an index":        {q: markup.Question{Name: "7.index", Data: []byte("\x00\x00\x00\x01\x00\x00\x00\x02")}, html: []string{"offset 8 at byte 2"}},
-		"a capture":       {q: markup.Question{Data: packets(t)}, html: []string{"#7 OffsetDelete v0, 23 bytes, no response</summary>", "&lt;g&gt;"}},
+		"a request": {
+			q:    markup.Question{Data: []byte(offsetDelete)},
+			html: []string{"OffsetDeleteRequest v0", "&lt;g&gt;"},
+		},
+		"two requests": {
+			q:    markup.Question{Data: []byte(offsetDelete + offsetDelete)},
+			html: []string{`</section>` + "\n" + `<section class="example">`},
+		},
+		"without a size": {
+			q:    markup.Question{Data: []byte(offsetDelete[8:]), Parts: layout.WithHeader},
+			html: []string{"OffsetDeleteRequest v0", "&lt;g&gt;"},
+		},
+		"a cut request": {
+			q:    markup.Question{Data: []byte(offsetDelete[:40])},
+			html: []string{`<p class="problem">at byte 0x0010: want 3 bytes, have 2</p>`},
+		},
+		"a body": {
+			q:    markup.Question{Data: []byte("0001 67 00000000"), Message: "OffsetDeleteRequest"},
+			html: []string{"OffsetDeleteRequest v0, 7 bytes"},
+		},
+		"with a version": {
+			q:       markup.Question{Data: []byte("0000 00000000"), Message: "HeartbeatResponse", Version: 0},
+			problem: "",
+		},
+		"no bytes": {
+			q:       markup.Question{Data: []byte(" ")},
+			problem: "the input is empty",
+		},
+		"no such message": {
+			q:       markup.Question{Data: []byte("00"), Message: "Nothing"},
+			problem: `unknown message "Nothing"`,
+		},
+		"no version": {
+			q:       markup.Question{Data: []byte("00"), Message: "FetchResponse", Version: -1},
+			problem: "the bytes do not contain the version; enter it (",
+		},
+		"no header": {
+			q:       markup.Question{Data: []byte("00"), Message: "OffsetCommitKey", Parts: layout.WholeFrame},
+			problem: "neither header nor frame",
+		},
+		"another message": {
+			q:       markup.Question{Data: []byte(offsetDelete), Message: "FetchRequest", Version: -1, Parts: layout.WholeFrame},
+			problem: "the API key is that of OffsetDeleteRequest",
+		},
+		"words": {
+			q:       markup.Question{Data: []byte("<b>no bytes</b>")},
+			problem: "not hex",
+		},
+		"a segment": {
+			q:    markup.Question{Data: append(batch(t), make([]byte, 1000)...)},
+			html: []string{"<h3>log segment</h3>", "RecordBatch[0]"},
+		},
+		"a cut segment": {
+			q:    markup.Question{Data: append(batch(t), batch(t)[:30]...)},
+			html: []string{"RecordBatch[1]</b> = truncated"},
+		},
+		"a snapshot": {
+			q:    markup.Question{Name: "7.snapshot", Data: snapshot},
+			html: []string{"<h3>producer state snapshot</h3>", "ProducerEntries"},
+		},
+		"an index": {
+			q:    markup.Question{Name: "7.index", Data: []byte("\x00\x00\x00\x01\x00\x00\x00\x02")},
+			html: []string{"offset 8 at byte 2"},
+		},
+		"a capture": {
+			q:    markup.Question{Data: packets(t)},
+			html: []string{"#7 OffsetDelete v0, 23 bytes, no response</summary>", "&lt;g&gt;"},
+		},
 	} {
 		a := markup.Explain(catalog(), &test.q)
+
 		if strings.Contains(a.Problem, " -in") {
 			t.Errorf("%s: the problem mentions a flag of the command: %q", name, a.Problem)
 		}
@@ -103,6 +160,7 @@ func TestExplain(t *testing.T) {
 		if !rightProblem || (a.HTML == "") != wantsProblem {
 			t.Errorf("%s: problem %q, want %q", name, a.Problem, test.problem)
 		}
+
 		for _, want := range test.html {
 			if !strings.Contains(a.HTML, want) {
 				t.Errorf("%s: want %q in\n%s", name, want, a.HTML)
@@ -123,10 +181,14 @@ func TestExplainStream(t *testing.T) {
 		unknown  = "0000000a 7fff 0000 00000009 ffff "
 	)
 	paragraph := regexp.MustCompile(`<p>(\w+ v\d+)|<p class="problem">([^;<]*)`)
+
 	for text, want := range map[string][]string{
 		request + response:           {"ListGroupsRequest v0", "ListGroupsResponse v0"},
 		request + produce + response: {"ListGroupsRequest v0", "ProduceRequest v7", "ListGroupsResponse v0"},
-		request + unknown + response: {"ListGroupsRequest v0", "frame at byte 14: not a known request: unknown API key 32767"},
+		request + unknown + response: {
+			"ListGroupsRequest v0",
+			"frame at byte 14: not a known request: unknown API key 32767",
+		},
 	} {
 		a := markup.Explain(catalog(), &markup.Question{Data: []byte(text), Version: -1})
 		var got []string
@@ -155,9 +217,11 @@ func TestLinks(t *testing.T) {
 			t.Errorf("-want +got:\n%s", d)
 		}
 	}
+
 	if a := markup.Explain(catalog(), &markup.Question{Data: []byte(strings.Repeat("00", 10_000)), Message: "FetchResponse"}); a.Link != "" {
 		t.Errorf("found a link of %d characters, want none", len(a.Link))
 	}
+
 	for _, fragment := range []string{"#%", "#d=!", "#d=AA&v=x", "#d=AA&p=9"} {
 		if q, err := markup.ParseLink(fragment); err == nil {
 			t.Errorf("%s: found %v, want an error", fragment, q)
@@ -169,8 +233,15 @@ func FuzzExplain(f *testing.F) {
 	f.Add("", []byte(offsetDelete), "", -1, uint8(2))
 	f.Add("7.index", []byte("\x00\x00\x00\x01\x00\x00\x00\x02"), "", 0, uint8(0))
 	f.Add("", []byte("0001"), "FetchResponse", 12, uint8(2))
+
 	f.Fuzz(func(t *testing.T, name string, data []byte, message string, version int, parts uint8) {
-		q := &markup.Question{Name: name, Data: data, Message: message, Version: version, Parts: layout.Parts(parts % 3)}
+		q := &markup.Question{
+			Name:    name,
+			Data:    data,
+			Message: message,
+			Version: version,
+			Parts:   layout.Parts(parts % 3),
+		}
 		if a := markup.Explain(catalog(), q); (a.HTML == "") == (a.Problem == "") {
 			t.Errorf("found %d bytes of HTML and the problem %q, want one of them", len(a.HTML), a.Problem)
 		}
@@ -186,11 +257,16 @@ func TestExplainNamesTheOtherReading(t *testing.T) {
 	}{
 		{"read with a prefix", "ConsumerGroupMetadataValue", epoch300, -1, "also valid with Version 0"},
 		{"read as a plain body", "ConsumerGroupMetadataValue", epoch300, 0, "omit Version to read it"},
-		{"metadata record", "UnregisterBrokerRecord", "010100 00000001 0000000000010201 00", -1, "the first 3 bytes were read as a prefix"},
+		{"metadata record", "UnregisterBrokerRecord", "010100 00000001 0000000000010201 00", -1,
+			"the first 3 bytes were read as a prefix"},
 		{"not read", "OffsetCommitValue", offset42, -1, "valid with Version 3, and also if the first two are a prefix"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			a := markup.Explain(catalog(), &markup.Question{Message: test.message, Data: []byte(test.data), Version: test.version})
+			a := markup.Explain(catalog(), &markup.Question{
+				Message: test.message,
+				Data:    []byte(test.data),
+				Version: test.version,
+			})
 			if got := a.HTML + a.Problem; !strings.Contains(got, test.want) {
 				t.Errorf("Explain = %s, want %q in it", got, test.want)
 			}

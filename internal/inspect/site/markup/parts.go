@@ -29,11 +29,13 @@ func byteGrid(d *layout.Tree) string {
 	var b bytes.Buffer
 	painted := d.Paint()
 	owners := owners(d)
+
 	b.WriteString(`<span class="o"></span>`)
 	for i := range layout.RowLength {
 		fmt.Fprintf(&b, `<span class="o">%X</span>`, i)
 	}
 	b.WriteString(`<span class="t"></span>`)
+
 	for start := 0; start < len(d.Bytes); start += layout.RowLength {
 		fmt.Fprintf(&b, "\n<span class=\"o\">%04x</span>", start)
 		row := d.Bytes[start:min(start+layout.RowLength, len(d.Bytes))]
@@ -42,7 +44,8 @@ func byteGrid(d *layout.Tree) string {
 			if start+i == 0 {
 				focus = "0" // reached with Tab; script.js handles the arrow keys
 			}
-			fmt.Fprintf(&b, `<b class="%s" data-n="%d" tabindex="%s">%02x</b>`, class(painted[start+i]), owners[start+i], focus, v)
+			fmt.Fprintf(&b, `<b class="%s" data-n="%d" tabindex="%s">%02x</b>`,
+				class(painted[start+i]), owners[start+i], focus, v)
 		}
 		b.WriteString(`<span class="t">` + escape(asciiColumn(row)) + `</span>`)
 	}
@@ -79,6 +82,7 @@ func owners(t *layout.Tree) []int {
 			visit(child, inside || n.Inner != nil)
 		}
 	}
+
 	visit(t.Root, false)
 	return list
 }
@@ -93,10 +97,12 @@ func tree(d *layout.Tree) string {
 		if first {
 			focus, first = 0, false
 		}
+
 		fmt.Fprintf(&b, `<li class="%s" style="--d:%d" tabindex="%d"`, class(n.Category), depth, focus)
 		if !inside {
 			fmt.Fprintf(&b, ` data-o="%d" data-l="%d"`, n.Offset, n.Length)
 		}
+
 		b.WriteString("><code><b>" + escape(n.Name) + "</b>")
 		if n.Type != "" {
 			b.WriteString(" <i>" + escape(n.Type) + "</i>")
@@ -108,17 +114,21 @@ func tree(d *layout.Tree) string {
 			b.WriteString(" (" + escape(n.Form) + ")")
 		}
 		fmt.Fprintf(&b, "</code> <small>[0x%04x, %dB]</small>", n.Offset, n.Length)
+
 		if n.About != "" {
 			b.WriteString(" <span>" + escape(n.About) + "</span>")
 		}
 		if n.Fault != nil {
-			b.WriteString(" <strong>at 0x" + strconv.FormatInt(int64(n.Fault.Offset), 16) + ": " + escape(n.Fault.String()) + "</strong>")
+			b.WriteString(" <strong>at 0x" + strconv.FormatInt(int64(n.Fault.Offset), 16) + ": " +
+				escape(n.Fault.String()) + "</strong>")
 		}
 		b.WriteString("</li>\n")
+
 		for _, child := range n.Children {
 			add(child, depth+1, inside || n.Inner != nil)
 		}
 	}
+
 	add(d.Root, 0, false)
 	return b.String()
 }
@@ -129,10 +139,12 @@ func Example(b *bytes.Buffer, title, summary string, t *layout.Tree) {
 	for _, text := range problems(t) {
 		problem(b, text)
 	}
+
 	b.WriteString("<p class=\"legend\">")
 	for _, c := range t.Categories() {
 		fmt.Fprintf(b, "<span class=\"%s\">%s</span> ", class(c), c)
 	}
+
 	fmt.Fprintf(b, `</p>
 <div class="wide"><div class="bytes" role="group" aria-label="Bytes">%s</div></div>
 <p class="status needs-script" aria-live="polite"></p>
