@@ -110,7 +110,8 @@ func TestMemory(t *testing.T) {
 				t.Errorf("up to %d KB in use, want at most %d", file.most>>10, most>>10)
 			}
 			t.Logf("up to %d KB in use for a capture of %d", file.most>>10, file.read>>10)
-			if note := strings.Contains(found.notes.String(), "more than 1 MiB of frames and packets in memory"); note != test.note {
+			note := strings.Contains(found.notes.String(), "more than 1 MiB of frames and packets in memory")
+			if note != test.note {
 				t.Errorf("note about dropped data: %v, want %v: %.2000s", note, test.note, found.notes.String())
 			}
 		})

@@ -16,7 +16,8 @@ import (
 
 // Read must report what it cannot read in a capture.
 func TestNotes(t *testing.T) {
-	section := []byte("\x0a\x0d\x0d\x0a\x1c\x00\x00\x00\x4d\x3c\x2b\x1a\x09\x00\x00\x00\xff\xff\xff\xff\xff\xff\xff\xff\x1c\x00\x00\x00") // of version 9.0
+	section := []byte("\x0a\x0d\x0d\x0a\x1c\x00\x00\x00\x4d\x3c\x2b\x1a\x09\x00\x00\x00" +
+		"\xff\xff\xff\xff\xff\xff\xff\xff\x1c\x00\x00\x00") // of version 9.0
 	for want, corruption := range map[string]func(n *network) []byte{
 		"note: stopped reading after 6 packets: block of 33554432 bytes exceeds": func(n *network) []byte {
 			return append(n.bytes(), 6, 0, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0)
@@ -248,7 +249,8 @@ func TestSummary(t *testing.T) {
 	}
 
 	incomplete := capture.Call{Client: "c", Server: "s", APIKey: -1, Token: true, RequestSize: 5}
-	if got, want := incomplete.Summary(known), "no time c -> s SASL token, 5 bytes (incomplete in the capture), no response"; got != want {
+	want := "no time c -> s SASL token, 5 bytes (incomplete in the capture), no response"
+	if got := incomplete.Summary(known); got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
 }

@@ -64,7 +64,8 @@ func dumpLines(dump string) (lines []dumpLine, isPacket bool, err error) {
 		case begun && fromTcpdump && strings.Trim(line.offset, "0") == "":
 			return nil, false, errSeveralPackets
 		case begun && isPacket && !fromTcpdump:
-			return nil, false, fmt.Errorf("line %d is not part of the packet; to decode several, use tcpdump -w", number)
+			return nil, false, fmt.Errorf(
+				"line %d is not part of the packet; to decode several, use tcpdump -w", number)
 		case len(line.offset) >= 4 && strings.Trim(line.offset, hexDigits) == "":
 			lines = append(lines, line)
 		case !begun && strings.Contains(dump, tcpdumpStart):

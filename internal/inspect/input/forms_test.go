@@ -157,7 +157,8 @@ func printable(row []byte) string {
 
 func netty(b []byte) string {
 	const edge = "+--------+-------------------------------------------------+----------------+"
-	text := "         +-------------------------------------------------+\n         |  0  1  2  3  4  5  6  7  8  9  a  b  c  d  e  f |\n" + edge
+	text := "         +-------------------------------------------------+\n" +
+		"         |  0  1  2  3  4  5  6  7  8  9  a  b  c  d  e  f |\n" + edge
 	for at := 0; at < len(b); at += 16 {
 		row := b[at:min(at+16, len(b))]
 		text += fmt.Sprintf("\n|%08x| %-47s |%-16s|", at, fmt.Sprintf("% x", row), printable(row))
@@ -273,30 +274,31 @@ func TestDroppedText(t *testing.T) {
 		"Netty, bar before bytes":      {"|00000000| 00 01 |..|\n|00000002|| 02 03 |..|", rejected},
 		"Netty, other border":          {"|00000000| 00 01 >02 03       |....            |", rejected},
 		"Netty, stray bar in the text": {"|00000000| 61 00 30          |a|.0            |", "610030"},
-		"Netty, offsets fit as octal":  {"|00000000| 00 01 02 03 04 05 06 07 |08 09 0a 0b 0c 0d 0e 0f |................|\n|00000010| 10 |.|", rejected},
-		"Netty, joined rows":           {"|00000000| 00 01 |..| |00000002| 02 03 |..|", rejected},
-		"Netty, bar after bytes":       {"|00000000| 00 01 |            |..              |", "0001"},
-		"Netty, bar in the text":       {"|00000000| 61 62 7c 63 64     |ab|cd           |", "61627c6364"},
-		"Netty, bytes in the text":     {"|00000000| 30 30 20 30 31 7c  |00 01|          |", "30302030317c"},
-		"Netty, edited bytes":          {"|00000000| 00 78 79           |.me             |", "007879"},
-		"Netty, stale digit as text":   {"|00000000| 00 01 |..|\n|00000002| 32       |1               |", "000132"},
-		"Netty, stale bytes as text":   {"|00000000| 00 01 |..|\n|00000002| 32 33 |12 34 |", "00013233"},
-		"Netty, bar before spaces":     {"|00000000| 20 |20 20          |                |", rejected},
-		"od, bar in the last row":      {"0000  00 01 02 03 04 05 |06 07", rejected},
-		"od, gap in the last row":      {"0000  00 01 02 03 04 05  06 07", rejected},
-		"digits as text":               {"0000  30 36 20 30 37  06 07", "3036203037"},
-		"base64, stray bracket":        {"AAAAAQADdGVz/////w(==", rejected},
-		"base64, starts like hex":      {"AAAAAAAA////(AAA", rejected},
-		"base64, remark after it":      {"AAAAAQADdGVz/////w== (13 bytes)", rejected},
-		"base64, wrapped":              {"AAAAAQAD//(/\nAAAAAQAD", rejected},
-		"base64, in quotes":            {`"AAAAAQADdGVz/////w(=="`, rejected},
-		"base64, attached hash":        {"AAAAAQADdGVz# a list (short)", "000000010003746573"},
-		"base64, hash without spaces":  {"AAAAAQADdGVz#list(short)", "000000010003746573"},
-		"base64, comment after it":     {"AAAAAQADdGVz // a list (short)", "000000010003746573"},
-		"base64, comment before it":    {"// a list (short)\nAAAAAQADdGVz", "000000010003746573"},
-		"list, attached comment":       {"[]byte{\n1,// one\n2// two\n}", "0102"},
-		"list, comment after a word":   {"[]byte{\n0x01// one\n}", "01"},
-		"hex, attached comment":        {"00000013// size (4)\n002f", "00000013002f"},
+		"Netty, offsets fit as octal": {"|00000000| 00 01 02 03 04 05 06 07 |08 09 0a 0b 0c 0d 0e 0f |................|\n" +
+			"|00000010| 10 |.|", rejected},
+		"Netty, joined rows":          {"|00000000| 00 01 |..| |00000002| 02 03 |..|", rejected},
+		"Netty, bar after bytes":      {"|00000000| 00 01 |            |..              |", "0001"},
+		"Netty, bar in the text":      {"|00000000| 61 62 7c 63 64     |ab|cd           |", "61627c6364"},
+		"Netty, bytes in the text":    {"|00000000| 30 30 20 30 31 7c  |00 01|          |", "30302030317c"},
+		"Netty, edited bytes":         {"|00000000| 00 78 79           |.me             |", "007879"},
+		"Netty, stale digit as text":  {"|00000000| 00 01 |..|\n|00000002| 32       |1               |", "000132"},
+		"Netty, stale bytes as text":  {"|00000000| 00 01 |..|\n|00000002| 32 33 |12 34 |", "00013233"},
+		"Netty, bar before spaces":    {"|00000000| 20 |20 20          |                |", rejected},
+		"od, bar in the last row":     {"0000  00 01 02 03 04 05 |06 07", rejected},
+		"od, gap in the last row":     {"0000  00 01 02 03 04 05  06 07", rejected},
+		"digits as text":              {"0000  30 36 20 30 37  06 07", "3036203037"},
+		"base64, stray bracket":       {"AAAAAQADdGVz/////w(==", rejected},
+		"base64, starts like hex":     {"AAAAAAAA////(AAA", rejected},
+		"base64, remark after it":     {"AAAAAQADdGVz/////w== (13 bytes)", rejected},
+		"base64, wrapped":             {"AAAAAQAD//(/\nAAAAAQAD", rejected},
+		"base64, in quotes":           {`"AAAAAQADdGVz/////w(=="`, rejected},
+		"base64, attached hash":       {"AAAAAQADdGVz# a list (short)", "000000010003746573"},
+		"base64, hash without spaces": {"AAAAAQADdGVz#list(short)", "000000010003746573"},
+		"base64, comment after it":    {"AAAAAQADdGVz // a list (short)", "000000010003746573"},
+		"base64, comment before it":   {"// a list (short)\nAAAAAQADdGVz", "000000010003746573"},
+		"list, attached comment":      {"[]byte{\n1,// one\n2// two\n}", "0102"},
+		"list, comment after a word":  {"[]byte{\n0x01// one\n}", "01"},
+		"hex, attached comment":       {"00000013// size (4)\n002f", "00000013002f"},
 	} {
 		got, err := input.Read([]byte(test.text), input.Auto)
 		if hex.EncodeToString(got) != test.want || (err != nil) != (test.want == rejected) {

@@ -75,8 +75,10 @@ var (
 	number  = regexp.MustCompile(`-?(0x[0-9a-f]{1,2}\b|\b[0-9]+\b)`)
 	between = regexp.MustCompile(`^(\[\]byte|\[\]uint8|new byte\[\]|bytes|bytearray|\(byte\)|<<|>>|[][{}(), \n;])*$`)
 	// The code around the bytes that the printers write.
-	code = regexp.MustCompile(`(?i)^(var request = |const b = buffer\.from|let b: \[u8; 9\] = |val b = bytearrayof|static const uint8_t request\[\] = ` +
-		`|unsigned char s_bin\[\] = |\{"type":"buffer","data":|vec!|bytearray\(|uint8array\(\d+\))|\)$|\s*unsigned int s_bin_len = \d+;\n$`)
+	code = regexp.MustCompile(`(?i)^(var request = |const b = buffer\.from|let b: \[u8; 9\] = |val b = bytearrayof` +
+		`|static const uint8_t request\[\] = ` +
+		`|unsigned char s_bin\[\] = |\{"type":"buffer","data":|vec!|bytearray\(|uint8array\(\d+\))` +
+		`|\)$|\s*unsigned int s_bin_len = \d+;\n$`)
 	letter = regexp.MustCompile(`'([^'\\]|\\[abfnrtv])'`)
 	escape = regexp.MustCompile(`\\([0-7]{1,3}|.)`)
 	// Bytes are separated by one or two spaces. More spaces precede the text, which may begin like a byte.

@@ -21,7 +21,8 @@ func readDump(text string) ([]byte, error) {
 	lines := strings.SplitAfter(text, "\n")
 	for from := 0; from < len(lines); {
 		to := from + 1
-		for to < len(lines) && (strings.TrimSpace(lines[to]) == "" || isIndented(lines[to]) == isIndented(lines[from])) {
+		byServer := isIndented(lines[from])
+		for to < len(lines) && (strings.TrimSpace(lines[to]) == "" || isIndented(lines[to]) == byServer) {
 			to++
 		}
 

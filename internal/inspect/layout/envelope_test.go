@@ -18,7 +18,8 @@ const (
 	metadataBody   = "02 03 6162 00 01 00 00 00"       // one topic, three flags, no tags
 
 	metadataHeaderJSON = `{"requestApiKey":3,"requestApiVersion":9,"correlationId":7,"clientId":"me"}`
-	metadataBodyJSON   = `{"topics":[{"name":"ab"}],"allowAutoTopicCreation":true,"includeClusterAuthorizedOperations":false,"includeTopicAuthorizedOperations":false}`
+	metadataBodyJSON   = `{"topics":[{"name":"ab"}],"allowAutoTopicCreation":true,` +
+		`"includeClusterAuthorizedOperations":false,"includeTopicAuthorizedOperations":false}`
 )
 
 // decodeValues decodes a MetadataRequest v9 with its values.

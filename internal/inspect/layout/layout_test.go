@@ -68,7 +68,9 @@ func TestNoTree(t *testing.T) {
 	if len(d.Root.Children) > 0 {
 		t.Errorf("unexpected node %v", d.Root.Children[0].Heading())
 	}
-	if text, err := d.Envelope(); err != nil || !cmp.Equal(string(text), `{"message":"MetadataRequest","version":9,"parts":"header","header":`+metadataHeaderJSON+`,"body":`+metadataBodyJSON+`}`) {
+	want := `{"message":"MetadataRequest","version":9,"parts":"header","header":` + metadataHeaderJSON +
+		`,"body":` + metadataBodyJSON + `}`
+	if text, err := d.Envelope(); err != nil || string(text) != want {
 		t.Errorf("found the values %s, error %v", text, err)
 	}
 }
@@ -133,7 +135,8 @@ func TestPaint(t *testing.T) {
 func TestFaultAsJSON(t *testing.T) {
 	n := &layout.Node{Name: "size", Length: 4, Fault: &layout.Fault{Offset: 2, Want: "a size", Have: "none"}}
 	got, err := json.Marshal(n)
-	const want = `{"name":"size","offset":0,"length":4,"category":"message","fault":{"offset":2,"want":"a size","have":"none"}}`
+	const want = `{"name":"size","offset":0,"length":4,"category":"message",` +
+		`"fault":{"offset":2,"want":"a size","have":"none"}}`
 	if d := cmp.Diff(want, string(got)); err != nil || d != "" {
 		t.Errorf("%v (-want +got):\n%s", err, d)
 	}

@@ -284,7 +284,8 @@ func TestNestedMessages(t *testing.T) {
 		"batches":      embedded(t).Batches(message, "orders", layout.Options{}),
 		"in a request": &produce(t, message, layout.Options{}).Tree,
 	} {
-		if opened, closed := len(named(tree.Root, "messages")), len(named(tree.Root, "value")); !tree.OK() || opened != 4 || closed != 1 {
+		opened, closed := len(named(tree.Root, "messages")), len(named(tree.Root, "value"))
+		if !tree.OK() || opened != 4 || closed != 1 {
 			t.Errorf("%s: found %d decoded messages and %d values, want 4 and 1; corruption: %v",
 				name, opened, closed, tree.RecordFaults)
 		}
@@ -425,7 +426,8 @@ func TestTruncatedArrayShowsItsElements(t *testing.T) {
 		if got := strings.Count(text.String(), `"g"`); got != want {
 			t.Errorf("Decode with Full=%v shows %d elements, want %d", full, got, want)
 		}
-		if got, want := d.Problem(), "at byte 0x0000: array length 2147483647 exceeds the 451 bytes remaining"; got != want {
+		got, want := d.Problem(), "at byte 0x0000: array length 2147483647 exceeds the 451 bytes remaining"
+		if got != want {
 			t.Errorf("Decode with Full=%v: Problem() = %q, want %q", full, got, want)
 		}
 	}

@@ -335,7 +335,8 @@ func TestManyNodes(t *testing.T) {
 		if n := nodes(few.Root); n < 50_000 || n > 51_000 || len(named(few.Root, "...")) == 0 {
 			t.Errorf("%s: the tree has %d nodes, want about 50,000", name, n)
 		}
-		if last := few.Root.Children[len(few.Root.Children)-1]; name == "batches" && last.Heading() != "... = more batches" {
+		last := few.Root.Children[len(few.Root.Children)-1]
+		if name == "batches" && last.Heading() != "... = more batches" {
 			t.Errorf("the last node is %q, want \"... = more batches\"", last.Heading())
 		}
 		if n := nodes(all.Root); n < 55_000 || len(named(all.Root, "...")) > 0 {

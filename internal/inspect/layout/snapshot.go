@@ -13,7 +13,8 @@ func (r *reader) checkSnapshotCRC(body *Node) {
 		return
 	}
 
-	stored, computed := binary.BigEndian.Uint32(r.src[at:]), crc32.Checksum(r.src[end:], crc32.MakeTable(crc32.Castagnoli))
+	stored := binary.BigEndian.Uint32(r.src[at:])
+	computed := crc32.Checksum(r.src[end:], crc32.MakeTable(crc32.Castagnoli))
 	if stored != computed {
 		n := body.Children[0]
 		n.Fault = checksumFault(at, fmt.Sprint(stored), fmt.Sprint(computed))

@@ -71,7 +71,8 @@ func TestBytesWithin(t *testing.T) {
 			base64Of(t, request), base64Of(t, "0000 05 55736572 02 61 00 00"))
 	}
 	join := func(protocol, metadata string) string {
-		return fmt.Sprintf(`{"groupId":"g","sessionTimeoutMs":1,"rebalanceTimeoutMs":1,"memberId":"","protocolType":%q,"protocols":[{"name":"range","metadata":%q}]}`,
+		return fmt.Sprintf(`{"groupId":"g","sessionTimeoutMs":1,"rebalanceTimeoutMs":1,"memberId":"",`+
+			`"protocolType":%q,"protocols":[{"name":"range","metadata":%q}]}`,
 			protocol, base64Of(t, metadata))
 	}
 
@@ -190,7 +191,9 @@ func TestBytesFields(t *testing.T) {
 					if inner := f.Type.Inner(); inner != nil {
 						visit(inner)
 					}
-					if within := catalog.MessageIn(m, f); f.Type.Kind == model.Bytes && within == nil && !slices.Contains(opaque, f.Name) {
+
+					within := catalog.MessageIn(m, f)
+					if f.Type.Kind == model.Bytes && within == nil && !slices.Contains(opaque, f.Name) {
 						t.Errorf("%s.%s: if it contains a message, decode it; otherwise add it to opaque",
 							m.Name, f.Name)
 					} else if within != nil && !slices.Contains(catalog.Containers(within), m.Name+"."+f.Name) {
@@ -246,14 +249,15 @@ func TestAgreesWithKapi(t *testing.T) {
 func TestContainers(t *testing.T) {
 	catalog := embedded(t)
 	for name, want := range map[string]string{
-		"OffsetCommitKey":            "keys of records in __consumer_offsets, after their type (int16)",
-		"TransactionLogValue":        "values of records in __transaction_state, after their version (int16)",
-		"ShareUpdateValue":           "values of records in __share_group_state, after their version (int16)",
-		"TopicRecord":                "values of records in __cluster_metadata, after the version of the frame, their type and version (varints)",
-		"ConsumerProtocolAssignment": "DescribeGroupsResponse.MemberAssignment; GroupMetadataValue.assignment; SyncGroupRequest.Assignment; SyncGroupResponse.Assignment",
-		"VotersRecord":               "values of control records",
-		"EndTxnMarker":               "values of control records",
-		"MetadataRequest":            "",
+		"OffsetCommitKey":     "keys of records in __consumer_offsets, after their type (int16)",
+		"TransactionLogValue": "values of records in __transaction_state, after their version (int16)",
+		"ShareUpdateValue":    "values of records in __share_group_state, after their version (int16)",
+		"TopicRecord":         "values of records in __cluster_metadata, after the version of the frame, their type and version (varints)",
+		"ConsumerProtocolAssignment": "DescribeGroupsResponse.MemberAssignment; GroupMetadataValue.assignment; " +
+			"SyncGroupRequest.Assignment; SyncGroupResponse.Assignment",
+		"VotersRecord":    "values of control records",
+		"EndTxnMarker":    "values of control records",
+		"MetadataRequest": "",
 	} {
 		if got := strings.Join(catalog.Containers(find(t, catalog, name)), "; "); got != want {
 			t.Errorf("%s: found %q, want %q", name, got, want)
@@ -291,12 +295,14 @@ func TestInternalTopicsInMessages(t *testing.T) {
 			name, records, "orders", records)
 	}
 	for name, want := range map[string]int{"__consumer_offsets": 1, "orders": 0} {
-		if _, text := decodeJSON(t, "ProduceRequest", 3, produce(name)); strings.Count(text, "OffsetCommitValue struct") != want {
+		_, text := decodeJSON(t, "ProduceRequest", 3, produce(name))
+		if strings.Count(text, "OffsetCommitValue struct") != want {
 			t.Errorf("%s, orders: want %d decoded records in\n%s", name, want, text)
 		}
 	}
 
-	response := `{"topicId":%q,"partitions":[{"partitionIndex":0,"errorCode":0,"highWatermark":1,"lastStableOffset":1,"logStartOffset":0,"abortedTransactions":null,"preferredReadReplica":-1,"records":%q}]}`
+	response := `{"topicId":%q,"partitions":[{"partitionIndex":0,"errorCode":0,"highWatermark":1,"lastStableOffset":1,` +
+		`"logStartOffset":0,"abortedTransactions":null,"preferredReadReplica":-1,"records":%q}]}`
 	records := base64.StdEncoding.EncodeToString(topic)
 	fetch := fmt.Sprintf(`{"throttleTimeMs":0,"errorCode":0,"sessionId":0,"responses":[`+response+`,`+response+`]}`,
 		"AAAAAAAAAAAAAAAAAAAAAQ", records, "AAAAAAAAAAAAAAAAAAAABQ", records)
@@ -317,7 +323,8 @@ func TestTopicStays(t *testing.T) {
 	catalog.Sets = append(catalog.Sets, embedded(t).Sets...)
 	m := find(t, catalog, "Test")
 	body := value.New(m.Body)
-	body.Fields[0], body.Fields[1], body.Fields[3] = "__cluster_metadata", "note", batchOf(t, nil, nil, hextest.Bytes(t, "01 14 00 00"))
+	body.Fields[0], body.Fields[1] = "__cluster_metadata", "note"
+	body.Fields[3] = batchOf(t, nil, nil, hextest.Bytes(t, "01 14 00 00"))
 
 	d, err := catalog.Instance(m, 0, layout.BodyOnly, body, layout.Options{})
 	if err != nil {

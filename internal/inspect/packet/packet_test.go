@@ -125,7 +125,9 @@ func TestOthers(t *testing.T) {
 
 	for _, test := range tests {
 		data := hextest.Bytes(t, test.packet)
-		if got, result := packet.Decode(pcap.Packet{Link: test.link, Data: data, Size: len(data), Order: binary.LittleEndian}, &packet.Fragments{}); result != test.want || (result == packet.TCP && !cmp.Equal(got, segment(), compareAddresses)) {
+		p := pcap.Packet{Link: test.link, Data: data, Size: len(data), Order: binary.LittleEndian}
+		got, result := packet.Decode(p, &packet.Fragments{})
+		if result != test.want || (result == packet.TCP && !cmp.Equal(got, segment(), compareAddresses)) {
 			t.Errorf("%s: got result %d, want %d, with %v", test.name, result, test.want, got)
 		}
 	}
@@ -140,7 +142,8 @@ func TestAppend(t *testing.T) {
 	}
 
 	v6 := segment()
-	v6.From, v6.To, v6.ACK, v6.Data = netip.MustParseAddrPort("[fd00::1]:1"), netip.MustParseAddrPort("[fd00::2]:9092"), false, nil
+	v6.From, v6.To = netip.MustParseAddrPort("[fd00::1]:1"), netip.MustParseAddrPort("[fd00::2]:9092")
+	v6.ACK = false
 	v6.SYN, v6.Data = true, []byte{}
 	data := packet.Append(nil, v6)
 	got, result := packet.Decode(pcap.Packet{Link: pcap.RawIP, Data: data}, &packet.Fragments{})
@@ -175,7 +178,8 @@ func TestFragments(t *testing.T) {
 // TestIncomplete: fragments must not be combined if the capture has only the start of
 // one, if much time is between them, or if there were many others since.
 func TestIncomplete(t *testing.T) {
-	first, last := hextest.Bytes(t, "45000024 00012000 40060000 0a000001 0a000002 0fa0238400000007000000095018ffff"), hextest.Bytes(t, "4500001c 00010002 40060000 0a000001 0a000002 97bc00006b67656e")
+	first := hextest.Bytes(t, "45000024 00012000 40060000 0a000001 0a000002 0fa0238400000007000000095018ffff")
+	last := hextest.Bytes(t, "4500001c 00010002 40060000 0a000001 0a000002 97bc00006b67656e")
 	decode := func(fragments *packet.Fragments, data []byte, after time.Duration) packet.Result {
 		_, result := packet.Decode(pcap.Packet{
 			Link: pcap.RawIP,

@@ -81,5 +81,11 @@ func (r *Reader) nextClassic() (Packet, error) {
 	if err != nil {
 		return Packet{}, err
 	}
-	return Packet{r.link, time.Unix(int64(seconds), int64(ticks)*int64(r.tick)).UTC(), data, size, r.order}, nil
+	return Packet{
+		Link:  r.link,
+		Time:  time.Unix(int64(seconds), int64(ticks)*int64(r.tick)).UTC(),
+		Data:  data,
+		Size:  size,
+		Order: r.order,
+	}, nil
 }

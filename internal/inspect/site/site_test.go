@@ -88,9 +88,11 @@ func TestSite(t *testing.T) {
 func TestPages(t *testing.T) {
 	files := wholeSite(t, catalogOf(t, schemas.FS(), "kafka"))
 	for file, want := range map[string]string{
-		"JoinGroup.html":                    `<td>holds <a href="ConsumerProtocolSubscription.html">ConsumerProtocolSubscription</a></td>`,
-		"Envelope.html":                     `<td>nullable 0, holds <a href="DefaultPrincipalData.html">`,
-		"ConsumerProtocolSubscription.html": "<dt>Within</dt><dd>ConsumerGroupMemberMetadataValue.Metadata; DescribeGroupsResponse.MemberMetadata; ",
+		"JoinGroup.html": `<td>holds <a href="ConsumerProtocolSubscription.html">` +
+			`ConsumerProtocolSubscription</a></td>`,
+		"Envelope.html": `<td>nullable 0, holds <a href="DefaultPrincipalData.html">`,
+		"ConsumerProtocolSubscription.html": "<dt>Within</dt><dd>ConsumerGroupMemberMetadataValue.Metadata; " +
+			"DescribeGroupsResponse.MemberMetadata; ",
 	} {
 		if !strings.Contains(files[file], want) {
 			t.Errorf("%s: want %q", file, want)
@@ -103,7 +105,8 @@ func TestPages(t *testing.T) {
 		`<dt>Request size</dt><dd>43 bytes</dd>`, `<dt>Response size</dt><dd>39 bytes</dd>`,
 		`<b class="c-frame" data-n="2" tabindex="-1">27</b>`,         // the size, the third line of the tree
 		`<b class="c-tagged-fields" data-n="8" tabindex="-1">00</b>`, // tagged fields of the header
-		`<li class="c-request-body" style="--d:6" tabindex="-1" data-o="28" data-l="8"><code><b>Offset</b> <i>int64</i> = 2</code>`,
+		`<li class="c-request-body" style="--d:6" tabindex="-1" data-o="28" data-l="8">` +
+			`<code><b>Offset</b> <i>int64</i> = 2</code>`,
 		`<td style="--d:2"><code>PartitionIndex</code></td><td><code>int32</code></td><td>0-2</td>`,
 		`title="TimeoutMs is in version 2">&#43;</td>`,
 		"Version 2 switches to flexible encoding", // history

@@ -66,7 +66,11 @@ func (p *summaryPage) plot(list []*summary.Calls) {
 
 	for _, c := range list {
 		if c.Latency.Count > 1 {
-			p.Plots = append(p.Plots, plot{fmt.Sprintf("%s v%d", c.API, c.Version), c.Latency.Count, bars(&c.Latency, first, last)})
+			p.Plots = append(p.Plots, plot{
+				Title: fmt.Sprintf("%s v%d", c.API, c.Version),
+				Calls: c.Latency.Count,
+				Bars:  bars(&c.Latency, first, last),
+			})
 		}
 	}
 }

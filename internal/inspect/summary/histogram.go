@@ -62,7 +62,11 @@ func (h *Histogram) Classes() []Class {
 	var list []Class
 	for c := class(h.Min); c <= class(h.Max); c++ {
 		if n := h.classes[c]; n > 0 {
-			list = append(list, Class{math.Exp2(float64(c) / PerDouble), math.Exp2((float64(c) + 0.5) / PerDouble), n})
+			list = append(list, Class{
+				Low:    math.Exp2(float64(c) / PerDouble),
+				Middle: math.Exp2((float64(c) + 0.5) / PerDouble),
+				Count:  n,
+			})
 		}
 	}
 	return list
@@ -82,5 +86,11 @@ func (h *Histogram) Quantiles() *Quantiles {
 	if h.Count == 0 {
 		return nil
 	}
-	return &Quantiles{h.Min, h.Quantile(0.5), h.Quantile(0.9), h.Quantile(0.99), h.Max}
+	return &Quantiles{
+		Min:    h.Min,
+		Median: h.Quantile(0.5),
+		P90:    h.Quantile(0.9),
+		P99:    h.Quantile(0.99),
+		Max:    h.Max,
+	}
 }

@@ -144,7 +144,13 @@ type stream struct {
 }
 
 func (f *forwarder) stream(byClient bool, from, to net.Conn) *stream {
-	return &stream{f, byClient, bufio.NewReaderSize(from, chunk), to, make([]byte, chunk)}
+	return &stream{
+		f:        f,
+		byClient: byClient,
+		r:        bufio.NewReaderSize(from, chunk),
+		to:       to,
+		buffer:   make([]byte, chunk),
+	}
 }
 
 // head returns the first n bytes of the next frame, or fewer if the frame is

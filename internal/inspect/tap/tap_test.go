@@ -315,7 +315,8 @@ func TestTLS(t *testing.T) {
 	}
 	tapped.Close()
 
-	way, back := fmt.Sprintf("note: %s -> %s: ", c.LocalAddr(), l.Addr()), fmt.Sprintf("note: %s -> %s: ", l.Addr(), c.LocalAddr())
+	way := fmt.Sprintf("note: %s -> %s: ", c.LocalAddr(), l.Addr())
+	back := fmt.Sprintf("note: %s -> %s: ", l.Addr(), c.LocalAddr())
 	want := []string{
 		way + "this is TLS, so no calls can be found",
 		way + "10 bytes of TLS, which is encrypted",
@@ -431,7 +432,8 @@ func TestManyBrokers(t *testing.T) {
 	if n := strings.Count(all, " leads to broker "); n != 500 {
 		t.Errorf("opened ports for %d brokers, want 500", n)
 	}
-	if want := "broker a:600 cannot be reached through it: too many brokers (limit 500)"; !strings.HasSuffix(all, want) {
+	want := "broker a:600 cannot be reached through it: too many brokers (limit 500)"
+	if !strings.HasSuffix(all, want) {
 		t.Errorf("the log must end with %q", want)
 	}
 }

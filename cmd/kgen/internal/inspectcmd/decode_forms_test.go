@@ -296,7 +296,8 @@ func (r result) shows(s sample) bool {
 		reading{got.Message, got.Parts, got.Version} == s.reading && string(got.Body) == s.json
 }
 
-var hintedFlags = regexp.MustCompile(`(?:-message (\w+) )?(-frame |-header |remove them and use )?-version (\d+(?:(?:,|,? or) \d+)*)`)
+var hintedFlags = regexp.MustCompile(`(?:-message (\w+) )?(-frame |-header |remove them and use )?` +
+	`-version (\d+(?:(?:,|,? or) \d+)*)`)
 
 // hinted returns the readings whose flags are on standard error. message is the value of -message.
 func (r result) hinted(message string) (list []reading) {

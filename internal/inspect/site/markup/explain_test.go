@@ -218,7 +218,11 @@ func TestLinks(t *testing.T) {
 		}
 	}
 
-	if a := markup.Explain(catalog(), &markup.Question{Data: []byte(strings.Repeat("00", 10_000)), Message: "FetchResponse"}); a.Link != "" {
+	a := markup.Explain(catalog(), &markup.Question{
+		Data:    []byte(strings.Repeat("00", 10_000)),
+		Message: "FetchResponse",
+	})
+	if a.Link != "" {
 		t.Errorf("found a link of %d characters, want none", len(a.Link))
 	}
 
