@@ -12,12 +12,12 @@ import (
 )
 
 // This file reads a hex dump, in which each row has an offset, bytes and perhaps the same
-// bytes as text. This one holds 34 bytes: 32 zeros, then 0x61 and 0x62.
+// bytes as text. This one holds 162 bytes: 160 zeros, then 0x61 and 0x62.
 //
 //	00000000  00 00 00 00 00 00 00 00  00 00 00 00 00 00 00 00  |................|
 //	*
-//	00000020  61 62                                             |ab|
-//	00000022
+//	000000a0  61 62                                             |ab|
+//	000000a2
 //
 // The text can look like bytes, as "ab" does. So the next offset decides how many bytes a
 // row has, and a dump whose rows and offsets disagree is rejected. An asterisk repeats the
