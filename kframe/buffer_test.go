@@ -33,6 +33,7 @@ func streamed[T any](t *testing.T, s *kframe.Selection[T], f kframe.Frame, size 
 			t.Errorf("pieces of %d bytes: the stream is not done", size)
 		}
 	}()
+
 	for piece := range slices.Chunk(f.Content, size) {
 		for v, err := range stream.Next(piece) {
 			if err != nil {
@@ -53,8 +54,11 @@ func embeddedTopics(t *testing.T) (kframe.Frame, *kframe.Selection[string]) {
 		t.Fatal(err)
 	}
 	m := &kafka.JoinGroupRequest{
-		GroupId: "g", MemberId: strings.Repeat("skipped", 50), Protocols: []kafka.JoinGroupRequestProtocol{{Metadata: data}},
+		GroupId:   "g",
+		MemberId:  strings.Repeat("skipped", 50),
+		Protocols: []kafka.JoinGroupRequestProtocol{{Metadata: data}},
 	}
+
 	topics := kframe.Inside(
 		kframe.Must(kframe.Entity[string](kreflect.TopicName)),
 		kframe.Must(kframe.Fields[[]byte](m, "Protocols.Metadata")),
@@ -66,6 +70,7 @@ func embeddedTopics(t *testing.T) (kframe.Frame, *kframe.Selection[string]) {
 func TestStreamLimit(t *testing.T) {
 	f, names := embeddedTopics(t)
 	tight := names.WithMaxBuffer(113)
+
 	for name, test := range map[string]struct {
 		selection *kframe.Selection[string]
 		want      error
@@ -83,6 +88,7 @@ func TestStreamLimit(t *testing.T) {
 			}
 		}
 	}
+
 	f.Content = binary.BigEndian.AppendUint32(f.Content[:len(f.Content)-4-114], 128<<20+1)
 	if _, err := streamed(t, names, f, 50); !errors.Is(err, kwire.ErrBadLength) {
 		t.Errorf("only a length over the default limit: got error %v, want ErrBadLength", err)
@@ -101,7 +107,8 @@ func TestCopyLimit(t *testing.T) {
 		{0, strings.NewReader("\x08\x00\x00\x00"), io.ErrUnexpectedEOF}, // 128 MiB
 		{0, strings.NewReader("\x08\x00\x00\x01"), kwire.ErrBadLength},
 	} {
-		err := names.WithMaxBuffer(test.limit).Copy(io.Discard, bufio.NewReader(test.in), f.Message, f.Version, func(*string) {})
+		err := names.WithMaxBuffer(test.limit).Copy(io.Discard, bufio.NewReader(test.in),
+			f.Message, f.Version, func(*string) {})
 		if !errors.Is(err, test.want) {
 			t.Errorf("limit %d: got error %v, want %v", test.limit, err, test.want)
 		}
@@ -114,6 +121,7 @@ func TestStreamResumesAfterBreak(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	got := ""
 	for _, piece := range [][]byte{f.Content, nil, nil} {
 		for name := range stream.Next(piece) {
@@ -122,6 +130,7 @@ func TestStreamResumesAfterBreak(t *testing.T) {
 		}
 		clear(piece)
 	}
+
 	if got != "gab" || !stream.Done() {
 		t.Errorf("got %q, done %v, want \"gab\", true", got, stream.Done())
 	}

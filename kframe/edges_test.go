@@ -21,15 +21,19 @@ func TestReplaceByDefaultStruct(t *testing.T) {
 	leaders := kframe.Must(kframe.Fields[int32](&kafka.FetchResponse{}, "Responses.Partitions.CurrentLeader.LeaderId"))
 	fetch := func(leader *kafka.FetchResponseLeaderIdAndEpoch) kframe.Frame {
 		m := kafka.NewFetchResponse()
-		m.Responses = []kafka.FetchResponseFetchableTopicResponse{{Partitions: []kafka.FetchResponsePartitionData{{CurrentLeader: leader}}}}
+		m.Responses = []kafka.FetchResponseFetchableTopicResponse{{
+			Partitions: []kafka.FetchResponsePartitionData{{CurrentLeader: leader}},
+		}}
 		return response(t, m, 16)
 	}
+
 	for _, epoch := range []int32{-1, 3} { // the default is -1
 		want := fetch(nil)
 		if epoch != -1 {
 			want = fetch(&kafka.FetchResponseLeaderIdAndEpoch{LeaderId: -1, LeaderEpoch: epoch})
 		}
 		f := fetch(&kafka.FetchResponseLeaderIdAndEpoch{LeaderId: 4, LeaderEpoch: epoch})
+
 		front, rest, err := leaders.Replace(nil, f, func(id *int32) { *id = -1 })
 		if got := slices.Concat(front, rest); err != nil || !bytes.Equal(got, want.Content) {
 			t.Errorf("epoch %d: got %x, %v, want %x", epoch, got, err, want.Content)
@@ -42,7 +46,8 @@ func TestReplaceByInvalidNullString(t *testing.T) {
 	f := response(t, metadata(), 12)
 	racks := kframe.Must(kframe.Fields[kwire.NullString](f.Message, "Brokers.Rack"))
 	invalid := kwire.NullString{Value: "r"}
-	if _, _, err := racks.Replace(nil, f, func(s *kwire.NullString) { *s = invalid }); !errors.Is(err, kwire.ErrNullNotAllowed) {
+	if _, _, err := racks.Replace(nil, f,
+		func(s *kwire.NullString) { *s = invalid }); !errors.Is(err, kwire.ErrNullNotAllowed) {
 		t.Errorf("got error %v, want ErrNullNotAllowed", err)
 	}
 }
@@ -55,7 +60,14 @@ type emptyItems struct {
 }
 
 func (*emptyItems) Info() kwire.Info {
-	return kwire.Info{Name: "ItemsResponse", Kind: kwire.KindResponse, APIKey: 1000, Highest: 1, FirstFlexible: 2, HeaderVersions: "\x00"}
+	return kwire.Info{
+		Name:           "ItemsResponse",
+		Kind:           kwire.KindResponse,
+		APIKey:         1000,
+		Highest:        1,
+		FirstFlexible:  2,
+		HeaderVersions: "\x00",
+	}
 }
 
 func (*emptyItems) SetDefaults() {}
@@ -68,11 +80,15 @@ func (*emptyItems) SchemaFacts() string {
 // be removed.
 func TestElementsWithoutBytes(t *testing.T) {
 	m := &emptyItems{}
-	values := kframe.Join(kframe.Must(kframe.Fields[int32](m, "Items.Number")), kframe.Must(kframe.Fields[int32](m, "After")))
+	values := kframe.Join(
+		kframe.Must(kframe.Fields[int32](m, "Items.Number")),
+		kframe.Must(kframe.Fields[int32](m, "After")),
+	)
 	f := kframe.Frame{Message: m, Content: []byte("\x00\x00\x00\x09\x00\x00\x00\x03\x00\x00\x00\x07")}
 	if got, want := all(t, values, f), []int32{0, 0, 0, 7}; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
+
 	n := 0
 	front, rest, err := values.Filter(nil, f, func(v *int32) bool {
 		n++
@@ -81,7 +97,8 @@ func TestElementsWithoutBytes(t *testing.T) {
 		}
 		return n == 1 || n == 4
 	})
-	if got, want := slices.Concat(front, rest), []byte("\x00\x00\x00\x09\x00\x00\x00\x01\x00\x00\x00\x08"); err != nil || !bytes.Equal(got, want) {
+	if got, want := slices.Concat(front, rest),
+		[]byte("\x00\x00\x00\x09\x00\x00\x00\x01\x00\x00\x00\x08"); err != nil || !bytes.Equal(got, want) {
 		t.Errorf("two elements removed: got %x, %v, want %x", got, err, want)
 	}
 }
@@ -112,6 +129,7 @@ func TestElementsWithoutBytesAreLimited(t *testing.T) {
 		}
 		return streamed(t, numbers, kframe.Frame{Message: &nestedEmptyItems{}, Content: content}, 7)
 	}
+
 	if got, err := read(1000); len(got) > 1<<20 || !errors.Is(err, kwire.ErrBadLength) {
 		t.Errorf("1000 lists: got %d values, %v, want ErrBadLength", len(got), err)
 	}
@@ -127,6 +145,7 @@ func TestReplaceTruncated(t *testing.T) {
 	end := bytes.Index(f.Content, []byte{0, 0, 0, 2}) + 4 // of the last node ID
 	start := kframe.Frame{Message: f.Message, Version: f.Version, Content: f.Content[:end]}
 	next := func(id *int32) { *id += 10 }
+
 	front, rest, err := ids.Replace(nil, start, next)
 	if err != nil {
 		t.Fatal(err)
@@ -135,21 +154,27 @@ func TestReplaceTruncated(t *testing.T) {
 	if m.Brokers[0].NodeId != 11 || m.Brokers[1].NodeId != 12 {
 		t.Errorf("got %+v", m.Brokers)
 	}
-	if _, _, err := ids.Filter(nil, start, func(id *int32) bool { return *id == 1 }); !errors.Is(err, kwire.ErrShortBuffer) {
+
+	if _, _, err := ids.Filter(nil, start,
+		func(id *int32) bool { return *id == 1 }); !errors.Is(err, kwire.ErrShortBuffer) {
 		t.Errorf("removing an incomplete broker: got error %v, want ErrShortBuffer", err)
 	}
+
 	brokers := metadata()
 	brokers.Topics = nil
 	old := response(t, brokers, 0) // brokers end with a port of four bytes
 	old.Content = old.Content[:bytes.Index(old.Content, []byte("\x00\x01b"))+5]
 	hosts := kframe.Must(kframe.Fields[string](f.Message, "Brokers.Host"))
-	if _, _, err := hosts.Filter(nil, old, func(host *string) bool { return *host == "a" }); !errors.Is(err, kwire.ErrShortBuffer) {
+	if _, _, err := hosts.Filter(nil, old,
+		func(host *string) bool { return *host == "a" }); !errors.Is(err, kwire.ErrShortBuffer) {
 		t.Errorf("removing a broker with half a port: got error %v, want ErrShortBuffer", err)
 	}
+
 	start.Content = slices.Concat(f.Content[:9], bytes.Repeat([]byte{0xff}, 9))
 	if _, _, err := ids.Replace(nil, start, next); !errors.Is(err, kwire.ErrBadVarint) {
 		t.Errorf("invalid: got error %v, want ErrBadVarint", err)
 	}
+
 	f.Version = 99
 	if _, _, err := ids.Replace(nil, f, next); !errors.Is(err, kwire.ErrUnsupportedVersion) {
 		t.Errorf("version 99: got error %v, want ErrUnsupportedVersion", err)
@@ -164,10 +189,13 @@ func TestReplaceByAppending(t *testing.T) {
 	type bytesOf struct{ Host, Rack []byte }
 	m := metadata()
 	brokers := kframe.Must(kframe.Fields[bytesOf](m, "Brokers"))
-	front, rest, err := brokers.Replace(nil, response(t, m, 12), func(b *bytesOf) { b.Host = append(b.Host, "-new"...) })
+	front, rest, err := brokers.Replace(nil, response(t, m, 12), func(b *bytesOf) {
+		b.Host = append(b.Host, "-new"...)
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	m.Brokers[0].Host, m.Brokers[1].Host = "a-new", "b-new"
 	if got, want := slices.Concat(front, rest), response(t, m, 12).Content; !bytes.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
@@ -179,13 +207,20 @@ func TestReplaceByAppending(t *testing.T) {
 func TestCopyStructs(t *testing.T) {
 	m := kafka.NewMetadataResponse()
 	for i := range 5 {
-		m.Brokers = append(m.Brokers, kafka.MetadataResponseBroker{NodeId: int32(i), Host: "host", Port: 9092, Rack: kwire.StringOf(strings.Repeat("r", 20*i))})
+		m.Brokers = append(m.Brokers, kafka.MetadataResponseBroker{
+			NodeId: int32(i),
+			Host:   "host",
+			Port:   9092,
+			Rack:   kwire.StringOf(strings.Repeat("r", 20*i)),
+		})
 	}
 	content := response(t, m, 12).Content
+
 	for i := range m.Brokers {
 		m.Brokers[i].NodeId += 100
 		m.Brokers[i].Port = 1
 	}
+
 	type broker struct {
 		NodeId int32
 		Host   []byte
@@ -199,6 +234,7 @@ func TestCopyStructs(t *testing.T) {
 		}
 		b.NodeId, b.Port = b.NodeId+100, 1
 	}
+
 	// The last broker has 4+5+4+81 bytes.
 	if copied := copyThrough(t, brokers, content, m, 12, 4+5+4+81, change, response(t, m, 12).Content); copied == 0 {
 		t.Error("nothing was copied")
@@ -207,13 +243,15 @@ func TestCopyStructs(t *testing.T) {
 
 // copyThrough copies a frame through buffers of all sizes, and returns how often this was
 // possible. It must be possible if the buffer is larger than needed.
-func copyThrough[T any](t *testing.T, s *kframe.Selection[T], content []byte, m kwire.Message, version int16, needed int, change func(*T), want []byte) (copied int) {
+func copyThrough[T any](t *testing.T, s *kframe.Selection[T], content []byte, m kwire.Message, version int16,
+	needed int, change func(*T), want []byte) (copied int) {
 	t.Helper()
 	for size := 16; size <= len(content)+4; size++ {
 		var in, out bytes.Buffer
 		if err := kwire.WriteFrame(&in, content); err != nil {
 			t.Fatal(err)
 		}
+
 		err := s.Copy(&out, bufio.NewReaderSize(&in, size), m, version, change)
 		switch {
 		case err != nil && size <= needed && strings.Contains(err.Error(), "too far apart"):
@@ -234,18 +272,23 @@ func TestCopyAround(t *testing.T) {
 		PartitionIndex int32
 	}
 	m := kafka.NewMetadataResponse()
-	m.Topics = []kafka.MetadataResponseTopic{{Name: kwire.StringOf("t"), Partitions: make([]kafka.MetadataResponsePartition, 10)}}
+	m.Topics = []kafka.MetadataResponseTopic{{
+		Name:       kwire.StringOf("t"),
+		Partitions: make([]kafka.MetadataResponsePartition, 10),
+	}}
 	content := response(t, m, 12).Content
 	for i := range m.Topics[0].Partitions {
 		m.Topics[0].Partitions[i].PartitionIndex = int32(i + 1)
 	}
+
 	// TopicId and IsInternal are skipped together with the length after them.
 	next := int32(0)
 	change := func(p *partition) {
 		next = next%10 + 1
 		p.PartitionIndex = next
 	}
-	copyThrough(t, kframe.Must(kframe.Fields[partition](m, "Topics.Partitions")), content, m, 12, 17, change, response(t, m, 12).Content)
+	copyThrough(t, kframe.Must(kframe.Fields[partition](m, "Topics.Partitions")),
+		content, m, 12, 17, change, response(t, m, 12).Content)
 }
 
 // settings has a tagged struct with a float. The expected bytes of its test come from
@@ -281,6 +324,7 @@ func TestReplaceFloatByDefault(t *testing.T) {
 		rate0PerHour = "\x02a\x01\x00\x0b\x80\x00\x00\x00\x00\x00\x00\x00\x02h\x00"
 		rate0        = "\x02a\x01\x00\x0a\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00"
 	)
+
 	for _, test := range []struct {
 		before string
 		rate   float64
@@ -293,17 +337,24 @@ func TestReplaceFloatByDefault(t *testing.T) {
 		{rate0, 1, rate1},
 		{rate0, 0, rate0}, // not changed
 	} {
-		front, rest, err := rates.Replace(nil, kframe.Frame{Message: &settings{}, Content: []byte(test.before)}, func(r *float64) { *r = test.rate })
+		front, rest, err := rates.Replace(nil, kframe.Frame{Message: &settings{}, Content: []byte(test.before)},
+			func(r *float64) { *r = test.rate })
 		if got := slices.Concat(front, rest); err != nil || string(got) != test.want {
 			t.Errorf("%x with rate %v: got %x, %v, want %x", test.before, test.rate, got, err, test.want)
 		}
 	}
-	f := kframe.Frame{Message: &settings{}, Content: []byte(rate1[:13])} // the rest shows whether the struct has the default
+
+	// The rest shows whether the struct has the default.
+	f := kframe.Frame{Message: &settings{}, Content: []byte(rate1[:13])}
 	if _, _, err := rates.Replace(nil, f, func(r *float64) { *r = 0 }); !errors.Is(err, kwire.ErrShortBuffer) {
 		t.Errorf("truncated: got error %v, want ErrShortBuffer", err)
 	}
+
 	// A change before the struct must not omit it.
-	texts := kframe.Join(kframe.Must(kframe.Fields[string](&settings{}, "Name")), kframe.Must(kframe.Fields[string](&settings{}, "Limit.Unit")))
+	texts := kframe.Join(
+		kframe.Must(kframe.Fields[string](&settings{}, "Name")),
+		kframe.Must(kframe.Fields[string](&settings{}, "Limit.Unit")),
+	)
 	front, rest, err := texts.Replace(nil, kframe.Frame{Message: &settings{}, Content: []byte(rate0)}, func(s *string) {
 		if *s == "a" {
 			*s = "b"
@@ -323,14 +374,16 @@ func TestReplaceTaggedNull(t *testing.T) {
 		"\x02a\x01\x01\x01\x01":  kwire.StringOf(""),
 		"\x02a\x01\x01\x02\x02o": kwire.StringOf("o"),
 	}
+
 	for before, value := range values {
 		for want, note := range values {
-			front, rest, err := notes.Replace(nil, kframe.Frame{Message: &settings{}, Content: []byte(before)}, func(s *kwire.NullString) {
-				if *s != value {
-					t.Errorf("%x: got %v, want %v", before, *s, value)
-				}
-				*s = note
-			})
+			front, rest, err := notes.Replace(nil, kframe.Frame{Message: &settings{}, Content: []byte(before)},
+				func(s *kwire.NullString) {
+					if *s != value {
+						t.Errorf("%x: got %v, want %v", before, *s, value)
+					}
+					*s = note
+				})
 			if got := slices.Concat(front, rest); err != nil || string(got) != want {
 				t.Errorf("%v instead of %v: got %x, %v, want %x", note, value, got, err, want)
 			}
@@ -349,11 +402,17 @@ func TestReplaceTags(t *testing.T) {
 	s = kframe.Join(s, s)
 	without, with := kafka.NewApiVersionsResponse(), kafka.NewApiVersionsResponse()
 	with.FinalizedFeaturesEpoch, with.ZkMigrationReady = 7, true
-	for _, test := range []struct{ before, after *kafka.ApiVersionsResponse }{{without, with}, {with, without}, {with, with}} {
+
+	for _, test := range []struct{ before, after *kafka.ApiVersionsResponse }{
+		{without, with},
+		{with, without},
+		{with, with},
+	} {
 		front, rest, err := s.Replace(nil, response(t, test.before, 4), func(f *features) {
 			*f = features{test.after.FinalizedFeaturesEpoch, test.after.ZkMigrationReady}
 		})
-		if got, want := slices.Concat(front, rest), response(t, test.after, 4).Content; err != nil || !bytes.Equal(got, want) {
+		if got, want := slices.Concat(front, rest), response(t, test.after, 4).Content; err != nil ||
+			!bytes.Equal(got, want) {
 			t.Errorf("got %x, %v, want %x", got, err, want)
 		}
 	}
@@ -366,7 +425,9 @@ func TestReplaceIndex(t *testing.T) {
 		Host string
 	}
 	f := response(t, metadata(), 12)
-	front, rest, err := kframe.Must(kframe.Fields[indexed](f.Message, "Brokers")).Replace(nil, f, func(b *indexed) { b.I += 5 })
+	front, rest, err := kframe.Must(kframe.Fields[indexed](f.Message, "Brokers")).Replace(nil, f, func(b *indexed) {
+		b.I += 5
+	})
 	if got := slices.Concat(front, rest); err != nil || !bytes.Equal(got, f.Content) {
 		t.Errorf("got %x, %v, want %x", got, err, f.Content)
 	}
@@ -385,7 +446,10 @@ func TestCopyTaggedDefault(t *testing.T) {
 	if err := kwire.WriteFrame(&in, []byte(name+"\x01\x01\x02\x02o")); err != nil {
 		t.Fatal(err)
 	}
-	err := s.Copy(&out, bufio.NewReaderSize(&in, 100), &settings{}, 0, func(v *tags) { *v = tags{"n", math.Copysign(0, -1)} })
+
+	err := s.Copy(&out, bufio.NewReaderSize(&in, 100), &settings{}, 0, func(v *tags) {
+		*v = tags{"n", math.Copysign(0, -1)}
+	})
 	if want := name + "\x01\x01\x02\x02n"; err != nil || string(out.Bytes()[4:]) != want {
 		t.Errorf("got %x, %v, want %x", out.Bytes(), err, want)
 	}
@@ -413,7 +477,10 @@ func (*pairs) SchemaFacts() string {
 // between its fields.
 func TestCopyNestedStructs(t *testing.T) {
 	type pair struct{ A, B int32 }
-	s := kframe.Join(kframe.Must(kframe.Fields[pair](&pairs{}, "")), kframe.Must(kframe.Fields[pair](&pairs{}, "Items")))
+	s := kframe.Join(
+		kframe.Must(kframe.Fields[pair](&pairs{}, "")),
+		kframe.Must(kframe.Fields[pair](&pairs{}, "Items")),
+	)
 	frame := func(add byte) []byte {
 		b := append([]byte{0, 0, 0, 120, 0, 110}, strings.Repeat("n", 110)...)
 		b = append(b, 0, 0, 0, 1+add, 0, 0, 0, 2)
@@ -422,17 +489,21 @@ func TestCopyNestedStructs(t *testing.T) {
 		b[3] = byte(len(b) - 4)
 		return b
 	}
+
 	for size := 28; size < 150; size++ { // the values have 28 bytes
 		var out bytes.Buffer
 		r := bufio.NewReaderSize(bytes.NewReader(frame(0)), 16)
 		if err := s.Copy(io.Discard, r, &pairs{}, 1, func(*pair) {}); err == nil {
 			t.Error("the values fit into 16 bytes") // the error must not affect the next call
 		}
+
 		r = bufio.NewReaderSize(bytes.NewReader(frame(0)), size)
-		if err := s.Copy(&out, r, &pairs{}, 1, func(p *pair) { *p = pair{p.A + 16, p.B + 16} }); err != nil || !bytes.Equal(out.Bytes(), frame(16)) {
+		if err := s.Copy(&out, r, &pairs{}, 1, func(p *pair) { *p = pair{p.A + 16, p.B + 16} }); err != nil ||
+			!bytes.Equal(out.Bytes(), frame(16)) {
 			t.Errorf("buffer of %d bytes: got %x, %v, want %x", size, out.Bytes(), err, frame(16))
 		}
 	}
+
 	front, rest, err := s.Replace(make([]byte, 0, 9), kframe.Frame{Message: &pairs{}}, func(*pair) {})
 	if err != nil || len(front)+len(rest) > 0 {
 		t.Errorf("without bytes: got %x, %x, %v", front, rest, err)
@@ -443,12 +514,20 @@ func TestCopyNestedStructs(t *testing.T) {
 // earlier changes to the element.
 func TestFilterChangedElement(t *testing.T) {
 	m := kafka.NewFetchResponse()
-	m.NodeEndpoints = []kafka.FetchResponseNodeEndpoint{{NodeId: 1, Host: "a", Rack: kwire.StringOf("r")}, {NodeId: 2, Host: "b", Rack: kwire.StringOf("s")}}
-	s := kframe.Join(kframe.Must(kframe.Fields[string](m, "NodeEndpoints.Host")), kframe.Must(kframe.Fields[string](m, "NodeEndpoints.Rack")))
+	m.NodeEndpoints = []kafka.FetchResponseNodeEndpoint{
+		{NodeId: 1, Host: "a", Rack: kwire.StringOf("r")},
+		{NodeId: 2, Host: "b", Rack: kwire.StringOf("s")},
+	}
+	s := kframe.Join(
+		kframe.Must(kframe.Fields[string](m, "NodeEndpoints.Host")),
+		kframe.Must(kframe.Fields[string](m, "NodeEndpoints.Rack")),
+	)
+
 	front, rest, err := s.Filter(nil, response(t, m, 16), func(v *string) bool {
 		*v += strings.Repeat("x", 200)
 		return (*v)[0] != 'r'
 	})
+
 	m.NodeEndpoints = m.NodeEndpoints[1:]
 	m.NodeEndpoints[0].Host += strings.Repeat("x", 200)
 	m.NodeEndpoints[0].Rack.Value += strings.Repeat("x", 200)
@@ -470,6 +549,7 @@ func TestStreamEnds(t *testing.T) {
 		if invalid {
 			content = slices.Concat(content[:9], bytes.Repeat([]byte{0xff}, 9))
 		}
+
 		var got []int32
 		var errs []error
 		for range 2 {
@@ -483,6 +563,7 @@ func TestStreamEnds(t *testing.T) {
 				t.Errorf("invalid: %v: not done", invalid)
 			}
 		}
+
 		switch {
 		case invalid && (len(errs) != 1 || !errors.Is(errs[0], kwire.ErrBadVarint)):
 			t.Errorf("got errors %v, want one ErrBadVarint", errs)
@@ -500,11 +581,13 @@ func TestStreamKeepsBytes(t *testing.T) {
 	}
 	f := response(t, metadata(), 12)
 	addresses := kframe.Must(kframe.Fields[address](f.Message, "Brokers"))
+
 	for size := range 12 {
 		stream, err := addresses.Stream(f.Message, f.Version)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		got := ""
 		for piece := range slices.Chunk(f.Content, size+1) {
 			piece = slices.Clone(piece)
@@ -516,6 +599,7 @@ func TestStreamKeepsBytes(t *testing.T) {
 			}
 			clear(piece)
 		}
+
 		if got != "ab" {
 			t.Errorf("pieces of %d bytes: got the hosts %q, want a and b", size+1, got)
 		}

@@ -25,6 +25,7 @@ func produceRequest() []byte {
 			Name: name, PartitionData: []kafka.ProduceRequestPartitionProduceData{records},
 		})
 	}
+
 	b, err := kafka.AppendRequest(nil, 1, "client", req, 9)
 	if err != nil {
 		log.Fatal(err)
@@ -129,6 +130,7 @@ func ExampleStream() {
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	for piece := range slices.Chunk(produceRequest(), 32) {
 		for name, err := range stream.Next(piece) {
 			if err != nil {

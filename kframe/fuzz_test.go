@@ -16,6 +16,7 @@ func FuzzFrame(f *testing.F) {
 	if err != nil {
 		f.Fatal(err)
 	}
+
 	r := rand.New(rand.NewPCG(7, 8))
 	for i, s := range schemas {
 		m := messages.New(s.Name)
@@ -26,6 +27,7 @@ func FuzzFrame(f *testing.F) {
 		}
 		f.Add(uint16(i), uint8(s.Valid.High-s.Valid.Low), append(make([]byte, 4), body...))
 	}
+
 	topics := kframe.Must(kframe.Entity[string](kreflect.TopicName))
 	brokers := kframe.Must(kframe.Entity[int32](kreflect.BrokerID))
 	f.Fuzz(func(t *testing.T, message uint16, version uint8, content []byte) {
@@ -45,11 +47,13 @@ func read[T any](t *testing.T, s *kframe.Selection[T], f kframe.Frame, change fu
 	if n > 2*len(f.Content)+1 {
 		t.Errorf("%T v%d: %d values in %d bytes", f.Message, f.Version, n, len(f.Content))
 	}
+
 	_, _, _ = s.First(f)
 	front, rest, err := s.Replace(nil, f, change)
 	if err != nil {
 		return
 	}
+
 	changed := 0
 	f.Content = append(front, rest...)
 	for range s.All(f) {
@@ -58,6 +62,7 @@ func read[T any](t *testing.T, s *kframe.Selection[T], f kframe.Frame, change fu
 	if changed != n {
 		t.Errorf("%T v%d: %d values, and %d after changing them", f.Message, f.Version, n, changed)
 	}
+
 	i := 0
 	if _, _, err := s.Filter(nil, f, func(*T) bool { i++; return i%2 == 0 }); err != nil && i == 0 {
 		t.Errorf("%T v%d: %v", f.Message, f.Version, err)

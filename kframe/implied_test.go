@@ -34,6 +34,7 @@ func TestOmittedStructWithDefaults(t *testing.T) {
 	field := func(path string) *kframe.Selection[int8] { return kframe.Must(kframe.Fields[int8](&quota{}, path)) }
 	size := field("Burst.Size")
 	tagged := kframe.Join(field("Burst.Extra"), field("Level"))
+
 	for _, test := range []struct {
 		name      string
 		selection *kframe.Selection[int8]
@@ -60,11 +61,13 @@ func TestOmittedStructWithDefaults(t *testing.T) {
 			if got, err := streamed(t, s, f, 1); err != nil || !slices.Equal(got, test.values) {
 				t.Errorf("Stream = %v, %v, want %v", got, err, test.values)
 			}
+
 			set := func(n *int8) { *n = test.set }
 			front, rest, err := s.Replace(nil, f, set)
 			if got := slices.Concat(front, rest); err != nil || !bytes.Equal(got, want) {
 				t.Errorf("Replace = %x, %v, want %x", got, err, want)
 			}
+
 			var out bytes.Buffer
 			err = s.Copy(&out, bufio.NewReader(iotest.OneByteReader(sized(f.Content))), f.Message, 0, set)
 			if err != nil || !bytes.Equal(out.Bytes()[4:], want) {

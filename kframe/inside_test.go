@@ -20,13 +20,21 @@ func joinGroup(t *testing.T, group string, subscriptions ...[]string) kframe.Fra
 	m := kafka.NewJoinGroupRequest()
 	m.GroupId = group
 	for _, topics := range subscriptions {
-		data, err := (&kafka.ConsumerProtocolSubscription{Topics: topics, UserData: []byte("data")}).Encode([]byte{0, 0}, 0)
+		data, err := (&kafka.ConsumerProtocolSubscription{
+			Topics:   topics,
+			UserData: []byte("data"),
+		}).Encode([]byte{0, 0}, 0)
 		if err != nil {
 			t.Fatal(err)
 		}
 		m.Protocols = append(m.Protocols, kafka.JoinGroupRequestProtocol{Name: "p", Metadata: data})
 	}
-	m.Protocols = append(m.Protocols, kafka.JoinGroupRequestProtocol{Name: "invalid", Metadata: []byte("\x00\x00\x00\x00\x00\x01")}, kafka.JoinGroupRequestProtocol{Name: "empty"})
+
+	m.Protocols = append(
+		m.Protocols,
+		kafka.JoinGroupRequestProtocol{Name: "invalid", Metadata: []byte("\x00\x00\x00\x00\x00\x01")},
+		kafka.JoinGroupRequestProtocol{Name: "empty"},
+	)
 	return kframe.Frame{Message: m, Version: 9, Content: encode(t, m, 9)}
 }
 
@@ -37,12 +45,13 @@ func groupAndTopics() *kframe.Selection[string] {
 	topics := kframe.Must(kframe.Fields[string](&kafka.ConsumerProtocolSubscription{}, "Topics"))
 	return kframe.Join(
 		kframe.Must(kframe.Fields[string](m, "GroupId")),
-		kframe.Inside(topics, kframe.Must(kframe.Fields[protocol](m, "Protocols")), func(p *protocol) (*[]byte, kframe.Frame) {
-			if len(p.Metadata) == 0 {
-				return nil, kframe.Frame{}
-			}
-			return &p.Metadata, kframe.Frame{Message: &kafka.ConsumerProtocolSubscription{}, Content: p.Metadata[2:]}
-		}),
+		kframe.Inside(topics, kframe.Must(kframe.Fields[protocol](m, "Protocols")),
+			func(p *protocol) (*[]byte, kframe.Frame) {
+				if len(p.Metadata) == 0 {
+					return nil, kframe.Frame{}
+				}
+				return &p.Metadata, kframe.Frame{Message: &kafka.ConsumerProtocolSubscription{}, Content: p.Metadata[2:]}
+			}),
 	)
 }
 
@@ -54,6 +63,7 @@ func TestInsideRead(t *testing.T) {
 	if got := all(t, s, f); !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
+
 	for n := range want {
 		var got []string
 		for v := range s.All(f) {
@@ -66,21 +76,26 @@ func TestInsideRead(t *testing.T) {
 			t.Errorf("stopped after %d values: got %v", n+1, got)
 		}
 	}
+
 	if first, ok, err := s.First(f); first != "g" || !ok || err != nil {
 		t.Errorf("the first value: got %q, %v, %v", first, ok, err)
 	}
+
 	twice := []string{"g", "g", "a", "b", "c", "a", "b", "c"}
 	if got := all(t, kframe.Join(s, s), f); !slices.Equal(got, twice) {
 		t.Errorf("joined with itself: got %v, want %v", got, twice)
 	}
+
 	some := s.Where(func(v *string) bool { return *v > "b" })
 	if got := all(t, some, f); !slices.Equal(got, []string{"g", "c"}) {
 		t.Errorf("the values above b: got %v", got)
 	}
+
 	none := s.Where(func(v *string) bool { return false })
 	if _, ok, err := none.First(f); ok || err != nil {
 		t.Errorf("without values: got %v, %v", ok, err)
 	}
+
 	stream, err := s.Stream(f.Message, f.Version)
 	if err != nil {
 		t.Fatal(err)
@@ -103,6 +118,7 @@ func TestInsideRead(t *testing.T) {
 	if !slices.Equal(got, want) {
 		t.Errorf("in pieces: got %v, want %v", got, want)
 	}
+
 	for _, last := range []string{"g", "a"} {
 		if stream, err = s.Stream(f.Message, f.Version); err != nil {
 			t.Fatal(err)
@@ -113,6 +129,7 @@ func TestInsideRead(t *testing.T) {
 			}
 		}
 	}
+
 	f.Content = f.Content[:len(f.Content)-40]
 	got = nil
 	for v, e := range s.All(f) {
@@ -135,21 +152,27 @@ func TestInsideChange(t *testing.T) {
 	if got := slices.Concat(front, rest); err != nil || !bytes.Equal(got, append([]byte("before"), want...)) {
 		t.Errorf("Replace: got %q, %v, want before%q", got, err, want)
 	}
+
 	var in, out bytes.Buffer
 	if err := kwire.WriteFrame(&in, f.Content); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.Copy(&out, bufio.NewReader(&in), f.Message, f.Version, rename); err != nil || !bytes.Equal(out.Bytes()[4:], want) {
+	if err := s.Copy(&out, bufio.NewReader(&in), f.Message, f.Version, rename); err != nil ||
+		!bytes.Equal(out.Bytes()[4:], want) {
 		t.Errorf("Copy: got %q, %v, want %q", out.Bytes(), err, want)
 	}
+
 	want = joinGroup(t, "g", []string{"b"}, nil, nil).Content
 	front, rest, err = s.Filter(nil, f, func(v *string) bool { return *v == "g" || *v == "b" })
 	if got := slices.Concat(front, rest); err != nil || !bytes.Equal(got, want) {
 		t.Errorf("Filter: got %q, %v, want %q", got, err, want)
 	}
-	if front, rest, err := s.Filter(nil, f, func(v *string) bool { return false }); err == nil || front != nil || rest != nil || strings.Contains(err.Error(), "byte") {
+
+	if front, rest, err := s.Filter(nil, f, func(v *string) bool { return false }); err == nil ||
+		front != nil || rest != nil || strings.Contains(err.Error(), "byte") {
 		t.Errorf("removing the group: got %q, %q, %v, want an error without an offset", front, rest, err)
 	}
+
 	long := string(make([]byte, kwire.MaxStringLen+1))
 	if _, _, err := s.Replace(nil, f, func(v *string) {
 		if *v == "b" {

@@ -23,6 +23,7 @@ func TestWithoutFacts(t *testing.T) {
 	if _, err := kframe.Fields[int32](&plain{}, "A"); err == nil {
 		t.Error("Fields returned no error")
 	}
+
 	names := kframe.Must(kframe.Entity[string](kreflect.TopicName))
 	if _, ok, err := names.First(kframe.Frame{Message: &plain{}}); ok || err == nil {
 		t.Errorf("First: got %v, %v, want an error", ok, err)
@@ -35,6 +36,7 @@ func TestFirstValue(t *testing.T) {
 	f := kframe.Frame{Message: m, Version: 9}
 	text := kframe.Must(kframe.Fields[string](m, "TransactionalId"))
 	null := kframe.Must(kframe.Fields[kwire.NullString](m, "TransactionalId"))
+
 	for _, id := range []kwire.NullString{{}, kwire.StringOf(""), kwire.StringOf("t")} {
 		m.TransactionalId = id
 		f.Content = encode(t, m, 9)
@@ -45,10 +47,12 @@ func TestFirstValue(t *testing.T) {
 			t.Errorf("%v: got %v, %v, %v", id, got, ok, err)
 		}
 	}
+
 	other := text.Where(func(id *string) bool { return *id != "t" })
 	if got, ok, err := other.First(f); ok || err != nil {
 		t.Errorf("with a filter: got %q, %v, %v, want no value", got, ok, err)
 	}
+
 	for n := range len(f.Content) - 1 {
 		if bytes.HasSuffix(f.Content[:n], []byte("\x02t")) {
 			break // the value is complete
@@ -64,8 +68,15 @@ func TestFirstValue(t *testing.T) {
 // A count must not make a short frame expensive.
 func TestInvalidCounts(t *testing.T) {
 	items := kframe.Must(kframe.Fields[int32](&emptyItems{}, "Items.Number"))
-	for count, want := range map[string]error{"\x7f\xff\xff\xff": kwire.ErrShortBuffer, "\xff\xff\xff\xfe": kwire.ErrBadLength, "\xff\xff\xff\xff": nil} {
-		_, ok, err := items.First(kframe.Frame{Message: &emptyItems{}, Content: []byte("\x00\x00\x00\x01" + count + "\x00\x00")})
+	for count, want := range map[string]error{
+		"\x7f\xff\xff\xff": kwire.ErrShortBuffer,
+		"\xff\xff\xff\xfe": kwire.ErrBadLength,
+		"\xff\xff\xff\xff": nil,
+	} {
+		_, ok, err := items.First(kframe.Frame{
+			Message: &emptyItems{},
+			Content: []byte("\x00\x00\x00\x01" + count + "\x00\x00"),
+		})
 		if (ok && want != nil) || !errors.Is(err, want) {
 			t.Errorf("count %x: got %v, %v, want %v", count, ok, err, want)
 		}
@@ -95,6 +106,7 @@ func TestCopyErrors(t *testing.T) {
 	if err := kwire.WriteFrame(&whole, f.Content); err != nil {
 		t.Fatal(err)
 	}
+
 	rename := func(b *broker) { b.Host = "proxy" }
 	for n := range whole.Len() {
 		in := whole.Bytes()[:n]
@@ -102,25 +114,32 @@ func TestCopyErrors(t *testing.T) {
 		if n < 4 {
 			want = io.EOF // bufio.Reader.Peek returns it
 		}
-		if err := brokers.Copy(io.Discard, bufio.NewReader(bytes.NewReader(in)), f.Message, 12, rename); !errors.Is(err, want) {
+		if err := brokers.Copy(io.Discard, bufio.NewReader(bytes.NewReader(in)),
+			f.Message, 12, rename); !errors.Is(err, want) {
 			t.Errorf("%d of %d bytes: got error %v, want %v", n, whole.Len(), err, want)
 		}
+
 		for _, size := range []int{40, 4096} { // with a small buffer, the frame is written in parts
 			w := &failingWriter{left: n}
-			if err := brokers.Copy(w, bufio.NewReaderSize(bytes.NewReader(whole.Bytes()), size), f.Message, 12, func(*broker) {}); !errors.Is(err, errWriter) || w.failures > 1 {
+			if err := brokers.Copy(w, bufio.NewReaderSize(bytes.NewReader(whole.Bytes()), size),
+				f.Message, 12, func(*broker) {}); !errors.Is(err, errWriter) || w.failures > 1 {
 				t.Errorf("the writer fails after %d bytes: got error %v after %d failures", n, err, w.failures)
 			}
 		}
-		if err := sub.Copy(&failingWriter{left: n}, bufio.NewReader(bytes.NewReader(whole.Bytes())), f.Message, 12, func(*string) {}); !errors.Is(err, errWriter) {
+
+		if err := sub.Copy(&failingWriter{left: n}, bufio.NewReader(bytes.NewReader(whole.Bytes())),
+			f.Message, 12, func(*string) {}); !errors.Is(err, errWriter) {
 			t.Errorf("the writer fails after %d bytes of an unchanged frame: got error %v", n, err)
 		}
 	}
+
 	for frame, want := range map[string]string{
 		"\xff\xff\xff\xff": "invalid frame size -1",
 		"\x00\x00\x00\x0c\x00\x00\x00\x01\x00\x00\x00\x00\x00\xff\xff\xff":                 "more values can follow",
 		"\x00\x00\x00\x10\x00\x00\x00\x01\x00\x00\x00\x00\x00\xff\xff\xff\xff\xff\xff\xff": "varint",
 	} {
-		if err := brokers.Copy(io.Discard, bufio.NewReader(strings.NewReader(frame)), f.Message, 12, rename); err == nil || !strings.Contains(err.Error(), want) {
+		if err := brokers.Copy(io.Discard, bufio.NewReader(strings.NewReader(frame)),
+			f.Message, 12, rename); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%x: got error %v, want %q", frame, err, want)
 		}
 	}
@@ -132,18 +151,22 @@ func TestUnsigned(t *testing.T) {
 	m.Listeners = []kafka.BrokerRegistrationRequestListener{{Name: "l", Host: "h", Port: 40_000}}
 	ports := kframe.Must(kframe.Fields[int32](m, "Listeners.Port"))
 	f := kframe.Frame{Message: m, Version: 4, Content: encode(t, m, 4)}
+
 	front, rest, err := ports.Replace(nil, f, func(port *int32) {
 		if *port != 40_000 {
 			t.Errorf("got port %d, want 40000", *port)
 		}
 		*port = 65_535
 	})
+
 	m.Listeners[0].Port = 65_535
 	if got, want := append(front, rest...), encode(t, m, 4); err != nil || !bytes.Equal(got, want) {
 		t.Errorf("got %x, %v, want %x", got, err, want)
 	}
+
 	for _, port := range []int32{-1, 65_536} {
-		if _, _, err := ports.Replace(nil, f, func(p *int32) { *p = port }); err == nil || !strings.Contains(err.Error(), "out of range") {
+		if _, _, err := ports.Replace(nil, f, func(p *int32) { *p = port }); err == nil ||
+			!strings.Contains(err.Error(), "out of range") {
 			t.Errorf("port %d: got error %v", port, err)
 		}
 	}
@@ -155,6 +178,7 @@ func TestCopySlowFrame(t *testing.T) {
 	in := "\x00\x00\x00\x0f\x02a\x01\x00\x0a\x3f\xf0\x00\x00\x00\x00\x00\x00\x01\x00next"
 	r := bufio.NewReader(iotest.OneByteReader(strings.NewReader(in)))
 	var out bytes.Buffer
+
 	err := rates.Copy(&out, r, &settings{}, 0, func(rate *float64) { *rate = 0 })
 	if want := "\x00\x00\x00\x03\x02a\x00"; err != nil || out.String() != want {
 		t.Errorf("got %x, %v, want %x", out.Bytes(), err, want)
@@ -175,13 +199,15 @@ func TestCopyInsideErrors(t *testing.T) {
 	try := func(w io.Writer, n int, version int16, change func(*string)) error {
 		return s.Copy(w, bufio.NewReader(bytes.NewReader(whole.Bytes()[:n])), f.Message, version, change)
 	}
+
 	if err := try(io.Discard, whole.Len()-1, 9, keep); !errors.Is(err, io.ErrUnexpectedEOF) {
 		t.Errorf("truncated: got error %v", err)
 	}
 	if err := try(&failingWriter{left: 9}, whole.Len(), 9, keep); !errors.Is(err, errWriter) {
 		t.Errorf("the writer fails: got error %v", err)
 	}
-	if err := try(io.Discard, whole.Len(), 9, func(s *string) { *s = string(make([]byte, kwire.MaxStringLen+1)) }); !errors.Is(err, kwire.ErrBadLength) {
+	if err := try(io.Discard, whole.Len(), 9,
+		func(s *string) { *s = string(make([]byte, kwire.MaxStringLen+1)) }); !errors.Is(err, kwire.ErrBadLength) {
 		t.Errorf("too long: got error %v", err)
 	}
 	if err := try(io.Discard, whole.Len(), 99, keep); !errors.Is(err, kwire.ErrUnsupportedVersion) {

@@ -43,6 +43,7 @@ func TestStructsThatEmbedMessages(t *testing.T) {
 				t.Errorf("%T: %s = %v, want %v", m, what, got, want)
 			}
 		}
+
 		const text = `{"throttleTimeMs":5,"errorCode":0}`
 		check("ParseJSON", kreflect.ParseJSON(m, []byte(text), 4), nil)
 		written, _ := kreflect.AppendJSON(nil, m, 4)
@@ -63,7 +64,8 @@ func TestStructsThatEmbedMessages(t *testing.T) {
 
 func TestCloneKeepsFieldsBesideMessage(t *testing.T) {
 	m := &embedsValue{Received: time.Now(), Zone: time.UTC, ErrorCode: "x"}
-	if clone := kreflect.Clone(m); !clone.Received.Equal(m.Received) || clone.Zone != time.UTC || clone.ErrorCode != "x" {
+	if clone := kreflect.Clone(m); !clone.Received.Equal(m.Received) ||
+		clone.Zone != time.UTC || clone.ErrorCode != "x" {
 		t.Errorf("Clone = %v, want %v", clone, m)
 	}
 }
@@ -83,9 +85,11 @@ func TestEmbeddingStructPassedByValue(t *testing.T) {
 	m := embedsPointer{"x", &kafka.HeartbeatResponse{ThrottleTimeMs: 5}}
 	clone := kreflect.Clone(m)
 	m.ThrottleTimeMs = 6
+
 	if got := kreflect.Log(clone).String(); got != "HeartbeatResponse{ThrottleTimeMs: 5}" || clone.trace != "x" {
 		t.Errorf("Log of the clone = %s, trace = %q", got, clone.trace)
 	}
+
 	if got := kreflect.Log(embedsPointer{}).String(); got != "null" {
 		t.Errorf("Log without a message = %s, want null", got)
 	}

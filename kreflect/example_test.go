@@ -13,7 +13,10 @@ import (
 
 func cluster() *kafka.MetadataResponse {
 	m := kafka.NewMetadataResponse()
-	m.Topics = []kafka.MetadataResponseTopic{{Name: kwire.StringOf("orders")}, {Name: kwire.StringOf("bills"), ErrorCode: 5}}
+	m.Topics = []kafka.MetadataResponseTopic{
+		{Name: kwire.StringOf("orders")},
+		{Name: kwire.StringOf("bills"), ErrorCode: 5},
+	}
 	return m
 }
 
@@ -93,6 +96,7 @@ func ExampleClone() {
 		fmt.Println(err)
 		return
 	}
+
 	kept := kreflect.Clone(m)
 	clear(input) // m.AuthBytes aliases the input
 	fmt.Printf("%q %q\n", m.AuthBytes, kept.AuthBytes)
@@ -103,6 +107,7 @@ func ExampleAppendJSON() {
 	m := kafka.NewDeleteRecordsRequest()
 	text, err := kreflect.AppendJSON(nil, m, 2)
 	fmt.Println(string(text), err)
+
 	err = kreflect.ParseJSON(m, []byte(`{"topics": [], "timeoutMs": 5}`), 2)
 	fmt.Println(m.TimeoutMs, err)
 	// Output:
@@ -111,12 +116,15 @@ func ExampleAppendJSON() {
 }
 
 func ExampleLog() {
-	logger := slog.New(slog.NewTextHandler(os.Stdout, &slog.HandlerOptions{ReplaceAttr: func(_ []string, a slog.Attr) slog.Attr {
-		if a.Key == slog.TimeKey {
-			return slog.Attr{}
-		}
-		return a
-	}}))
+	logger := slog.New(slog.NewTextHandler(os.Stdout, &slog.HandlerOptions{
+		ReplaceAttr: func(_ []string, a slog.Attr) slog.Attr {
+			if a.Key == slog.TimeKey {
+				return slog.Attr{}
+			}
+			return a
+		},
+	}))
+
 	logger.Info("sent", "request", kreflect.Log(&kafka.SaslAuthenticateRequest{AuthBytes: []byte("secret")}))
 	// Output: level=INFO msg=sent request="SaslAuthenticateRequest{AuthBytes: (redacted)}"
 }
@@ -128,6 +136,7 @@ func ExampleReplaceAttr() {
 		}
 		return kreflect.ReplaceAttr(groups, a)
 	}}
+
 	log := slog.New(slog.NewTextHandler(os.Stdout, options))
 	log.Info("sent", "request", &kafka.SaslAuthenticateRequest{AuthBytes: []byte("secret")})
 	// Output: level=INFO msg=sent request="SaslAuthenticateRequest{AuthBytes: (redacted)}"

@@ -22,11 +22,13 @@ func TestLog(t *testing.T) {
 		m.Topics[0].Partitions[i].Partition = int32(i)
 	}
 	m.UnknownTags.Set(9, nil)
+
 	const want = `FetchRequest{MaxWaitMs: 500, Topics: [{Topic: "orders\n", Partitions: ` +
 		`[{}, {Partition: 1}, {Partition: 2}, {Partition: 3}, 2 more]}], UnknownTags: (1 tag)}`
 	if got := kreflect.Log(m).String(); got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
+
 	var none *kafka.FetchRequest
 	if got := kreflect.Log(none).String(); got != "null" {
 		t.Errorf("a nil message is logged as %s, want null", got)
@@ -43,6 +45,7 @@ func TestReplaceAttr(t *testing.T) {
 		}
 		return kreflect.ReplaceAttr(groups, a)
 	}
+
 	for name, value := range map[string]any{"message": m, "struct": *m, "Log": kreflect.Log(m)} {
 		var out bytes.Buffer
 		slog.New(slog.NewTextHandler(&out, &slog.HandlerOptions{ReplaceAttr: noTime})).Info("got", "req", value)
@@ -71,6 +74,7 @@ func TestLogLength(t *testing.T) {
 			t.Errorf("%d bytes, want one line of at most 2048: %s", len(line), line)
 		}
 	})
+
 	if longest < 1024 {
 		t.Errorf("the longest line has %d bytes, so no message reached the limit", longest)
 	}
@@ -94,31 +98,40 @@ func TestSecrets(t *testing.T) {
 	const secret = "hunter2"
 	nullable := kwire.StringOf(secret)
 	raw := []byte(secret)
+
 	for _, m := range []kwire.Message{
 		&kafka.SaslAuthenticateRequest{AuthBytes: raw},
 		&kafka.SaslAuthenticateResponse{AuthBytes: raw},
 		&kafka.RenewDelegationTokenRequest{Hmac: raw},
 		&kafka.CreateDelegationTokenResponse{TokenId: secret, Hmac: raw},
-		&kafka.AlterUserScramCredentialsRequest{Upsertions: []kafka.AlterUserScramCredentialsRequestScramCredentialUpsertion{{Salt: raw, SaltedPassword: raw}}},
+		&kafka.AlterUserScramCredentialsRequest{
+			Upsertions: []kafka.AlterUserScramCredentialsRequestScramCredentialUpsertion{{Salt: raw, SaltedPassword: raw}},
+		},
 		&login{ApiToken: secret}, &login{Passphrase: secret}, &login{Hmac: raw},
 		&metadata.UserScramCredentialRecord{Salt: raw, StoredKey: raw, ServerKey: raw},
 		&metadata.ConfigRecord{Name: "ssl.keystore.password", Value: nullable},
 		&kafka.IncrementalAlterConfigsRequest{Resources: []kafka.IncrementalAlterConfigsRequestAlterConfigsResource{{
 			Configs: []kafka.IncrementalAlterConfigsRequestAlterableConfig{{Name: "sasl.jaas.config", Value: nullable}},
 		}}},
-		&kafka.StreamsGroupHeartbeatRequest{ClientTags: []kafka.StreamsGroupHeartbeatRequestKeyValue{{Key: "password", Value: secret}}},
-		&kafka.DescribeConfigsResponse{Results: []kafka.DescribeConfigsResponseResult{{Configs: []kafka.DescribeConfigsResponseResourceResult{{
-			Name: "of.a.plugin", Value: nullable, IsSensitive: true,
-			Synonyms: []kafka.DescribeConfigsResponseSynonym{{Name: "its.synonym", Value: nullable}},
-		}}}}},
+		&kafka.StreamsGroupHeartbeatRequest{
+			ClientTags: []kafka.StreamsGroupHeartbeatRequestKeyValue{{Key: "password", Value: secret}},
+		},
+		&kafka.DescribeConfigsResponse{Results: []kafka.DescribeConfigsResponseResult{{
+			Configs: []kafka.DescribeConfigsResponseResourceResult{{
+				Name: "of.a.plugin", Value: nullable, IsSensitive: true,
+				Synonyms: []kafka.DescribeConfigsResponseSynonym{{Name: "its.synonym", Value: nullable}},
+			}},
+		}}},
 	} {
 		version := m.Info().Highest
 		empty := kreflect.Clone(m)
 		empty.SetDefaults()
+
 		shown := kreflect.Log(m).String()
 		if !strings.Contains(shown, "(redacted)") {
 			t.Errorf("nothing is redacted in %s", shown)
 		}
+
 		for _, d := range append(kreflect.Diff(m, empty, version), kreflect.Diff(empty, m, version)...) {
 			shown += " " + d.String()
 		}
@@ -149,13 +162,19 @@ func TestConfigsInLog(t *testing.T) {
 			}
 		}
 	}
-	marked := &kafka.DescribeConfigsResponse{Results: []kafka.DescribeConfigsResponseResult{{Configs: []kafka.DescribeConfigsResponseResourceResult{{
-		Name: "of.a.plugin", Value: kwire.StringOf("7531"),
-	}}}}}
+
+	marked := &kafka.DescribeConfigsResponse{Results: []kafka.DescribeConfigsResponseResult{{
+		Configs: []kafka.DescribeConfigsResponseResourceResult{{
+			Name: "of.a.plugin", Value: kwire.StringOf("7531"),
+		}},
+	}}}
 	if line := kreflect.Log(marked).String(); !strings.Contains(line, "7531") {
 		t.Errorf("a value that the broker does not mark as sensitive is missing in %s", line)
 	}
-	tags := &kafka.StreamsGroupHeartbeatRequest{ClientTags: []kafka.StreamsGroupHeartbeatRequestKeyValue{{Key: "zone", Value: "7531"}}}
+
+	tags := &kafka.StreamsGroupHeartbeatRequest{
+		ClientTags: []kafka.StreamsGroupHeartbeatRequestKeyValue{{Key: "zone", Value: "7531"}},
+	}
 	if line := kreflect.Log(tags).String(); !strings.Contains(line, "7531") {
 		t.Errorf("the tag of a client is missing in %s", line)
 	}

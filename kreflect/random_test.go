@@ -23,6 +23,7 @@ func forRandom(t *testing.T, test func(t *testing.T, r *rand.Rand, m kwire.Messa
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, s := range schemas {
 		t.Run(s.Name, func(t *testing.T) {
 			r := rand.New(rand.NewPCG(12, uint64(crc32.ChecksumIEEE([]byte(s.Name)))))
@@ -66,10 +67,12 @@ func TestClone(t *testing.T) {
 		if err := m.DecodeWith(frame, version, kwire.AliasStrings); err != nil {
 			t.Fatal(err)
 		}
+
 		c := kreflect.Clone(m)
 		if diff := cmp.Diff(m, c, sameTags); diff != "" {
 			t.Fatalf("v%d: the clone differs:\n%s", version, diff)
 		}
+
 		for i := range frame {
 			frame[i] ^= 0xff
 		}
@@ -90,6 +93,7 @@ func TestEqualMeansSameBytes(t *testing.T) {
 	for i, s := range schemas {
 		byName[s.Name] = i
 	}
+
 	equal, differ := 0, 0
 	forRandom(t, func(t *testing.T, r *rand.Rand, m kwire.Message, version int16) {
 		check := func(other kwire.Message) {
@@ -100,20 +104,25 @@ func TestEqualMeansSameBytes(t *testing.T) {
 			} else {
 				differ++
 			}
+
 			if got := kreflect.Equal(m, other, version); got != want {
-				t.Fatalf("v%d: Equal is %v, but whether the bytes are equal is %v\n%v\n%v", version, got, want, m, other)
+				t.Fatalf("v%d: Equal is %v, but whether the bytes are equal is %v\n%v\n%v",
+					version, got, want, m, other)
 			}
 			if diff := kreflect.Diff(m, other, version); (len(diff) == 0) != want {
 				t.Fatalf("v%d: Diff is %v, but whether the bytes are equal is %v", version, diff, want)
 			}
 		}
+
 		again := messages.New(m.Info().Name)
 		if err := again.Decode(encode(t, m, version), version); err != nil {
 			t.Fatal(err)
 		}
 		check(again)
+
 		randomvalue.Fill(r, again, schemas[byName[m.Info().Name]], version)
 		check(again)
+
 		fresh, decoded := messages.New(m.Info().Name), messages.New(m.Info().Name)
 		if body, err := fresh.Encode(nil, version); err == nil {
 			if err := decoded.Decode(body, version); err != nil {
@@ -125,6 +134,7 @@ func TestEqualMeansSameBytes(t *testing.T) {
 			}
 		}
 	})
+
 	if equal == 0 || differ == 0 {
 		t.Errorf("compared %d equal and %d different messages, want some of both", equal, differ)
 	}
@@ -139,6 +149,7 @@ func TestLossMatchesEncoding(t *testing.T) {
 		if lost := kreflect.Loss(m, version); len(lost) > 0 {
 			t.Fatalf("v%d cannot carry %v, but the message was made for this version", version, lost)
 		}
+
 		lowest := info.Highest + 1
 		for v := info.Lowest; v <= info.Highest; v++ {
 			lost := kreflect.Loss(m, v)
@@ -151,6 +162,7 @@ func TestLossMatchesEncoding(t *testing.T) {
 				// Compare in the original version, which has the fields that v dropped.
 				carries = onlyUnsetSlices(kreflect.Diff(m, back, version), v)
 			}
+
 			if len(lost) == 0 && !carries {
 				t.Fatalf("v%d as v%d: Loss is empty, but the message differs after a round trip", version, v)
 			}
@@ -158,7 +170,8 @@ func TestLossMatchesEncoding(t *testing.T) {
 				lossy++
 			}
 			for _, l := range lost {
-				if l.Field != nil && !l.Null && (l.Field.Versions.Contains(v) || !l.Field.Versions.Contains(int16(l.Lowest))) {
+				if l.Field != nil && !l.Null &&
+					(l.Field.Versions.Contains(v) || !l.Field.Versions.Contains(int16(l.Lowest))) {
 					t.Fatalf("v%d: wrong versions in %v", v, l)
 				}
 			}
@@ -166,10 +179,12 @@ func TestLossMatchesEncoding(t *testing.T) {
 				lowest = min(lowest, v)
 			}
 		}
+
 		if got, found := kreflect.LowestVersion(m); !found || got != lowest || got > version {
 			t.Fatalf("LowestVersion is %d, %v, want %d", got, found, lowest)
 		}
 	})
+
 	if lossy == 0 {
 		t.Error("no message lost anything, so Loss was not tested")
 	}

@@ -21,12 +21,14 @@ func TestFactsMatchSchemas(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, s := range schemas {
 		facts, err := kreflect.Of(messages.New(s.Name))
 		if err != nil {
 			t.Fatal(err)
 		}
 		compare(t, s.Name, s.Body, facts.Body)
+
 		live := slices.DeleteFunc(slices.Clone(s.Structs), func(st *model.Struct) bool { return st.Versions.Empty() })
 		if len(live) != len(facts.Structs) {
 			t.Errorf("%s has %d structs, want %d", s.Name, len(facts.Structs), len(live))
@@ -51,6 +53,7 @@ func compare(t *testing.T, message string, want *model.Struct, got *kreflect.Str
 			message, got.Name, len(got.Fields), want.Name, len(fields))
 		return
 	}
+
 	for i, f := range fields {
 		elem := f.Type
 		if f.Type.Kind == model.Array {
@@ -58,19 +61,23 @@ func compare(t *testing.T, message string, want *model.Struct, got *kreflect.Str
 		}
 		g := got.Fields[i]
 		wantText := []any{
-			f.Name, elem.Kind.String(), f.Type.Kind == model.Array, f.Versions.String(), f.Nullable.String(), f.Tagged.String(),
+			f.Name, elem.Kind.String(), f.Type.Kind == model.Array,
+			f.Versions.String(), f.Nullable.String(), f.Tagged.String(),
 			entityOf(message, f), f.MapKey, f.Ignorable, f.Default.Null,
 		}
 		gotText := []any{
 			g.Name, g.Kind.String(), g.Array, g.Versions.String(), g.Nullable.String(), g.Tagged.String(),
-			string(g.Entity), g.MapKey, g.Ignorable, (!g.Nullable.Empty() && isNull(g.Default())) || g.Kind == kreflect.Records,
+			string(g.Entity), g.MapKey, g.Ignorable,
+			(!g.Nullable.Empty() && isNull(g.Default())) || g.Kind == kreflect.Records,
 		}
 		if diff := cmp.Diff(wantText, gotText); diff != "" {
 			t.Errorf("%s.%s.%s (-want +got):\n%s", message, want.Name, f.Name, diff)
 		}
+
 		for v := f.Versions.Low; v <= f.Versions.High; v++ {
 			if f.Flexible.Contains(v) != g.Flexible.Contains(v) {
-				t.Errorf("%s.%s.%s v%d: got Flexible %s, want %s", message, want.Name, f.Name, v, g.Flexible, f.Flexible)
+				t.Errorf("%s.%s.%s v%d: got Flexible %s, want %s",
+					message, want.Name, f.Name, v, g.Flexible, f.Flexible)
 			}
 		}
 		if !f.Tagged.Empty() && f.Tag != g.Tag {
@@ -92,8 +99,10 @@ func TestOf(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	topic := facts.Body.Field("Topics")
-	if topic.Type() != "[]FetchTopic" || topic.Struct.Field("TopicId").Versions != (kreflect.Versions{Low: 13, High: facts.Info.Highest}) {
+	if topic.Type() != "[]FetchTopic" ||
+		topic.Struct.Field("TopicId").Versions != (kreflect.Versions{Low: 13, High: facts.Info.Highest}) {
 		t.Errorf("Topics is %s, %+v", topic.Type(), topic.Struct)
 	}
 	if d := facts.Body.Field("MaxBytes").Default(); d != int32(0x7fffffff) {
@@ -102,6 +111,7 @@ func TestOf(t *testing.T) {
 	if facts.Body.Field("Nothing") != nil {
 		t.Error("found the field Nothing, which does not exist")
 	}
+
 	if _, err := kreflect.Of(nil); err == nil || err.Error() != "the message is nil" {
 		t.Errorf("nil: got error %v", err)
 	}

@@ -33,11 +33,13 @@ func TestVisitFindsAllEntities(t *testing.T) {
 	for _, s := range schemas {
 		byName[s.Name] = s
 	}
+
 	fields := map[string]bool{}
 	list := func(t *testing.T, m kwire.Message, version int16) {
 		for _, entity := range entities {
 			l := lister{version, string(entity), nil, fields}
 			l.structure(byName[m.Info().Name].Body, reflect.ValueOf(m).Elem(), m.Info().Name+":")
+
 			var got []string
 			for p := range kreflect.Visit(m, version, entity) {
 				v := ""
@@ -48,12 +50,14 @@ func TestVisitFindsAllEntities(t *testing.T) {
 				}
 				got = append(got, m.Info().Name+":."+p.Path()+"="+v)
 			}
+
 			if diff := cmp.Diff(l.found, got); diff != "" {
 				t.Fatalf("v%d, %s (-want +got):\n%s", version, entity, diff)
 			}
 		}
 	}
 	forRandom(t, func(t *testing.T, _ *rand.Rand, m kwire.Message, version int16) { list(t, m, version) })
+
 	// Random messages often lack tagged and deeply nested fields, so generate more
 	// until each field has had a value.
 	const maxRounds = 1000
@@ -65,12 +69,14 @@ func TestVisitFindsAllEntities(t *testing.T) {
 			if len(missing) == 0 {
 				break
 			}
+
 			for v := s.Valid.Low; v <= s.Valid.High; v++ {
 				m := messages.New(s.Name)
 				randomvalue.Fill(r, m, s, v)
 				list(t, m, v)
 			}
 		}
+
 		if len(missing) > 0 {
 			t.Errorf("no random message had a value in %v", missing)
 		}
@@ -113,6 +119,7 @@ func (l *lister) structure(s *model.Struct, v reflect.Value, path string) {
 		if !f.Versions.Contains(l.version) {
 			continue
 		}
+
 		goName := strings.ToUpper(f.Name[:1]) + f.Name[1:]
 		value := v.FieldByName(goName)
 		at := path + "." + goName
@@ -122,6 +129,7 @@ func (l *lister) structure(s *model.Struct, v reflect.Value, path string) {
 		if isEntity && (kind != model.Array || value.Len() > 0) {
 			l.fields[message+":"+s.Name+"."+f.Name] = true
 		}
+
 		if kind != model.Array {
 			l.value(inner, value, at, isEntity)
 			continue
@@ -139,6 +147,7 @@ func (l *lister) value(s *model.Struct, v reflect.Value, path string, isEntity b
 		}
 		v = v.Elem()
 	}
+
 	if s != nil {
 		l.structure(s, v, path)
 		return
@@ -146,6 +155,7 @@ func (l *lister) value(s *model.Struct, v reflect.Value, path string, isEntity b
 	if !isEntity {
 		return
 	}
+
 	if ns, ok := v.Interface().(kwire.NullString); ok {
 		if ns.Valid {
 			l.found = append(l.found, path+"="+ns.Value)
@@ -159,9 +169,13 @@ func TestReplace(t *testing.T) {
 	m := kafka.NewMetadataResponse()
 	m.Brokers = []kafka.MetadataResponseBroker{{NodeId: 1}}
 	m.Topics = []kafka.MetadataResponseTopic{
-		{Name: kwire.StringOf("a"), Partitions: []kafka.MetadataResponsePartition{{LeaderId: 1, ReplicaNodes: []int32{1, 2}, OfflineReplicas: []int32{3}}}},
-		{}, {Name: kwire.StringOf("b")},
+		{Name: kwire.StringOf("a"), Partitions: []kafka.MetadataResponsePartition{
+			{LeaderId: 1, ReplicaNodes: []int32{1, 2}, OfflineReplicas: []int32{3}},
+		}},
+		{},
+		{Name: kwire.StringOf("b")},
 	}
+
 	prefix := func(name string) string { return "p-" + name }
 	if n := kreflect.Replace(m, 12, kreflect.TopicName, prefix); n != 2 {
 		t.Errorf("%d names replaced, want 2", n)
@@ -169,31 +183,45 @@ func TestReplace(t *testing.T) {
 	if m.Topics[0].Name.Value != "p-a" || m.Topics[1].Name.Valid || m.Topics[2].Name.Value != "p-b" {
 		t.Errorf("names are %+v", m.Topics)
 	}
+
 	add100 := func(id int32) int32 { return id + 100 }
 	// Version 4 has ControllerId, but not OfflineReplicas.
 	if n := kreflect.Replace(m, 4, kreflect.BrokerID, add100); n != 5 {
 		t.Errorf("%d ids replaced, want 5", n)
 	}
 	p := m.Topics[0].Partitions[0]
-	if m.Brokers[0].NodeId != 101 || m.ControllerId != 99 || p.LeaderId != 101 || p.ReplicaNodes[1] != 102 || p.OfflineReplicas[0] != 3 {
+	if m.Brokers[0].NodeId != 101 || m.ControllerId != 99 ||
+		p.LeaderId != 101 || p.ReplicaNodes[1] != 102 || p.OfflineReplicas[0] != 3 {
 		t.Errorf("ids are %+v", m)
 	}
 }
 
 func TestVisitTopicResources(t *testing.T) {
 	acls := &kafka.DeleteAclsResponse{FilterResults: []kafka.DeleteAclsResponseFilterResult{{
-		MatchingAcls: []kafka.DeleteAclsResponseMatchingAcl{{ResourceType: 2, ResourceName: "topic"}, {ResourceType: 3, ResourceName: "group"}},
+		MatchingAcls: []kafka.DeleteAclsResponseMatchingAcl{
+			{ResourceType: 2, ResourceName: "topic"},
+			{ResourceType: 3, ResourceName: "group"},
+		},
 	}}}
 	filter := &kafka.DescribeAclsRequest{ResourceTypeFilter: 2, ResourceNameFilter: kwire.StringOf("filter")}
 	any := &kafka.DescribeAclsRequest{ResourceTypeFilter: 2}
-	configs := &kafka.DescribeConfigsRequest{Resources: []kafka.DescribeConfigsRequestResource{{ResourceType: 4, ResourceName: "1"}, {ResourceType: 2, ResourceName: "config"}}}
+	configs := &kafka.DescribeConfigsRequest{Resources: []kafka.DescribeConfigsRequestResource{
+		{ResourceType: 4, ResourceName: "1"},
+		{ResourceType: 2, ResourceName: "config"},
+	}}
+
 	var got []string
 	for _, m := range []kwire.Message{acls, filter, any, configs} {
 		for p := range kreflect.Visit(m, m.Info().Highest, kreflect.TopicResource) {
 			got = append(got, p.Path()+"="+p.Text())
 		}
 	}
-	want := []string{"FilterResults[0].MatchingAcls[0].ResourceName=topic", "ResourceNameFilter=filter", "Resources[1].ResourceName=config"}
+
+	want := []string{
+		"FilterResults[0].MatchingAcls[0].ResourceName=topic",
+		"ResourceNameFilter=filter",
+		"Resources[1].ResourceName=config",
+	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("-want +got:\n%s", diff)
 	}
@@ -202,6 +230,7 @@ func TestVisitTopicResources(t *testing.T) {
 func TestPlace(t *testing.T) {
 	m := kafka.NewFetchRequest()
 	m.Topics = []kafka.FetchRequestTopic{{Topic: "a"}, {Topic: "b"}}
+
 	for p := range kreflect.Visit(m, 12, kreflect.TopicName) {
 		if p.Text() == "a" {
 			continue
@@ -211,6 +240,7 @@ func TestPlace(t *testing.T) {
 		}
 		break
 	}
+
 	for range kreflect.Visit(m, 13, kreflect.TopicName) {
 		t.Error("version 13 has topic ids instead of names")
 	}
@@ -219,6 +249,7 @@ func TestPlace(t *testing.T) {
 func TestVisitPanicsOnWrongType(t *testing.T) {
 	m := kafka.NewFetchRequest()
 	m.Topics = []kafka.FetchRequestTopic{{Topic: "a"}}
+
 	for name, f := range map[string]func(){
 		"Replace": func() { kreflect.Replace(m, 12, kreflect.TopicName, func(n int32) int32 { return n }) },
 		"Int": func() {
@@ -253,6 +284,7 @@ func BenchmarkVisit(b *testing.B) {
 		m.Topics[i].Partitions = make([]kafka.MetadataResponsePartition, 10)
 	}
 	rename := func(name string) string { return strings.TrimPrefix(name, "prefix-") }
+
 	b.Run("loop", func(b *testing.B) {
 		for b.Loop() {
 			loop(m, rename)

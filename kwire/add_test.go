@@ -56,6 +56,7 @@ func TestAddWithoutSetDefaults(t *testing.T) {
 
 func TestAddReusesCapacity(t *testing.T) {
 	list := []kafka.FetchRequestPartition{{FetchOffset: 7}}
+
 	allocs := testing.AllocsPerRun(10, func() {
 		list = list[:0]
 		kwire.Add(&list)

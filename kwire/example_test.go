@@ -17,7 +17,10 @@ func ExampleAppendFrame() {
 	const version = 0
 	req := kafka.NewListGroupsRequest()
 	header := kafka.RequestHeader{
-		RequestApiKey: req.Info().APIKey, RequestApiVersion: version, CorrelationId: 7, ClientId: kwire.StringOf("me"),
+		RequestApiKey:     req.Info().APIKey,
+		RequestApiVersion: version,
+		CorrelationId:     7,
+		ClientId:          kwire.StringOf("me"),
 	}
 	frame, err := kwire.AppendFrame(nil, &header, req.Info().HeaderVersion(version), req, version)
 	if err != nil {
@@ -32,6 +35,7 @@ func ExampleAppendFrame() {
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	resp := kafka.NewListGroupsResponse()
 	respHeader, err := kafka.DecodeResponse(content, resp, version)
 	if err != nil {
@@ -73,6 +77,7 @@ func ExampleReadFrame() {
 		if err != nil {
 			log.Fatal(err)
 		}
+
 		key, version, err := kwire.PeekRequest(frame)
 		if err != nil {
 			log.Fatal(err)
@@ -101,6 +106,7 @@ func ExampleMessage() {
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	var got kafka.HeartbeatRequest
 	if err := got.Decode(body, 4); err != nil {
 		log.Fatal(err)

@@ -17,28 +17,35 @@ func TestAppendFrame(t *testing.T) {
 	header, body := newFake(kwire.KindHeader, -1), newFake(kwire.KindRequest, 3)
 	header.Number, body.Number = 7, 0x01020304
 	want := hextest.Bytes(t, "00000008 00000007 01020304")
+
 	got, err := kwire.AppendFrame(nil, header, 0, body, 1)
 	if err != nil || !bytes.Equal(got, want) || cap(got) != len(got) {
 		t.Errorf("got %x with room for %d, %v, want %x", got, cap(got), err, want)
 	}
+
 	// Append a second frame.
 	if got, err = kwire.AppendFrame(got, header, 0, body, 1); err != nil || !bytes.Equal(got, append(want, want...)) {
 		t.Errorf("got %x, %v", got, err)
 	}
+
 	if n, err := kwire.FrameSize(header, 0, body, 1); n != len(want) || err != nil {
 		t.Errorf("got size %d, %v, want %d", n, err, len(want))
 	}
+
 	for _, fault := range []func(){func() { header.Number = -1 }, func() { header.Number, body.Number = 1, -1 }} {
 		fault()
 		if n, err := kwire.FrameSize(header, 0, body, 1); n != 0 || err == nil {
 			t.Errorf("got size %d, %v", n, err)
 		}
-		if got, err := kwire.AppendFrame([]byte("before"), header, 0, body, 1); !errors.Is(err, kwire.ErrFieldNotInVersion) || string(got) != "before" {
+		if got, err := kwire.AppendFrame([]byte("before"), header, 0, body, 1); !errors.Is(err, kwire.ErrFieldNotInVersion) ||
+			string(got) != "before" {
 			t.Errorf("got %x, %v", got, err)
 		}
 	}
+
 	for _, versions := range [][2]int16{{2, 1}, {0, 2}} {
-		if got, err := kwire.AppendFrame(nil, header, versions[0], body, versions[1]); !errors.Is(err, kwire.ErrUnsupportedVersion) || got != nil {
+		if got, err := kwire.AppendFrame(nil, header,
+			versions[0], body, versions[1]); !errors.Is(err, kwire.ErrUnsupportedVersion) || got != nil {
 			t.Errorf("versions %v: got %x, %v", versions, got, err)
 		}
 	}
@@ -48,11 +55,13 @@ func TestFrameBuffers(t *testing.T) {
 	header, body := newFake(kwire.KindHeader, -1), newFake(kwire.KindRequest, 3)
 	header.Number, body.Number = 7, 0x01020304
 	want := hextest.Bytes(t, "00000008 00000007 01020304")
+
 	var v kwire.Vector
 	buffers, err := kwire.FrameBuffers(&v, header, 0, body, 1)
 	if err != nil || !bytes.Equal(bytes.Join(buffers, nil), want) {
 		t.Errorf("got %x, %v, want %x", buffers, err, want)
 	}
+
 	// The size must include fields that are not copied.
 	large := vectored{body, bytes.Repeat([]byte("L"), 1000)}
 	want = append(hextest.Bytes(t, "000003f4 00000007 01020304 000003e8"), large.content...)
@@ -60,15 +69,19 @@ func TestFrameBuffers(t *testing.T) {
 	if err != nil || !bytes.Equal(bytes.Join(buffers, nil), want) || &buffers[1][0] != &large.content[0] {
 		t.Errorf("got %x, %v, want %x", buffers, err, want)
 	}
+
 	body.Number = -1
 	for _, m := range []kwire.Message{body, large} {
-		if buffers, err := kwire.FrameBuffers(&v, header, 0, m, 1); !errors.Is(err, kwire.ErrFieldNotInVersion) || buffers != nil {
+		if buffers, err := kwire.FrameBuffers(&v, header, 0, m, 1); !errors.Is(err, kwire.ErrFieldNotInVersion) ||
+			buffers != nil {
 			t.Errorf("got %x, %v", buffers, err)
 		}
-		if buffers, err := kwire.FrameBuffers(&v, header, 2, m, 1); !errors.Is(err, kwire.ErrUnsupportedVersion) || buffers != nil {
+		if buffers, err := kwire.FrameBuffers(&v, header, 2, m, 1); !errors.Is(err, kwire.ErrUnsupportedVersion) ||
+			buffers != nil {
 			t.Errorf("got %x, %v", buffers, err)
 		}
 	}
+
 	// After an error, the Vector must still be usable.
 	body.Number = 0x01020304
 	buffers, err = kwire.FrameBuffers(&v, header, 0, body, 1)
@@ -86,12 +99,16 @@ func TestBuffersAfterFrame(t *testing.T) {
 	m := vectored{body, bytes.Repeat([]byte("L"), 1000)}
 	bad := newFake(kwire.KindRequest, 3)
 	bad.Number = -1
+
 	for name, frame := range map[string]struct {
 		body    kwire.Message
 		version int16
 	}{
-		"a frame": {m, 1}, "an error in a body with buffers": {vectored{bad, nil}, 1}, "an error in a body without buffers": {bad, 1},
-		"an unsupported version": {m, 2}, "a body without buffers": {body, 1},
+		"a frame":                            {m, 1},
+		"an error in a body with buffers":    {vectored{bad, nil}, 1},
+		"an error in a body without buffers": {bad, 1},
+		"an unsupported version":             {m, 2},
+		"a body without buffers":             {body, 1},
 	} {
 		var v kwire.Vector
 		for range 2 {
@@ -114,6 +131,7 @@ func TestSplitFrame(t *testing.T) {
 		}
 		src = rest
 	}
+
 	for text, want := range map[string]string{
 		"":            "at byte 0: need 4 bytes, have 0",
 		"0000":        "at byte 0: need 4 bytes, have 2",
@@ -128,6 +146,7 @@ func TestSplitFrame(t *testing.T) {
 		if strings.Contains(want, "size") {
 			kind = kwire.ErrBadLength
 		}
+
 		input := hextest.Bytes(t, text)
 		frame, rest, err := kwire.SplitFrame(input)
 		checkError(t, text, err, kind, want)
@@ -151,6 +170,7 @@ func TestReadFrame(t *testing.T) {
 			t.Errorf("at the end: got error %v, want io.EOF", err)
 		}
 	}
+
 	for text, want := range map[string]error{
 		"0000": io.ErrUnexpectedEOF, "00000002": io.ErrUnexpectedEOF, "00000002 aa": io.ErrUnexpectedEOF,
 	} {
@@ -158,14 +178,20 @@ func TestReadFrame(t *testing.T) {
 			t.Errorf("%s: got %x, %v, want %v", text, got, err, want)
 		}
 	}
+
 	// Errors of the reader must be returned.
 	broken := errors.New("broken")
-	if _, err := kwire.ReadFrame(io.MultiReader(bytes.NewReader(hextest.Bytes(t, "00000002 aa")), iotest.ErrReader(broken)), nil, 3); !errors.Is(err, broken) {
+	if _, err := kwire.ReadFrame(io.MultiReader(
+		bytes.NewReader(hextest.Bytes(t, "00000002 aa")),
+		iotest.ErrReader(broken),
+	), nil, 3); !errors.Is(err, broken) {
 		t.Errorf("got error %v, want %v", err, broken)
 	}
+
 	for text, want := range map[string]string{
-		"00000004 01020304": "at byte 0: invalid frame size 4: the limit is 3", "ffffffff": "at byte 0: invalid frame size -1: the limit is 3",
-		"7fffffff": "at byte 0: invalid frame size 2147483647: the limit is 3",
+		"00000004 01020304": "at byte 0: invalid frame size 4: the limit is 3",
+		"ffffffff":          "at byte 0: invalid frame size -1: the limit is 3",
+		"7fffffff":          "at byte 0: invalid frame size 2147483647: the limit is 3",
 	} {
 		_, err := kwire.ReadFrame(bytes.NewReader(hextest.Bytes(t, text)), nil, 3)
 		checkError(t, text, err, kwire.ErrBadLength, want)
@@ -182,6 +208,7 @@ func TestReadFrameGrows(t *testing.T) {
 	if err != nil || !bytes.Equal(got, content) {
 		t.Fatalf("got %d bytes, %v", len(got), err)
 	}
+
 	again, err := kwire.ReadFrame(bytes.NewReader(stream), got, len(content))
 	if err != nil || &again[0] != &got[0] {
 		t.Errorf("the buffer is large enough but was not reused (error %v)", err)
@@ -196,6 +223,7 @@ func TestReadFrameGrows(t *testing.T) {
 				t.Errorf("got error %v, want %v", err, io.ErrUnexpectedEOF)
 			}
 		})
+
 		limit := 80<<10 + 17*sent // 64 KiB, and room for the error
 		if alloc.Race {
 			limit *= 2 // slices.Grow allocates twice
@@ -219,13 +247,19 @@ func (r *countingReader) Read(b []byte) (int, error) {
 // Only a large frame that does not fit into the buffer needs an extra call.
 func TestReadFrameCalls(t *testing.T) {
 	for _, c := range []struct{ size, capacity, calls int }{
-		{100, 0, 2}, {64 << 10, 0, 2}, {64<<10 + 1, 0, 3}, {1 << 20, 0, 3}, {1 << 20, 1<<20 - 1, 3}, {1 << 20, 1 << 20, 2},
+		{100, 0, 2},
+		{64 << 10, 0, 2},
+		{64<<10 + 1, 0, 3},
+		{1 << 20, 0, 3},
+		{1 << 20, 1<<20 - 1, 3},
+		{1 << 20, 1 << 20, 2},
 	} {
 		content := bytes.Repeat([]byte("0123456"), c.size)[:c.size]
 		var stream bytes.Buffer
 		if err := kwire.WriteFrame(&stream, content); err != nil {
 			t.Fatal(err)
 		}
+
 		r := &countingReader{Reader: &stream}
 		got, err := kwire.ReadFrame(r, make([]byte, 0, c.capacity), c.size)
 		if err != nil || !bytes.Equal(got, content) || r.calls != c.calls {
@@ -242,8 +276,11 @@ func TestPeekRequest(t *testing.T) {
 	if key, version, err := kwire.PeekRequest(hextest.Bytes(t, "0012 0003")); key != 18 || version != 3 || err != nil {
 		t.Errorf("without more data: got %d, %d, %v", key, version, err)
 	}
+
 	for text, want := range map[string]string{
-		"": "at byte 0: need 4 bytes, have 0", "00": "at byte 0: need 4 bytes, have 1", "001200": "at byte 0: need 4 bytes, have 3",
+		"":       "at byte 0: need 4 bytes, have 0",
+		"00":     "at byte 0: need 4 bytes, have 1",
+		"001200": "at byte 0: need 4 bytes, have 3",
 	} {
 		_, _, err := kwire.PeekRequest(hextest.Bytes(t, text))
 		checkError(t, text, err, kwire.ErrShortBuffer, want)
@@ -256,9 +293,11 @@ func TestPeekResponse(t *testing.T) {
 			t.Errorf("%s: got %d, %v", text, id, err)
 		}
 	}
+
 	for text, have := range map[string]string{"": "0", "fffffe": "3"} {
 		_, err := kwire.PeekResponse(hextest.Bytes(t, text))
-		checkError(t, text, err, kwire.ErrShortBuffer, "ResponseHeader v0: CorrelationId at byte 0: need 4 bytes, have "+have)
+		checkError(t, text, err, kwire.ErrShortBuffer,
+			"ResponseHeader v0: CorrelationId at byte 0: need 4 bytes, have "+have)
 	}
 }
 
@@ -281,13 +320,19 @@ func TestWriteFrame(t *testing.T) {
 			got = append(got, b...)
 			return len(b), nil
 		}), test.content...)
+
 		content, rest, splitErr := kwire.SplitFrame(got)
-		if err != nil || splitErr != nil || !bytes.Equal(content, bytes.Join(test.content, nil)) || len(rest) > 0 || calls != test.calls {
-			t.Errorf("%d parts: %d calls, %v, %v, %d bytes, %d more", len(test.content), calls, err, splitErr, len(content), len(rest))
+		if err != nil || splitErr != nil || !bytes.Equal(content, bytes.Join(test.content, nil)) ||
+			len(rest) > 0 || calls != test.calls {
+			t.Errorf("%d parts: %d calls, %v, %v, %d bytes, %d more",
+				len(test.content), calls, err, splitErr, len(content), len(rest))
 		}
 	}
+
 	for _, content := range [][]byte{nil, long} {
-		if err := kwire.WriteFrame(writer(func([]byte) (int, error) { return 0, io.ErrClosedPipe }), content); err != io.ErrClosedPipe {
+		if err := kwire.WriteFrame(writer(func([]byte) (int, error) {
+			return 0, io.ErrClosedPipe
+		}), content); err != io.ErrClosedPipe {
 			t.Errorf("got error %v", err)
 		}
 	}

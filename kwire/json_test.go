@@ -14,6 +14,7 @@ func TestOldJSON(t *testing.T) {
 	const text = `{"ID":[16,0,0,0,0,0,0,0,0,0,0,0,0,0,0,31],"Name":{"Value":"a","Valid":true},"Other":{"Value":"","Valid":false},"Tags":{}}`
 	got := fields{Other: kwire.StringOf("default")}
 	got.Tags.Set(1, nil)
+
 	if err := json.Unmarshal([]byte(text), &got); err != nil {
 		t.Fatal(err)
 	}
@@ -28,6 +29,7 @@ func TestNullJSON(t *testing.T) {
 	id := kwire.UUID{1}
 	got := fields{ID: id, Name: kwire.StringOf("default")}
 	got.Tags.Set(1, nil)
+
 	if err := json.Unmarshal([]byte(`{"ID":null,"Name":null,"Tags":null}`), &got); err != nil {
 		t.Fatal(err)
 	}
@@ -58,10 +60,17 @@ func TestJSONErrors(t *testing.T) {
 // FuzzJSON: what can be read must be the same after writing and reading it again.
 func FuzzJSON(f *testing.F) {
 	for _, text := range []string{
-		`null`, `"a\u00e9"`, `{"Value":"a","Valid":true}`, `[16,0,0,0,0,0,0,0,0,0,0,0,0,0,0,31]`, `"EAAAAAAAAAAAAAAAAAAAHw"`, `{}`, `"7=00ff 9="`,
+		`null`,
+		`"a\u00e9"`,
+		`{"Value":"a","Valid":true}`,
+		`[16,0,0,0,0,0,0,0,0,0,0,0,0,0,0,31]`,
+		`"EAAAAAAAAAAAAAAAAAAAHw"`,
+		`{}`,
+		`"7=00ff 9="`,
 	} {
 		f.Add([]byte(text))
 	}
+
 	f.Fuzz(func(t *testing.T, data []byte) {
 		for _, v := range []any{new(kwire.NullString), new(kwire.UUID), new(kwire.Tags)} {
 			if json.Unmarshal(data, v) != nil {
@@ -71,6 +80,7 @@ func FuzzJSON(f *testing.F) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			again := reflect.New(reflect.TypeOf(v).Elem()).Interface()
 			if err := json.Unmarshal(text, again); err != nil {
 				t.Fatalf("%s became %s: %v", data, text, err)

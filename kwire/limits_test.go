@@ -52,6 +52,7 @@ func TestFrameLimit(t *testing.T) {
 				}
 			}
 		}
+
 		b, err := kwire.AppendFrame([]byte{}, header, 0, huge{body, t, size}, 1)
 		check("AppendFrame", b[:min(len(b), 4)], err)
 

@@ -17,18 +17,28 @@ func TestMetadataRecord(t *testing.T) {
 	if err != nil || !bytes.Equal(got, append([]byte{9}, want...)) {
 		t.Errorf("got %x, %v, want 09 and %x", got, err, want)
 	}
+
 	back, version, err := kwire.DecodeMetadataRecord(makeFake(kwire.KindMetadata), want, 0)
 	if err != nil || version != 1 || back.(*fake).Number != m.Number {
 		t.Errorf("got %+v, version %d, %v", back, version, err)
 	}
+
 	for _, test := range []struct {
 		input string
 		kind  error
 		text  string
 	}{
 		{"", kwire.ErrShortBuffer, "FrameVersion at byte 0: need 1 byte, have 0"},
-		{"00 03 01 01020304", kwire.ErrUnsupportedVersion, "FrameVersion at byte 0: unsupported frame version 0: want 1"},
-		{"02 03 01 01020304", kwire.ErrUnsupportedVersion, "FrameVersion at byte 0: unsupported frame version 2: want 1"},
+		{
+			"00 03 01 01020304",
+			kwire.ErrUnsupportedVersion,
+			"FrameVersion at byte 0: unsupported frame version 0: want 1",
+		},
+		{
+			"02 03 01 01020304",
+			kwire.ErrUnsupportedVersion,
+			"FrameVersion at byte 0: unsupported frame version 2: want 1",
+		},
 		{"01", kwire.ErrShortBuffer, "Type at byte 1: need 1 byte, have 0"},
 		{"01 80", kwire.ErrShortBuffer, "Type at byte 1: need 2 bytes, have 1"},
 		{"01 80808080", kwire.ErrShortBuffer, "Type at byte 1: need 5 bytes, have 4"},
@@ -53,6 +63,7 @@ func TestMetadataRecord(t *testing.T) {
 func TestCoordinatorRecord(t *testing.T) {
 	key, value := newFake(kwire.KindCoordinatorKey, 3), newFake(kwire.KindCoordinatorValue, 3)
 	key.Number, value.Number = 5, 6
+
 	b, err := kwire.AppendRecordKey(nil, key)
 	if want := hextest.Bytes(t, "0003 00000005"); err != nil || !bytes.Equal(b, want) { // type, body
 		t.Errorf("got %x, %v, want %x", b, err, want)
@@ -61,6 +72,7 @@ func TestCoordinatorRecord(t *testing.T) {
 	if err != nil || back.(*fake).Number != 5 {
 		t.Errorf("got %+v, %v", back, err)
 	}
+
 	b, err = kwire.AppendRecordValue(nil, value, 1)
 	if want := hextest.Bytes(t, "0001 00000006"); err != nil || !bytes.Equal(b, want) { // version, body
 		t.Errorf("got %x, %v, want %x", b, err, want)
@@ -69,11 +81,14 @@ func TestCoordinatorRecord(t *testing.T) {
 	if err != nil || version != 1 || back.(*fake).Number != 6 {
 		t.Errorf("got %+v, version %d, %v", back, version, err)
 	}
+
 	// For a tombstone, the message must be nil. An empty value is an error, see
 	// below.
-	if m, version, err := kwire.DecodeRecordValue(makeFake(kwire.KindCoordinatorValue), 3, nil, 0); m != nil || version != -1 || err != nil {
+	if m, version, err := kwire.DecodeRecordValue(makeFake(kwire.KindCoordinatorValue), 3, nil, 0); m != nil ||
+		version != -1 || err != nil {
 		t.Errorf("tombstone: got %+v, version %d, %v", m, version, err)
 	}
+
 	// Keys must have version 0, which may be the only version of the message.
 	single := func(int16) (kwire.Message, error) {
 		key := newFake(kwire.KindCoordinatorKey, 3)
@@ -87,20 +102,27 @@ func TestCoordinatorRecord(t *testing.T) {
 	if _, err := kwire.DecodeRecordKey(single, hextest.Bytes(t, "0003 00000005"), 0); err != nil {
 		t.Errorf("a key of version 0: %v", err)
 	}
+
 	_, err = kwire.DecodeRecordKey(single, hextest.Bytes(t, "0003"), 0)
 	checkError(t, "0003", err, kwire.ErrShortBuffer, "Fake v0: Number at byte 0: need 4 bytes, have 0")
 	_, _, err = kwire.DecodeRecordValue(makeFake(kwire.KindCoordinatorValue), 3, hextest.Bytes(t, "0001"), 0)
 	checkError(t, "0001", err, kwire.ErrShortBuffer, "Fake v1: Number at byte 0: need 4 bytes, have 0")
-	for text, want := range map[string]string{"": "at byte 0: need 2 bytes, have 0", "00": "at byte 0: need 2 bytes, have 1"} {
+	for text, want := range map[string]string{
+		"":   "at byte 0: need 2 bytes, have 0",
+		"00": "at byte 0: need 2 bytes, have 1",
+	} {
 		_, _, err := kwire.DecodeRecordValue(makeFake(kwire.KindCoordinatorValue), 3, hextest.Bytes(t, text), 0)
 		checkError(t, text, err, kwire.ErrShortBuffer, want)
 		_, err = kwire.DecodeRecordKey(makeFake(kwire.KindCoordinatorKey), hextest.Bytes(t, text), 0)
 		checkError(t, text, err, kwire.ErrShortBuffer, want)
 	}
-	if m, _, err := kwire.DecodeRecordValue(makeFake(kwire.KindCoordinatorValue), 4, hextest.Bytes(t, "0001 00000005"), 0); !errors.Is(err, kwire.ErrUnknownKey) {
+
+	if m, _, err := kwire.DecodeRecordValue(makeFake(kwire.KindCoordinatorValue), 4,
+		hextest.Bytes(t, "0001 00000005"), 0); !errors.Is(err, kwire.ErrUnknownKey) {
 		t.Errorf("value of an unknown type: got %+v, error %v", m, err)
 	}
-	if _, err := kwire.DecodeRecordKey(makeFake(kwire.KindCoordinatorKey), hextest.Bytes(t, "0004 00000005"), 0); !errors.Is(err, kwire.ErrUnknownKey) {
+	if _, err := kwire.DecodeRecordKey(makeFake(kwire.KindCoordinatorKey),
+		hextest.Bytes(t, "0004 00000005"), 0); !errors.Is(err, kwire.ErrUnknownKey) {
 		t.Errorf("key of an unknown type: got error %v, want %v", err, kwire.ErrUnknownKey)
 	}
 }
@@ -113,6 +135,7 @@ func TestRecordKinds(t *testing.T) {
 		"key":      func(m kwire.Message) ([]byte, error) { return kwire.AppendRecordKey([]byte{9}, m) },
 		"value":    func(m kwire.Message) ([]byte, error) { return kwire.AppendRecordValue([]byte{9}, m, 1) },
 	}
+
 	var pointer *fake
 	for name, frame := range frames {
 		want := map[string]string{"metadata": "metadata", "key": "coordinator-key", "value": "coordinator-value"}[name]
@@ -133,9 +156,11 @@ func TestRecordKinds(t *testing.T) {
 			}
 		}
 	}
+
 	m := newFake(kwire.KindMetadata, 3)
 	m.Number = -1
-	if b, err := kwire.AppendMetadataRecord([]byte{9}, m, 1); !errors.Is(err, kwire.ErrFieldNotInVersion) || !bytes.Equal(b, []byte{9}) {
+	if b, err := kwire.AppendMetadataRecord([]byte{9}, m, 1); !errors.Is(err, kwire.ErrFieldNotInVersion) ||
+		!bytes.Equal(b, []byte{9}) {
 		t.Errorf("got %x, %v", b, err)
 	}
 }
@@ -146,14 +171,17 @@ func TestRecordFlags(t *testing.T) {
 	type decode func(flags kwire.DecodeFlags) (kwire.Message, error)
 	for name, decode := range map[string]decode{
 		"metadata": func(flags kwire.DecodeFlags) (kwire.Message, error) {
-			m, _, err := kwire.DecodeMetadataRecord(makeFake(kwire.KindMetadata), hextest.Bytes(t, "01 03 01 00000005 ff"), flags)
+			m, _, err := kwire.DecodeMetadataRecord(makeFake(kwire.KindMetadata),
+				hextest.Bytes(t, "01 03 01 00000005 ff"), flags)
 			return m, err
 		},
 		"key": func(flags kwire.DecodeFlags) (kwire.Message, error) {
-			return kwire.DecodeRecordKey(makeFake(kwire.KindCoordinatorKey), hextest.Bytes(t, "0003 00000005 ff"), flags)
+			return kwire.DecodeRecordKey(makeFake(kwire.KindCoordinatorKey),
+				hextest.Bytes(t, "0003 00000005 ff"), flags)
 		},
 		"value": func(flags kwire.DecodeFlags) (kwire.Message, error) {
-			m, _, err := kwire.DecodeRecordValue(makeFake(kwire.KindCoordinatorValue), 3, hextest.Bytes(t, "0001 00000005 ff"), flags)
+			m, _, err := kwire.DecodeRecordValue(makeFake(kwire.KindCoordinatorValue), 3,
+				hextest.Bytes(t, "0001 00000005 ff"), flags)
 			return m, err
 		},
 	} {
@@ -164,11 +192,14 @@ func TestRecordFlags(t *testing.T) {
 			t.Errorf("%s, lenient: got %+v, %v", name, m, err)
 		}
 	}
+
 	// Kafka ignores the bits of a varint after the first 32.
-	if _, version, err := kwire.DecodeMetadataRecord(makeFake(kwire.KindMetadata), hextest.Bytes(t, "01 03 8180808070 00000005"), kwire.Lenient); err != nil || version != 1 {
+	if _, version, err := kwire.DecodeMetadataRecord(makeFake(kwire.KindMetadata),
+		hextest.Bytes(t, "01 03 8180808070 00000005"), kwire.Lenient); err != nil || version != 1 {
 		t.Errorf("got version %d, %v", version, err)
 	}
-	if _, _, err := kwire.DecodeMetadataRecord(makeFake(kwire.KindMetadata), hextest.Bytes(t, "01 03 8180808070 00000005"), 0); !errors.Is(err, kwire.ErrBadVarint) {
+	if _, _, err := kwire.DecodeMetadataRecord(makeFake(kwire.KindMetadata),
+		hextest.Bytes(t, "01 03 8180808070 00000005"), 0); !errors.Is(err, kwire.ErrBadVarint) {
 		t.Errorf("got error %v, want %v", err, kwire.ErrBadVarint)
 	}
 }

@@ -12,6 +12,7 @@ func TestNullString(t *testing.T) {
 	if null == empty {
 		t.Error("null is equal to an empty string")
 	}
+
 	for s, want := range map[kwire.NullString]string{null: `null`, empty: `""`, word: `"a\n"`} {
 		if got := s.String(); got != want {
 			t.Errorf("String() = %s, want %s", got, want)
@@ -29,6 +30,7 @@ func TestNullStringPointers(t *testing.T) {
 	if got := (kwire.NullString{}).Ptr(); got != nil {
 		t.Errorf("Ptr() of null = &%q, want nil", *got)
 	}
+
 	for _, text := range []string{"", "rack"} {
 		want := kwire.NullString{Value: text, Valid: true}
 		if got := kwire.StringFromPtr(&text); got != want {

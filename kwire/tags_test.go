@@ -27,6 +27,7 @@ func TestTags(t *testing.T) {
 	if !tags.IsEmpty() || tags.Len() != 0 || tags.String() != "" {
 		t.Errorf("the zero value contains %v", tags)
 	}
+
 	tags.Set(9, []byte{1})
 	tags.Set(5, nil)
 	tags.Set(300, []byte{2, 3})
@@ -56,6 +57,7 @@ func TestTags(t *testing.T) {
 	if tags.Equal(copied) || !tags.Equal(tags) {
 		t.Error("Equal must return false for the copy and true for tags itself")
 	}
+
 	tags.Delete(9)
 	if got := tags.String(); got != "300=0203" {
 		t.Errorf("after deleting all fields except one: got %q", got)
@@ -88,6 +90,7 @@ func TestTagsEqual(t *testing.T) {
 	var twice kwire.Tags
 	twice.Set(1, []byte{9})
 	twice.Set(1, []byte{2})
+
 	for other, want := range map[*kwire.Tags]bool{
 		of(1, 2): true, &twice: true, of(1, 3): false, of(2, 2): false, of(1): false, {}: false,
 	} {
@@ -105,6 +108,7 @@ func TestTagsReadMany(t *testing.T) {
 	for number := range uint32(n) {
 		tags.Set(number, []byte{byte(number)})
 	}
+
 	for number := range uint32(n) {
 		if data, found := tags.Get(number); !found || data[0] != byte(number) {
 			t.Fatalf("Get(%d) = %x, %v", number, data, found)
@@ -121,6 +125,7 @@ func TestTagsSetMany(t *testing.T) {
 		"falling": func(i uint32) uint32 { return n - 1 - i },
 		"mixed":   func(i uint32) uint32 { return i * 7919 % n }, // a permutation, because 7919 is prime
 	}
+
 	for name, order := range orders {
 		var tags kwire.Tags
 		for round := range byte(2) {
@@ -128,6 +133,7 @@ func TestTagsSetMany(t *testing.T) {
 				tags.Set(order(i), []byte{byte(order(i)), round})
 			}
 		}
+
 		want := uint32(0)
 		for number, data := range tags.All() {
 			if number != want || !bytes.Equal(data, []byte{byte(number), 1}) {
@@ -150,6 +156,7 @@ func TestTagsAgainstMap(t *testing.T) {
 	for i := range want {
 		want[i] = map[uint32]byte{}
 	}
+
 	for range 20_000 {
 		i, number, value := random.IntN(len(tags)), random.Uint32N(100), byte(random.Uint32())
 		switch random.IntN(10) {
@@ -170,12 +177,14 @@ func TestTagsAgainstMap(t *testing.T) {
 			want[i][number] = value
 		}
 	}
+
 	for i := range tags {
 		got := map[uint32]byte{}
 		for number, data := range tags[i].All() {
 			got[number] = data[0]
 		}
-		if diff := cmp.Diff(want[i], got); diff != "" || !slices.IsSorted(numbers(tags[i])) || tags[i].Len() != len(got) {
+		if diff := cmp.Diff(want[i], got); diff != "" ||
+			!slices.IsSorted(numbers(tags[i])) || tags[i].Len() != len(got) {
 			t.Errorf("copy %d has %v (-want +got):\n%s", i, tags[i], diff)
 		}
 	}
@@ -188,6 +197,7 @@ func TestTagsReadAtOnce(t *testing.T) {
 	for number := range uint32(10) {
 		tags.Set(number, nil)
 	}
+
 	var done sync.WaitGroup
 	for i := range uint32(4) {
 		done.Add(1)
@@ -209,6 +219,7 @@ func TestTagsCopies(t *testing.T) {
 	var tags kwire.Tags
 	tags.Set(3, []byte{3})
 	tags.Set(1, []byte{1})
+
 	var copies []kwire.Tags
 	var want []string
 	for _, change := range []func(){
@@ -223,6 +234,7 @@ func TestTagsCopies(t *testing.T) {
 		change()
 		copies, want = append(copies, tags), append(want, tags.String())
 	}
+
 	a, b := copies[2], copies[2]
 	a.Set(7, []byte{7})
 	b.Set(6, []byte{6})
@@ -230,6 +242,7 @@ func TestTagsCopies(t *testing.T) {
 	if a.String() != "1=01 2=02 3=03 4=04 7=07" || b.String() != "2=02 3=03 4=04 6=06" {
 		t.Errorf("got copies %v and %v", a, b)
 	}
+
 	for j := range copies {
 		if got := copies[j].String(); got != want[j] {
 			t.Errorf("copy %d has changed to %s, want %s", j, got, want[j])

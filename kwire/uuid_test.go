@@ -11,6 +11,7 @@ func TestUUID(t *testing.T) {
 	if got := u.String(); got != "AQIDBAUGBwgJCgsMDQ4PEA" {
 		t.Errorf("String() = %s", got)
 	}
+
 	for _, text := range []string{
 		"AQIDBAUGBwgJCgsMDQ4PEA", "AQIDBAUGBwgJCgsMDQ4PEA==",
 		"01020304-0506-0708-090a-0b0c0d0e0f10", "01020304-0506-0708-090A-0B0C0D0E0F10",
@@ -19,10 +20,17 @@ func TestUUID(t *testing.T) {
 			t.Errorf("ParseUUID(%q) = %v, %v", text, got, err)
 		}
 	}
+
 	for _, text := range []string{
-		"", "AQIDBAUGBwgJCgsMDQ4PE", "AQIDBAUGBwgJCgsMDQ4PEAA", "AQIDBAUGBwgJCgsMDQ4P/A",
-		"0102030405060708090a0b0c0d0e0f10", "01020304-0506-0708-090a-0b0c0d0e0f1", "01020304-0506-0708-090a-0b0c0d0e0fgg",
-		"0102030-40506-0708-090a-0b0c0d0e0f10", "01020304-0506-0708-090a-0b0c0d0e-f10",
+		"",
+		"AQIDBAUGBwgJCgsMDQ4PE",
+		"AQIDBAUGBwgJCgsMDQ4PEAA",
+		"AQIDBAUGBwgJCgsMDQ4P/A",
+		"0102030405060708090a0b0c0d0e0f10",
+		"01020304-0506-0708-090a-0b0c0d0e0f1",
+		"01020304-0506-0708-090a-0b0c0d0e0fgg",
+		"0102030-40506-0708-090a-0b0c0d0e0f10",
+		"01020304-0506-0708-090a-0b0c0d0e-f10",
 	} {
 		if got, err := kwire.ParseUUID(text); err == nil {
 			t.Errorf("ParseUUID(%q) = %v, want an error", text, got)

@@ -22,6 +22,7 @@ func TestAppendVersioned(t *testing.T) {
 	if want := "x\x00\x00" + topicsAndUserData; err != nil || string(got) != want {
 		t.Errorf("AppendVersioned = %q, %v, want %q", got, err, want)
 	}
+
 	got, err = kwire.AppendVersioned([]byte("x"), m, 99)
 	if string(got) != "x" || !errors.Is(err, kwire.ErrUnsupportedVersion) {
 		t.Errorf("AppendVersioned in version 99 = %q, %v, want dst and ErrUnsupportedVersion", got, err)
@@ -47,8 +48,10 @@ func TestDecodeVersioned(t *testing.T) {
 		if !errors.Is(err, tt.err) {
 			t.Errorf("%s: got error %v, want %v", tt.name, err, tt.err)
 		}
-		if err == nil && (version != tt.version || !slices.Equal(m.Topics, []string{"t"}) || m.RackId.Value != tt.rack) {
-			t.Errorf("%s: got %+v in version %d, want topic t and rack %q in version %d", tt.name, m, version, tt.rack, tt.version)
+		if err == nil &&
+			(version != tt.version || !slices.Equal(m.Topics, []string{"t"}) || m.RackId.Value != tt.rack) {
+			t.Errorf("%s: got %+v in version %d, want topic t and rack %q in version %d",
+				tt.name, m, version, tt.rack, tt.version)
 		}
 	}
 }

@@ -61,6 +61,7 @@ func TestArrayLen(t *testing.T) {
 		{"", true, 1, 0, 0, kwire.ErrShortBuffer, kwire.ErrShortBuffer},
 		{"80", true, 1, 0, 0, kwire.ErrShortBuffer, kwire.ErrShortBuffer},
 	}
+
 	for _, test := range tests {
 		input := append([]byte{9}, hextest.Bytes(t, test.bytes)...)
 		for flags, want := range map[kwire.DecodeFlags]error{0: test.strict, kwire.Lenient: test.lenient} {
@@ -68,12 +69,15 @@ func TestArrayLen(t *testing.T) {
 				if want == nil && test.n < 0 && form&codec.Nullable == 0 {
 					want = kwire.ErrNullNotAllowed
 				}
+
 				var d codec.Decoder
 				d.Begin(input, flags)
 				n, next := d.ArrayLen(input, 1, form, test.size, "Rows")
 				err := failure(&d, next)
+
 				if !errors.Is(err, want) || want == nil && (err != nil || n != test.n || next != 1+test.next) {
-					t.Errorf("%s (flags %d, form %d): got %d up to byte %d, %v, want %d up to %d, %v", test.bytes, flags, form, n, next, err, test.n, 1+test.next, want)
+					t.Errorf("%s (flags %d, form %d): got %d up to byte %d, %v, want %d up to %d, %v",
+						test.bytes, flags, form, n, next, err, test.n, 1+test.next, want)
 				}
 				if want != nil {
 					checkFailed(t, err, n, next)
@@ -123,6 +127,7 @@ func TestBytes(t *testing.T) {
 		{"ffffffffff01", true, nil, 0, kwire.ErrBadVarint},
 		{"", true, nil, 0, kwire.ErrShortBuffer},
 	}
+
 	for _, test := range tests {
 		input := append([]byte{9}, hextest.Bytes(t, test.bytes)...)
 		for _, form := range []codec.Form{codec.FormOf(test.compact) | codec.Nullable, codec.FormOf(test.compact)} {
@@ -130,14 +135,18 @@ func TestBytes(t *testing.T) {
 			if want == nil && test.want == nil && form&codec.Nullable == 0 {
 				want = kwire.ErrNullNotAllowed
 			}
+
 			var d codec.Decoder
 			d.Begin(input, 0)
 			got := []byte("before")
 			next := d.Bytes(input, 1, form, &got, "Content")
 			err := failure(&d, next)
-			same := bytes.Equal(got, test.want) && (got == nil) == (test.want == nil) && next == 1+test.next && len(got) == cap(got)
+
+			same := bytes.Equal(got, test.want) && (got == nil) == (test.want == nil) &&
+				next == 1+test.next && len(got) == cap(got)
 			if !errors.Is(err, want) || want == nil && (err != nil || !same) {
-				t.Errorf("%s, form %d: got %x up to byte %d, %v, want %x up to %d, %v", test.bytes, form, got, next, err, test.want, 1+test.next, want)
+				t.Errorf("%s, form %d: got %x up to byte %d, %v, want %x up to %d, %v",
+					test.bytes, form, got, next, err, test.want, 1+test.next, want)
 			}
 			if e, isOurs := ourError(err); want != nil && (!isOurs || e.Path != "Content" || e.Offset < 1) {
 				t.Errorf("%s, form %d: error %v", test.bytes, form, err)
@@ -153,16 +162,31 @@ func TestBytesLengths(t *testing.T) {
 		n       int
 		compact string
 	}{
-		{0, "01"}, {1, "02"}, {126, "7f"}, {127, "8001"}, {128, "8101"}, {254, "ff01"}, {255, "8002"}, {16382, "ff7f"}, {16383, "808001"},
-		{16384, "818001"}, {32766, "ffff01"}, {32767, "808002"}, {2097150, "ffff7f"}, {2097151, "80808001"}, {2097152, "81808001"},
+		{0, "01"},
+		{1, "02"},
+		{126, "7f"},
+		{127, "8001"},
+		{128, "8101"},
+		{254, "ff01"},
+		{255, "8002"},
+		{16382, "ff7f"},
+		{16383, "808001"},
+		{16384, "818001"},
+		{32766, "ffff01"},
+		{32767, "808002"},
+		{2097150, "ffff7f"},
+		{2097151, "80808001"},
+		{2097152, "81808001"},
 		{1 << 24, "81808008"},
 	} {
 		content := make([]byte, test.n)
 		for i := range min(test.n, 1<<16) {
 			content[i], content[test.n-1-i] = byte(i)^byte(i>>8), byte(i)
 		}
+
 		for form, length := range map[codec.Form][]byte{
-			codec.Compact: hextest.Bytes(t, test.compact), codec.Classic: binary.BigEndian.AppendUint32(nil, uint32(test.n)),
+			codec.Compact: hextest.Bytes(t, test.compact),
+			codec.Classic: binary.BigEndian.AppendUint32(nil, uint32(test.n)),
 		} {
 			whole := append(append([]byte{9, 9}, length...), content...)
 			// The result must not depend on the number of bytes that follow.
@@ -173,9 +197,11 @@ func TestBytesLengths(t *testing.T) {
 				var got []byte
 				next := d.Bytes(input, 2, form, &got, "Content")
 				if next != len(whole) || !bytes.Equal(got, content) || cap(got) != test.n {
-					t.Errorf("form %d, %d bytes: got %d with room for %d up to byte %d, %v", form, test.n, len(got), cap(got), next, failure(&d, next))
+					t.Errorf("form %d, %d bytes: got %d with room for %d up to byte %d, %v",
+						form, test.n, len(got), cap(got), next, failure(&d, next))
 				}
 			}
+
 			if test.n == 0 {
 				continue
 			}
@@ -185,7 +211,8 @@ func TestBytesLengths(t *testing.T) {
 			var got []byte
 			err := failure(&d, d.Bytes(input, 2, form, &got, "Content"))
 			want := fmt.Sprintf("Orders v4: Content at byte %d: need %d byte", 2+len(length), test.n)
-			if err == nil || !strings.HasPrefix(err.Error(), want) || !strings.HasSuffix(err.Error(), fmt.Sprintf(", have %d", test.n-1)) {
+			if err == nil || !strings.HasPrefix(err.Error(), want) ||
+				!strings.HasSuffix(err.Error(), fmt.Sprintf(", have %d", test.n-1)) {
 				t.Errorf("form %d, last of %d bytes missing: got error %v, want %q", form, test.n, err, want)
 			}
 		}
@@ -194,8 +221,20 @@ func TestBytesLengths(t *testing.T) {
 
 // TestArrayLens tests counts of all encoded sizes, with many bytes after them.
 func TestArrayLens(t *testing.T) {
-	for n, compact := range map[int]string{0: "01", 126: "7f", 127: "8001", 128: "8101", 255: "8002", 300: "ad02", 16383: "808001", 40000: "c1b802"} {
-		for form, count := range map[codec.Form][]byte{codec.Compact: hextest.Bytes(t, compact), codec.Classic: binary.BigEndian.AppendUint32(nil, uint32(n))} {
+	for n, compact := range map[int]string{
+		0:     "01",
+		126:   "7f",
+		127:   "8001",
+		128:   "8101",
+		255:   "8002",
+		300:   "ad02",
+		16383: "808001",
+		40000: "c1b802",
+	} {
+		for form, count := range map[codec.Form][]byte{
+			codec.Compact: hextest.Bytes(t, compact),
+			codec.Classic: binary.BigEndian.AppendUint32(nil, uint32(n)),
+		} {
 			input := slices.Concat([]byte{9}, count, make([]byte, 100_000))
 			var d codec.Decoder
 			if got, next := d.ArrayLen(input, 1, form, 2, "Rows"); got != n || next != 1+len(count) {
@@ -224,6 +263,7 @@ func TestNullAtStart(t *testing.T) {
 			}
 		}
 	}
+
 	var d codec.Decoder
 	if i := d.InField(0, "Empty"); i != 0 {
 		t.Errorf("InField(0) = %d, want 0", i)
@@ -253,6 +293,7 @@ func TestMarkers(t *testing.T) {
 		{"80", true, false, kwire.ErrShortBuffer, kwire.ErrShortBuffer},
 		{"ffffffffff01", true, false, kwire.ErrBadVarint, kwire.ErrBadVarint},
 	}
+
 	for _, test := range tests {
 		input := hextest.Bytes(t, test.bytes)
 		for flags, want := range map[kwire.DecodeFlags]error{0: test.strict, kwire.Lenient: test.lenient} {
@@ -262,10 +303,13 @@ func TestMarkers(t *testing.T) {
 			if test.tagged {
 				read = d.TagPresent
 			}
+
 			present, next := read(input, 0, "Leader")
 			err := failure(&d, next)
-			if !errors.Is(err, want) || want != nil && present || want == nil && (err != nil || present != test.present || next != len(input)) {
-				t.Errorf("%q (flags %d): got %v up to byte %d, %v, want %v, %v", test.bytes, flags, present, next, err, test.present, want)
+			if !errors.Is(err, want) || want != nil && present ||
+				want == nil && (err != nil || present != test.present || next != len(input)) {
+				t.Errorf("%q (flags %d): got %v up to byte %d, %v, want %v, %v",
+					test.bytes, flags, present, next, err, test.present, want)
 			}
 		}
 	}
@@ -274,7 +318,10 @@ func TestMarkers(t *testing.T) {
 // TestAppendLengths tests the encoding of counts, lengths and null.
 func TestAppendLengths(t *testing.T) {
 	for n, want := range map[int][2]string{
-		0: {"00000000", "01"}, 126: {"0000007e", "7f"}, 127: {"0000007f", "8001"}, 1<<31 - 2: {"7ffffffe", "ffffffff07"},
+		0:         {"00000000", "01"},
+		126:       {"0000007e", "7f"},
+		127:       {"0000007f", "8001"},
+		1<<31 - 2: {"7ffffffe", "ffffffff07"},
 	} {
 		classic, compact := hextest.Bytes(t, want[0]), hextest.Bytes(t, want[1])
 		if got := codec.AppendClassicLen(nil, n); !bytes.Equal(got, classic) {
@@ -290,6 +337,7 @@ func TestAppendLengths(t *testing.T) {
 			t.Errorf("%d is written as %x, want %x", n, got, compact)
 		}
 	}
+
 	null := codec.NullableLen([]byte(nil))
 	for form, want := range map[codec.Form]string{codec.Classic: "ffffffff", codec.Compact: "00"} {
 		got := codec.AppendLen(nil, form, null)

@@ -27,6 +27,7 @@ func TestBuffers(t *testing.T) {
 		{"large beside large", [][]byte{large, large}, 4},
 		{"null", [][]byte{nil, large}, 2},
 	}
+
 	var v kwire.Vector // reused for all tests
 	for _, test := range tests {
 		encode := func(e *codec.Encoder, b []byte) []byte {
@@ -35,6 +36,7 @@ func TestBuffers(t *testing.T) {
 			}
 			return b
 		}
+
 		var want []byte
 		for _, part := range test.parts {
 			want = append(codec.AppendClassicLen(want, codec.NullableLen(part)), part...)
@@ -45,26 +47,32 @@ func TestBuffers(t *testing.T) {
 		if err != nil || len(got) != test.buffers || !bytes.Equal(bytes.Join(got, nil), want) {
 			t.Errorf("%s: got %d buffers, %v, want %d", test.name, len(got), err, test.buffers)
 		}
+
 		references := 0
 		for _, buffer := range got {
 			switch {
 			case len(buffer) == len(large) && &buffer[0] == &large[0]:
 				references++
 			case len(buffer) != cap(buffer):
-				t.Errorf("%s: got a buffer with length %d and capacity %d, want equal ones", test.name, len(buffer), cap(buffer))
+				t.Errorf("%s: got a buffer with length %d and capacity %d, want equal ones",
+					test.name, len(buffer), cap(buffer))
 			}
 		}
 		if wanted := bytes.Count(want, large); references != wanted || v.Len() != wanted*len(large) {
-			t.Errorf("%s: %d buffers share memory with the field, Len() = %d, want %d buffers", test.name, references, v.Len(), wanted)
+			t.Errorf("%s: %d buffers share memory with the field, Len() = %d, want %d buffers",
+				test.name, references, v.Len(), wanted)
 		}
 
 		for _, dst := range [][]byte{nil, {}, []byte("before")} {
 			var e codec.Encoder
 			got, err := e.End(dst, encode(&e, e.Begin(dst)), orders, 4)
-			if err != nil || !bytes.Equal(got, append(bytes.Clone(dst), want...)) || (dst == nil && cap(got) != len(got)) {
-				t.Errorf("%s after %q: got length %d and capacity %d, %v, want length %d", test.name, dst, len(got), cap(got), err, len(dst)+len(want))
+			if err != nil || !bytes.Equal(got, append(bytes.Clone(dst), want...)) ||
+				(dst == nil && cap(got) != len(got)) {
+				t.Errorf("%s after %q: got length %d and capacity %d, %v, want length %d",
+					test.name, dst, len(got), cap(got), err, len(dst)+len(want))
 			}
 		}
+
 		var sized codec.Encoder
 		if n, err := sized.Size(encode(&sized, sized.Begin(nil)), orders, 4); n != len(want) || err != nil {
 			t.Errorf("%s: got size %d, %v, want %d", test.name, n, err, len(want))
@@ -82,6 +90,7 @@ func TestBuffersInTags(t *testing.T) {
 	b = e.EndTag(e.Bytes(b, codec.Compact, large), start)
 	b = e.Bytes(b, codec.Compact, large)
 	got, err := e.EndBuffers(b, orders, 4)
+
 	// Number, size, length plus one, content.
 	want := append(hextest.Bytes(t, "00 da04 d904"), large...)
 	want = append(append(want, hextest.Bytes(t, "d904")...), large...)
@@ -101,6 +110,7 @@ func TestBuffersInNestedTags(t *testing.T) {
 	b = e.EndTag(append(b, 7), inner)
 	b = e.EndTag(e.Bytes(b, codec.Compact, large), outer)
 	got, err := e.EndBuffers(b, orders, 4)
+
 	// Number and size (605 bytes). The content is a nested field with number,
 	// size and one byte, and then length plus one and content of the bytes
 	// field.
@@ -135,15 +145,31 @@ func TestLeastReference(t *testing.T) {
 // otherwise. An empty slice must not be encoded as null.
 func TestNil(t *testing.T) {
 	for form, want := range map[codec.Form][2]string{ // nil, then empty
-		codec.Classic: {"00000000", "00000000"}, codec.Classic | codec.Nullable: {"ffffffff", "00000000"},
-		codec.Compact: {"01", "01"}, codec.Compact | codec.Nullable: {"00", "01"},
+		codec.Classic:                  {"00000000", "00000000"},
+		codec.Classic | codec.Nullable: {"ffffffff", "00000000"},
+		codec.Compact:                  {"01", "01"},
+		codec.Compact | codec.Nullable: {"00", "01"},
 	} {
 		var e codec.Encoder
 		for j, all := range [][][]byte{
-			{e.Bytes(nil, form, nil), codec.AppendInts[int8](nil, form, nil), codec.AppendBools(nil, form, nil),
-				codec.AppendFloats(nil, form, nil), codec.AppendUUIDs(nil, form, nil), e.Strings(nil, form, nil, "Names"), codec.AppendByteStrings(nil, form, nil)},
-			{e.Bytes(nil, form, []byte{}), codec.AppendInts(nil, form, []int8{}), codec.AppendBools(nil, form, []bool{}),
-				codec.AppendFloats(nil, form, []float64{}), codec.AppendUUIDs(nil, form, []kwire.UUID{}), e.Strings(nil, form, []string{}, "Names"), codec.AppendByteStrings(nil, form, [][]byte{})},
+			{
+				e.Bytes(nil, form, nil),
+				codec.AppendInts[int8](nil, form, nil),
+				codec.AppendBools(nil, form, nil),
+				codec.AppendFloats(nil, form, nil),
+				codec.AppendUUIDs(nil, form, nil),
+				e.Strings(nil, form, nil, "Names"),
+				codec.AppendByteStrings(nil, form, nil),
+			},
+			{
+				e.Bytes(nil, form, []byte{}),
+				codec.AppendInts(nil, form, []int8{}),
+				codec.AppendBools(nil, form, []bool{}),
+				codec.AppendFloats(nil, form, []float64{}),
+				codec.AppendUUIDs(nil, form, []kwire.UUID{}),
+				e.Strings(nil, form, []string{}, "Names"),
+				codec.AppendByteStrings(nil, form, [][]byte{}),
+			},
 		} {
 			for k, got := range all {
 				if !bytes.Equal(got, hextest.Bytes(t, want[j])) {
@@ -165,12 +191,14 @@ func TestEndOfFailure(t *testing.T) {
 			t.Errorf("got %q, %v", got, err)
 		}
 	}
+
 	var e codec.Encoder
 	b := e.Begin(nil)
 	e.Null(true, "A")
 	if n, err := e.Size(b, orders, 4); n != 0 || err == nil {
 		t.Errorf("got size %d, %v, want an error", n, err)
 	}
+
 	var next codec.Encoder
 	if got, err := next.End(nil, append(next.Begin(nil), "next"...), orders, 4); err != nil || string(got) != "next" {
 		t.Errorf("after an error: got %q, %v", got, err)

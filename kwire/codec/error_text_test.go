@@ -113,7 +113,11 @@ func TestErrorTexts(t *testing.T) {
 		{tags, "01 ffffffff0700", "at byte 2: tagged field 2147483647: the limit is 2147483646"},
 
 		{known, "01 0002 aabb", "F at byte 5: tagged field 0 has size 2, but its content has 1 byte"},
-		{int32s(classic), "00000002 00000001 000000", "F at byte 1: 2 elements of at least 4 bytes each, but 7 bytes left"},
+		{
+			int32s(classic),
+			"00000002 00000001 000000",
+			"F at byte 1: 2 elements of at least 4 bytes each, but 7 bytes left",
+		},
 		{int32s(compact), "03 00000001 000000", "F at byte 1: 2 elements of at least 4 bytes each, but 7 bytes left"},
 
 		{run, "010203", "A at byte 1: need 4 bytes, have 3"},

@@ -41,6 +41,7 @@ func TestMessageLimit(t *testing.T) {
 				t.Errorf("%s, %d bytes: failed = %v, error %v; want ErrBadLength", way, n, failed, err)
 			}
 		}
+
 		dst := []byte{9, 9}
 		var appended codec.Encoder
 		b, err := appended.End(dst, fakeSlice(t, 2+n), orders, 4)
@@ -48,6 +49,7 @@ func TestMessageLimit(t *testing.T) {
 		if fits && int64(len(b)) != 2+n {
 			t.Errorf("End has returned %d bytes, want %d", len(b), 2+n)
 		}
+
 		var earlier codec.Encoder
 		earlier.Null(true, "A")
 		if _, err := earlier.End(dst, fakeSlice(t, 2+n), orders, 4); !errors.Is(err, kwire.ErrNullNotAllowed) {

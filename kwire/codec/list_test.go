@@ -34,6 +34,7 @@ func checkInts[T codec.Integer](t *testing.T, list []T, digits string) {
 		if !bytes.Equal(got, append([]byte{9}, want...)) {
 			t.Errorf("%T: got %x, want 09 and %x", list, got, want)
 		}
+
 		for _, slab := range []*codec.Slab[T]{nil, new(codec.Slab[T])} {
 			var d codec.Decoder
 			d.Begin(got, 0)
@@ -66,6 +67,7 @@ func TestInt32s(t *testing.T) {
 		for j := range list {
 			list[j] = int32(j) * -0x01020304
 		}
+
 		classic, compact := codec.AppendInts(nil, codec.Classic, list), codec.AppendInts(nil, codec.Compact, list)
 		if got := codec.AppendClassicInt32s(nil, list); !bytes.Equal(got, classic) {
 			t.Errorf("%d numbers are written as %x, want %x", n, got, classic)
@@ -73,6 +75,7 @@ func TestInt32s(t *testing.T) {
 		if got := codec.AppendCompactInt32s(nil, list); !bytes.Equal(got, compact) {
 			t.Errorf("%d numbers are written as %x, want %x", n, got, compact)
 		}
+
 		for _, before := range [][]int32{nil, {}, {1}, make([]int32, 300)} {
 			var d codec.Decoder
 			var slab codec.Slab[int32]
@@ -116,11 +119,13 @@ func TestInt32Failures(t *testing.T) {
 		if test.compact {
 			read = d.CompactInt32s
 		}
+
 		next := read(input, 1, &list, &slab, 1, "Rows")
 		err := failure(&d, next)
 		if e, isOurs := ourError(err); !isOurs || e.Err != test.want || e.Path != "Rows" || e.Offset != 1 || next >= 0 {
 			t.Errorf("%s: got %v up to byte %d, %v, want %v", test.bytes, list, next, err, test.want)
 		}
+
 		// After an error, nothing must be read, and the error must not change.
 		if next = read(input, next, &list, &slab, 1, "Later"); next >= 0 || failure(&d, next).Error() != err.Error() {
 			t.Errorf("%s: after an error: got offset %d, %v", test.bytes, next, failure(&d, next))
@@ -132,7 +137,8 @@ func TestOtherElements(t *testing.T) {
 	var d codec.Decoder
 	for form, digits := range forms(t, 4, "00 01 02 ff") {
 		var flags []bool
-		if next := d.Bools(digits, 0, form, &flags, nil, 1, "Rows"); next != len(digits) || !cmp.Equal(flags, []bool{false, true, true, true}) {
+		if next := d.Bools(digits, 0, form, &flags, nil, 1, "Rows"); next != len(digits) ||
+			!cmp.Equal(flags, []bool{false, true, true, true}) {
 			t.Errorf("got %v up to byte %d", flags, next)
 		}
 		want := append(bytes.Clone(digits[:len(digits)-4]), 0, 1, 1, 1)
@@ -144,7 +150,8 @@ func TestOtherElements(t *testing.T) {
 	// The bits of NaN must not change.
 	for form, digits := range forms(t, 3, "8000000000000000 3ff8000000000000 7ff8000000000123") {
 		var floats []float64
-		if next := d.Floats(digits, 0, form, &floats, nil, 1, "Rows"); next != len(digits) || len(floats) != 3 || floats[1] != 1.5 || !math.Signbit(floats[0]) || !math.IsNaN(floats[2]) {
+		if next := d.Floats(digits, 0, form, &floats, nil, 1, "Rows"); next != len(digits) ||
+			len(floats) != 3 || floats[1] != 1.5 || !math.Signbit(floats[0]) || !math.IsNaN(floats[2]) {
 			t.Errorf("got %v up to byte %d", floats, next)
 		}
 		if got := codec.AppendFloats(nil, form, floats); !bytes.Equal(got, digits) {
@@ -154,7 +161,8 @@ func TestOtherElements(t *testing.T) {
 
 	for form, digits := range forms(t, 2, "0102030405060708090a0b0c0d0e0f10 00000000000000000000000000000000") {
 		var ids []kwire.UUID
-		if next := d.UUIDs(digits, 0, form, &ids, nil, 1, "Rows"); next != len(digits) || len(ids) != 2 || ids[0][15] != 16 || ids[1] != (kwire.UUID{}) {
+		if next := d.UUIDs(digits, 0, form, &ids, nil, 1, "Rows"); next != len(digits) ||
+			len(ids) != 2 || ids[0][15] != 16 || ids[1] != (kwire.UUID{}) {
 			t.Errorf("got %v up to byte %d", ids, next)
 		}
 		if got := codec.AppendUUIDs(nil, form, ids); !bytes.Equal(got, digits) {
@@ -181,13 +189,16 @@ func TestStringElements(t *testing.T) {
 		if got := e.Strings(nil, test.form, words, "Words"); !bytes.Equal(got, want) || e.Failed() {
 			t.Errorf("got %x, want %x", got, want)
 		}
+
 		var d codec.Decoder
 		var back []string
 		if next := d.Strings(want, 0, test.form, &back, nil, 1, "Words"); next != len(want) || !cmp.Equal(back, words) {
 			t.Errorf("got %q up to byte %d", back, next)
 		}
+
 		err := failure(&d, d.Strings(hextest.Bytes(t, test.null), 0, test.form, &back, nil, 1, "Words"))
-		if e, isOurs := ourError(err); !isOurs || e.Err != kwire.ErrNullNotAllowed || e.Path != "Words[1]" || e.Offset != test.offset {
+		if e, isOurs := ourError(err); !isOurs || e.Err != kwire.ErrNullNotAllowed ||
+			e.Path != "Words[1]" || e.Offset != test.offset {
 			t.Errorf("element that is null: got error %v", err)
 		}
 	}
@@ -204,11 +215,14 @@ func TestStringElements(t *testing.T) {
 		if got := codec.AppendByteStrings(nil, test.form, blobs); !bytes.Equal(got, want) {
 			t.Errorf("got %x, want %x", got, want)
 		}
+
 		var d codec.Decoder
 		var back [][]byte
-		if next := d.ByteStrings(want, 0, test.form, &back, nil, 1, "Blobs"); next != len(want) || !cmp.Equal(back, blobs) {
+		if next := d.ByteStrings(want, 0, test.form, &back, nil, 1, "Blobs"); next != len(want) ||
+			!cmp.Equal(back, blobs) {
 			t.Errorf("got %x up to byte %d", back, next)
 		}
+
 		err := failure(&d, d.ByteStrings(hextest.Bytes(t, test.null), 0, test.form, &back, nil, 1, "Blobs"))
 		if e, isOurs := ourError(err); !isOurs || e.Err != kwire.ErrNullNotAllowed || e.Path != "Blobs[1]" {
 			t.Errorf("element that is null: got error %v", err)
@@ -219,7 +233,8 @@ func TestStringElements(t *testing.T) {
 // checkAgain decodes arrays of zeros into lists with different previous
 // content. Memory must be reused if it is large enough. Null must become nil,
 // and an empty array must not become nil.
-func checkAgain[T any](t *testing.T, size int, decode func(d *codec.Decoder, b []byte, form codec.Form, list *[]T, slab *codec.Slab[T]) int) {
+func checkAgain[T any](t *testing.T, size int,
+	decode func(d *codec.Decoder, b []byte, form codec.Form, list *[]T, slab *codec.Slab[T]) int) {
 	t.Helper()
 	held := make([]T, 3, 4)
 	for _, slab := range []*codec.Slab[T]{nil, new(codec.Slab[T])} {
@@ -230,7 +245,8 @@ func checkAgain[T any](t *testing.T, size int, decode func(d *codec.Decoder, b [
 					got := before
 					next := decode(&d, input, form, &got, slab)
 					if next != len(input) || got == nil || len(got) != n {
-						t.Errorf("%T, form %d, %d elements into %d: got %d elements, is nil: %v, up to byte %d", got, form, n, len(before), len(got), got == nil, next)
+						t.Errorf("%T, form %d, %d elements into %d: got %d elements, is nil: %v, up to byte %d",
+							got, form, n, len(before), len(got), got == nil, next)
 					}
 					if n > 0 && n <= cap(before) && &got[0] != &before[0] {
 						t.Errorf("%T: %d elements did not reuse memory with capacity %d", got, n, cap(before))
@@ -241,6 +257,7 @@ func checkAgain[T any](t *testing.T, size int, decode func(d *codec.Decoder, b [
 				}
 			}
 		}
+
 		for form, input := range forms(t, -1, "") {
 			if form&codec.Nullable == 0 {
 				continue
@@ -248,7 +265,8 @@ func checkAgain[T any](t *testing.T, size int, decode func(d *codec.Decoder, b [
 			var d codec.Decoder
 			got := held
 			if next := decode(&d, input, form, &got, slab); next != len(input) || got != nil {
-				t.Errorf("%T, form %d, null into 3 elements: got %d elements up to byte %d, want nil", got, form, len(got), next)
+				t.Errorf("%T, form %d, null into 3 elements: got %d elements up to byte %d, want nil",
+					got, form, len(got), next)
 			}
 		}
 	}
@@ -269,9 +287,10 @@ func TestListsAgain(t *testing.T) {
 	checkAgain(t, 8, func(d *codec.Decoder, b []byte, form codec.Form, list *[]float64, slab *codec.Slab[float64]) int {
 		return d.Floats(b, 0, form, list, slab, 2, "Rows")
 	})
-	checkAgain(t, 16, func(d *codec.Decoder, b []byte, form codec.Form, list *[]kwire.UUID, slab *codec.Slab[kwire.UUID]) int {
-		return d.UUIDs(b, 0, form, list, slab, 2, "Rows")
-	})
+	checkAgain(t, 16,
+		func(d *codec.Decoder, b []byte, form codec.Form, list *[]kwire.UUID, slab *codec.Slab[kwire.UUID]) int {
+			return d.UUIDs(b, 0, form, list, slab, 2, "Rows")
+		})
 }
 
 // TestInt32sAgain is like TestListsAgain for the fast functions for int32. They
@@ -288,6 +307,7 @@ func TestInt32sAgain(t *testing.T) {
 				if form&codec.Compact != 0 {
 					read = d.CompactInt32s
 				}
+
 				next := read(append(input, 1), 0, &got, &slab, 4, "Rows")
 				if next != len(input) || got == nil || !cmp.Equal(got, make([]int32, n)) {
 					t.Errorf("form %d, %d elements: got %v up to byte %d", form, n, got, next)
@@ -315,12 +335,14 @@ func TestInt32sApart(t *testing.T) {
 			t.Errorf("list %d ends at byte %d, want 9", j, next)
 		}
 	}
+
 	for j := range lists {
 		lists[j][0] = int32(j)
 	}
 	for j := range lists {
 		lists[j] = append(lists[j], int32(10+j))
 	}
+
 	for j, list := range lists {
 		if want := []int32{int32(j), 2, int32(10 + j)}; !cmp.Equal(list, want) {
 			t.Errorf("list %d is %v, want %v", j, list, want)
@@ -339,6 +361,7 @@ func TestListRoom(t *testing.T) {
 		blobs  [][]byte
 		nums   []uint16
 	)
+
 	for name, test := range map[string]struct {
 		classic, compact int // smallest size of an element
 		read             func(d *codec.Decoder, b []byte, form codec.Form) int
@@ -368,6 +391,7 @@ func TestListRoom(t *testing.T) {
 				size, content = test.compact, "01" // an empty string or bytes
 			}
 			input := append(count, hextest.Bytes(t, strings.Repeat(content, 3*size))...)
+
 			var d codec.Decoder
 			if next := test.read(&d, input, form); next != len(input) {
 				t.Errorf("%s, form %d: read up to byte %d of %d, %v", name, form, next, len(input), failure(&d, next))

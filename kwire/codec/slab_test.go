@@ -22,12 +22,14 @@ func TestSlab(t *testing.T) {
 		}
 		pieces = append(pieces, piece)
 	}
+
 	_ = append(pieces[0], 99)
 	for j, piece := range pieces {
 		if piece[0] != int32(j) || piece[2] != int32(j) {
 			t.Errorf("slice %d has the content %v", j, piece)
 		}
 	}
+
 	if empty := slab.Make(0, 1, 1000); empty == nil || len(empty) != 0 {
 		t.Errorf("got %v for an empty slice", empty)
 	}
@@ -48,6 +50,7 @@ func TestSlabBound(t *testing.T) {
 			kept = slab.Make(n, groups, most)
 		}))
 	}
+
 	if got := allocated(2, 1000, 5); got > 6*size {
 		t.Errorf("allocated %d bytes although the input can only contain 5 elements", got)
 	}

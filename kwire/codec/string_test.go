@@ -29,6 +29,7 @@ func TestStringForms(t *testing.T) {
 		{16383, "3fff", "808001"},
 		{32767, "7fff", "808002"},
 	}
+
 	for _, test := range tests {
 		s := kwire.NullString{}
 		if test.length >= 0 {
@@ -62,6 +63,7 @@ func encodings(form codec.Form, s kwire.NullString) map[string][]byte {
 		all["String"] = e.String(nil, form, s.Value, "Name")
 		all["ValidString"] = e.ValidString(nil, form, s, "Name")
 	}
+
 	if e.Failed() {
 		return map[string][]byte{"failed": nil}
 	}
@@ -78,13 +80,22 @@ func TestLongStrings(t *testing.T) {
 		if fits.Failed() {
 			t.Error("got an error for a string of 32767 bytes")
 		}
+
 		for path, encode := range map[string]func(e *codec.Encoder) []byte{
-			"Names[2]": func(e *codec.Encoder) []byte { return e.Strings(nil, form, []string{"a", most, more}, "Names") },
-			"String":   func(e *codec.Encoder) []byte { return e.String(nil, form, more, "String") },
-			"Null":     func(e *codec.Encoder) []byte { return e.NullString(nil, form, kwire.StringOf(more), "Null") },
-			"Valid":    func(e *codec.Encoder) []byte { return e.ValidString(nil, form, kwire.StringOf(more), "Valid") },
-			"Classic":  func(e *codec.Encoder) []byte { return e.ClassicStringLen(nil, len(more), "Classic") },
-			"Compact":  func(e *codec.Encoder) []byte { return e.CompactStringLen(nil, len(more), "Compact") },
+			"Names[2]": func(e *codec.Encoder) []byte {
+				return e.Strings(nil, form, []string{"a", most, more}, "Names")
+			},
+			"String": func(e *codec.Encoder) []byte {
+				return e.String(nil, form, more, "String")
+			},
+			"Null": func(e *codec.Encoder) []byte {
+				return e.NullString(nil, form, kwire.StringOf(more), "Null")
+			},
+			"Valid": func(e *codec.Encoder) []byte {
+				return e.ValidString(nil, form, kwire.StringOf(more), "Valid")
+			},
+			"Classic": func(e *codec.Encoder) []byte { return e.ClassicStringLen(nil, len(more), "Classic") },
+			"Compact": func(e *codec.Encoder) []byte { return e.CompactStringLen(nil, len(more), "Compact") },
 		} {
 			var e codec.Encoder
 			b := encode(&e)
@@ -94,9 +105,11 @@ func TestLongStrings(t *testing.T) {
 			}
 		}
 	}
+
 	var e codec.Encoder
 	e.ClassicStringLen(nil, 40000, "Name")
-	if _, err := e.End(nil, nil, orders, 4); !strings.HasPrefix(err.Error(), "Orders v4: Name: a string of 40000 bytes") {
+	if _, err := e.End(nil, nil, orders, 4); !strings.HasPrefix(err.Error(),
+		"Orders v4: Name: a string of 40000 bytes") {
 		t.Errorf("got error %v", err)
 	}
 }
@@ -106,6 +119,7 @@ func TestValueWithoutValidIsNotNull(t *testing.T) {
 	var classic, compact codec.Encoder
 	classic.ClassicNullString(nil, s, "Name")
 	compact.CompactNullString(nil, s, "Name")
+
 	for _, e := range []*codec.Encoder{&classic, &compact} {
 		if _, err := e.End(nil, nil, orders, 4); !errors.Is(err, kwire.ErrNullNotAllowed) {
 			t.Errorf("got error %v, want %v", err, kwire.ErrNullNotAllowed)
@@ -117,7 +131,13 @@ func TestValueWithoutValidIsNotNull(t *testing.T) {
 // input.
 func checkString(t *testing.T, form codec.Form, s kwire.NullString, input []byte) {
 	t.Helper()
-	methods := func(d *codec.Decoder, b []byte, i int) (null, valid kwire.NullString, plain string, err [3]error, next [3]int) {
+	methods := func(d *codec.Decoder, b []byte, i int) (
+		null,
+		valid kwire.NullString,
+		plain string,
+		err [3]error,
+		next [3]int,
+	) {
 		null, valid, plain = kwire.StringOf("before"), kwire.NullString{}, "before"
 		next[0] = d.NullString(b, i, form, &null, "Null")
 		err[0] = failure(d, next[0])
@@ -129,20 +149,24 @@ func checkString(t *testing.T, form codec.Form, s kwire.NullString, input []byte
 		err[2] = failure(d, next[2])
 		return null, valid, plain, err, next
 	}
+
 	whole := append(append([]byte{9}, input...), 9)
 	end := len(whole) - 1
 	var d codec.Decoder
 	d.Begin(whole, 0)
 	null, valid, plain, errs, next := methods(&d, whole, 1)
+
 	if errs[0] != nil || next[0] != end || null != s {
 		t.Errorf("%.10x decodes to %.10q up to byte %d, %v", input, null.Value, next[0], errs[0])
 	}
 	switch {
-	case s.Valid && (errs[1] != nil || errs[2] != nil || next[1] != end || next[2] != end || valid != s || plain != s.Value):
+	case s.Valid && (errs[1] != nil || errs[2] != nil || next[1] != end || next[2] != end ||
+		valid != s || plain != s.Value):
 		t.Errorf("%.10x decodes to %.10q and %.10q up to byte %d, %v", input, valid.Value, plain, next, errs)
 	case !s.Valid && (!errors.Is(errs[1], kwire.ErrNullNotAllowed) || !errors.Is(errs[2], kwire.ErrNullNotAllowed)):
 		t.Errorf("%.10x: errors %v", input, errs)
 	}
+
 	for n := 0; n < len(input); n += 1 + n/100 {
 		var d codec.Decoder
 		cut := input[:n]
@@ -164,28 +188,35 @@ func TestStringsAgain(t *testing.T) {
 	for _, n := range []int{1, 2, 126, 127, 128, 1025} {
 		values = append(values, kwire.StringOf(strings.Repeat("a", n)), kwire.StringOf(strings.Repeat("b", n)))
 	}
+
 	for _, form := range []codec.Form{codec.Classic, codec.Compact} {
 		for _, flags := range []kwire.DecodeFlags{0, kwire.AliasStrings} {
 			for _, value := range values {
 				for _, before := range values {
 					var e codec.Encoder
 					input := e.NullString(nil, form, value, "Name")
+
 					var d codec.Decoder
 					d.Begin(input, flags)
 					got := before
 					if next := d.NullString(input, 0, form, &got, "Name"); next != len(input) || got != value {
-						t.Errorf("form %d, flags %d: %.3v became %.3v up to byte %d of %d", form, flags, before, got, next, len(input))
+						t.Errorf("form %d, flags %d: %.3v became %.3v up to byte %d of %d",
+							form, flags, before, got, next, len(input))
 					}
+
 					if !value.Valid {
 						continue
 					}
 					got = before
 					if next := d.ValidString(input, 0, form, &got, "Name"); next != len(input) || got != value {
-						t.Errorf("form %d, flags %d: %.3v became valid %.3v up to byte %d", form, flags, before, got, next)
+						t.Errorf("form %d, flags %d: %.3v became valid %.3v up to byte %d",
+							form, flags, before, got, next)
 					}
+
 					plain := before.Value
 					if next := d.String(input, 0, form, &plain, "Name"); next != len(input) || plain != value.Value {
-						t.Errorf("form %d, flags %d: %.3q became %.3q up to byte %d", form, flags, before.Value, plain, next)
+						t.Errorf("form %d, flags %d: %.3q became %.3q up to byte %d",
+							form, flags, before.Value, plain, next)
 					}
 				}
 			}
@@ -202,16 +233,19 @@ func TestStringsInRow(t *testing.T) {
 			var e codec.Encoder
 			want := strings.Repeat("b", n)
 			input := e.String(e.String(nil, form, "first", "First"), form, want, "Second")
+
 			var d codec.Decoder
 			var first, second string
 			var null kwire.NullString
 			i := d.String(input, 0, form, &first, "First")
-			if next := d.NullString(input, i, form, &null, "Second"); next != len(input) || null != kwire.StringOf(want) {
+			if next := d.NullString(input, i, form, &null, "Second"); next != len(input) ||
+				null != kwire.StringOf(want) {
 				t.Errorf("form %d, %d bytes: got %v up to byte %d", form, n, null, next)
 			}
 			if next := d.String(input, i, form, &second, "Second"); next != len(input) || second != want {
 				t.Errorf("form %d, %d bytes: got %q up to byte %d", form, n, second, next)
 			}
+
 			held, heldNull := unsafe.StringData(second), unsafe.StringData(null.Value)
 			d.String(input, i, form, &second, "Second")
 			d.NullString(input, i, form, &null, "Second")
@@ -232,11 +266,13 @@ func TestFullChunk(t *testing.T) {
 				want := []string{strings.Repeat("a", first), strings.Repeat("b", chunk-first+more), "c"}
 				var e codec.Encoder
 				input := append(e.Strings(nil, form, want, "Words"), make([]byte, 1000)...)
+
 				var d codec.Decoder
 				d.Begin(input, 0)
 				var got []string
 				if d.Strings(input, 0, form, &got, nil, 1, "Words"); !slices.Equal(got, want) {
-					t.Fatalf("form %d: strings of %d and %d bytes became %d and %d", form, first, len(want[1]), len(got[0]), len(got[1]))
+					t.Fatalf("form %d: strings of %d and %d bytes became %d and %d",
+						form, first, len(want[1]), len(got[0]), len(got[1]))
 				}
 			}
 		}
@@ -247,7 +283,11 @@ func TestFullChunk(t *testing.T) {
 // as in Kafka.
 func TestPaddedStrings(t *testing.T) {
 	for text, want := range map[string]kwire.NullString{
-		"8000": {}, "808000": {}, "8100": kwire.StringOf(""), "8200 61": kwire.StringOf("a"), "828000 61": kwire.StringOf("a"),
+		"8000":      {},
+		"808000":    {},
+		"8100":      kwire.StringOf(""),
+		"8200 61":   kwire.StringOf("a"),
+		"828000 61": kwire.StringOf("a"),
 	} {
 		input := hextest.Bytes(t, text)
 		var d codec.Decoder
@@ -255,9 +295,11 @@ func TestPaddedStrings(t *testing.T) {
 		if next := d.NullString(input, 0, codec.Compact, &got, "Name"); next != len(input) || got != want {
 			t.Errorf("%s: got %v up to byte %d, want %v", text, got, next, want)
 		}
+
 		plain := "before"
 		next := d.String(input, 0, codec.Compact, &plain, "Name")
-		if (want.Valid && (next != len(input) || plain != want.Value)) || (!want.Valid && !errors.Is(failure(&d, next), kwire.ErrNullNotAllowed)) {
+		if (want.Valid && (next != len(input) || plain != want.Value)) ||
+			(!want.Valid && !errors.Is(failure(&d, next), kwire.ErrNullNotAllowed)) {
 			t.Errorf("%s: got %q up to byte %d", text, plain, next)
 		}
 	}
@@ -289,12 +331,14 @@ func TestStringChunks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var d codec.Decoder
 	d.Begin(input, 0)
 	var got []string
 	if i := d.Strings(input, 0, codec.Classic, &got, nil, 1, "Words"); i != len(input) || len(got) != len(want) {
 		t.Fatal(i, len(got))
 	}
+
 	clear(input)
 	for j := range want {
 		if got[j] != want[j] {

@@ -26,6 +26,7 @@ func TestTagsEncoding(t *testing.T) {
 	tags.Set(2, []byte{0xaa, 0xbb})
 	tags.Set(200, nil)
 	section := hextest.Bytes(t, "09 02 02 02 aabb c801 00")
+
 	var e codec.Encoder
 	if b := e.RestOfTags([]byte{9}, tags, 2); !bytes.Equal(b, hextest.Bytes(t, "09 02 02 aabb c801 00")) {
 		t.Errorf("RestOfTags = %x", b)
@@ -35,6 +36,7 @@ func TestTagsEncoding(t *testing.T) {
 			t.Errorf("got %x, want %x", b, section)
 		}
 	}
+
 	for _, b := range [][]byte{e.UnknownTags(nil, kwire.Tags{}), e.Tags(nil, codec.Compact, kwire.Tags{})} {
 		if !bytes.Equal(b, []byte{0}) {
 			t.Errorf("an empty section is %x", b)
@@ -44,7 +46,8 @@ func TestTagsEncoding(t *testing.T) {
 		t.Errorf("classic form: got %x, has failed: %v", b, e.Failed())
 	}
 
-	if b := e.UnknownTags(nil, tagsOf(0, 1, 3, 4)); !bytes.Equal(b, hextest.Bytes(t, "04 0000 0100 0300 0400")) || e.Failed() {
+	if b := e.UnknownTags(nil, tagsOf(0, 1, 3, 4)); !bytes.Equal(b, hextest.Bytes(t, "04 0000 0100 0300 0400")) ||
+		e.Failed() {
 		t.Errorf("numbers 0, 1, 3, 4: got %x, failed: %v", b, e.Failed())
 	}
 
@@ -53,31 +56,50 @@ func TestTagsEncoding(t *testing.T) {
 		var e codec.Encoder
 		encode(&e)
 		_, err := e.End(nil, nil, orders, 4)
-		if e, isOurs := ourError(err); !isOurs || e.Err != want || e.Path != "UnknownTags" || !strings.Contains(err.Error(), why) {
+		if e, isOurs := ourError(err); !isOurs || e.Err != want || e.Path != "UnknownTags" ||
+			!strings.Contains(err.Error(), why) {
 			t.Errorf("got error %v, want %q", err, why)
 		}
 	}
+
 	// Kafka accepts duplicate numbers, and lenient decoding keeps both fields.
 	var d codec.Decoder
 	d.Begin(nil, kwire.Lenient)
 	var twice kwire.Tags
 	d.UnknownTags(hextest.Bytes(t, "03 0500 0500 0600"), 0, &twice)
-	refused("duplicate unknown tagged field 5", kwire.ErrTagOrder, func(e *codec.Encoder) { e.UnknownTags(nil, twice) })
-	refused("tagged field 2 has the same number as a known one", kwire.ErrTagOrder, func(e *codec.Encoder) { e.RestOfTags(nil, tags, 3) })
-	refused("this version is not flexible", kwire.ErrTagsNotInVersion, func(e *codec.Encoder) { e.Tags(nil, codec.Classic, tags) })
+	refused("duplicate unknown tagged field 5", kwire.ErrTagOrder, func(e *codec.Encoder) {
+		e.UnknownTags(nil, twice)
+	})
+	refused("tagged field 2 has the same number as a known one", kwire.ErrTagOrder, func(e *codec.Encoder) {
+		e.RestOfTags(nil, tags, 3)
+	})
+	refused("this version is not flexible", kwire.ErrTagsNotInVersion, func(e *codec.Encoder) {
+		e.Tags(nil, codec.Classic, tags)
+	})
+
 	last := tagsOf(kwire.MaxTag)
 	if b := e.UnknownTags(nil, last); !bytes.Equal(b, hextest.Bytes(t, "01 feffffff07 00")) || e.Failed() {
 		t.Errorf("highest number: got %x", b)
 	}
 	tags.Set(1<<31-1, nil)
-	refused("tagged field 2147483647: the limit is 2147483646", kwire.ErrTagOrder, func(e *codec.Encoder) { e.RestOfTags(nil, tags, 0) })
+	refused("tagged field 2147483647: the limit is 2147483646", kwire.ErrTagOrder, func(e *codec.Encoder) {
+		e.RestOfTags(nil, tags, 0)
+	})
 }
 
 // TestTagSizes: a known tagged field must have the correct size before it.
 // The content is encoded before the size is known, and can need more than one
 // byte for the size.
 func TestTagSizes(t *testing.T) {
-	for size, prefix := range map[int]string{0: "00", 1: "01", 127: "7f", 128: "8001", 16383: "ff7f", 16384: "808001", 2097152: "80808001"} {
+	for size, prefix := range map[int]string{
+		0:       "00",
+		1:       "01",
+		127:     "7f",
+		128:     "8001",
+		16383:   "ff7f",
+		16384:   "808001",
+		2097152: "80808001",
+	} {
 		content := bytes.Repeat([]byte{0x55}, size)
 		var e codec.Encoder
 		b, start := e.BeginTag([]byte{9}, 300)
@@ -91,10 +113,16 @@ func TestTagSizes(t *testing.T) {
 
 // readTags decodes a tag section. Fields with numbers below known have the type
 // int8.
-func readTags(b []byte, known uint32, flags kwire.DecodeFlags) (fields map[uint32]int8, unknown kwire.Tags, next int, err error) {
+func readTags(b []byte, known uint32, flags kwire.DecodeFlags) (
+	fields map[uint32]int8,
+	unknown kwire.Tags,
+	next int,
+	err error,
+) {
 	var d codec.Decoder
 	d.Begin(b, flags)
 	fields = map[uint32]int8{}
+
 	var tags codec.TagReader
 	tags.Begin(&d, b, 0)
 	for tags.Next() {
@@ -106,6 +134,7 @@ func readTags(b []byte, known uint32, flags kwire.DecodeFlags) (fields map[uint3
 		fields[tags.Number], i = d.Int8(tags.Bytes, tags.Start, "Field")
 		tags.Done(i, "Field")
 	}
+
 	next = tags.End(&d)
 	return fields, unknown, next, failure(&d, next)
 }
@@ -116,7 +145,8 @@ func TestTagsOfForm(t *testing.T) {
 	for form, want := range map[codec.Form]int{codec.Classic: 0, codec.Compact: 3} {
 		var d codec.Decoder
 		tags := tagsOf(8)
-		if next := d.Tags(input, 0, form, &tags); next != want || tags.Equal(tagsOf(5)) != (want > 0) || tags.IsEmpty() != (want == 0) {
+		if next := d.Tags(input, 0, form, &tags); next != want ||
+			tags.Equal(tagsOf(5)) != (want > 0) || tags.IsEmpty() != (want == 0) {
 			t.Errorf("form %d: got %v up to byte %d", form, tags, next)
 		}
 	}
@@ -152,6 +182,7 @@ func TestReadTags(t *testing.T) {
 		{"a number without an end", "01 ffffffffff01 00 00 00 00", nil, "", 0, kwire.ErrBadVarint, kwire.ErrBadVarint},
 		{"a size without an end", "01 00 ffffffffff01", nil, "", 0, kwire.ErrBadVarint, kwire.ErrBadVarint},
 	}
+
 	for _, test := range tests {
 		for flags, want := range map[kwire.DecodeFlags]error{0: test.strict, kwire.Lenient: test.lenient} {
 			fields, unknown, next, err := readTags(hextest.Bytes(t, test.bytes), 2, flags)
@@ -161,7 +192,8 @@ func TestReadTags(t *testing.T) {
 				}
 				continue
 			}
-			if diff := cmp.Diff(test.fields, fields); diff != "" || unknown.String() != test.unknown || next != test.next {
+			if diff := cmp.Diff(test.fields, fields); diff != "" ||
+				unknown.String() != test.unknown || next != test.next {
 				t.Errorf("%s (flags %d): got %q up to byte %d, want %q up to %d; fields (-want +got):\n%s",
 					test.name, flags, unknown, next, test.unknown, test.next, diff)
 			}
@@ -178,12 +210,15 @@ func TestTagNotInVersion(t *testing.T) {
 	if !tags.Next() {
 		t.Fatal("Next has not found the field")
 	}
+
 	tags.NotInVersion("Later")
 	if tags.Next() {
 		t.Error("Next returns true after an error")
 	}
+
 	err := failure(&d, tags.End(&d))
-	if e, isOurs := ourError(err); !isOurs || !errors.Is(err, kwire.ErrTagNotInVersion) || e.Path != "Later" || e.Offset != 3 {
+	if e, isOurs := ourError(err); !isOurs || !errors.Is(err, kwire.ErrTagNotInVersion) ||
+		e.Path != "Later" || e.Offset != 3 {
 		t.Errorf("error %v", err)
 	}
 }
@@ -195,12 +230,14 @@ func FuzzTags(f *testing.F) {
 	for _, seed := range []string{"00", "02 0502aabb 0900", "01 80800200", "8100 0900", "02 0900 0900"} {
 		f.Add(hextest.Bytes(f, seed))
 	}
+
 	f.Fuzz(func(t *testing.T, b []byte) {
 		readTags(b, 0, kwire.Lenient) // must not panic
 		_, tags, next, err := readTags(b, 0, 0)
 		if err != nil {
 			return
 		}
+
 		var e codec.Encoder
 		again, err := e.End(nil, e.UnknownTags(nil, tags), orders, 4)
 		if err != nil {
@@ -212,6 +249,7 @@ func FuzzTags(f *testing.F) {
 		if len(again) == next && !bytes.Equal(again, b[:next]) {
 			t.Errorf("%x becomes %x", b[:next], again)
 		}
+
 		_, back, _, err := readTags(again, 0, 0)
 		if err != nil || !back.Equal(tags) {
 			t.Errorf("%x decodes to %v, %v, want %v", again, back, err, tags)

@@ -29,6 +29,7 @@ func TestUvarint(t *testing.T) {
 		{math.MaxInt32, "ffffffff07"},
 		{math.MaxUint32, "ffffffff0f"},
 	}
+
 	for _, test := range tests {
 		want := hextest.Bytes(t, test.bytes)
 		if got := codec.AppendUvarint([]byte{9}, test.value); string(got) != "\t"+string(want) {
@@ -37,6 +38,7 @@ func TestUvarint(t *testing.T) {
 		if got := codec.SizeUvarint(test.value); got != len(want) {
 			t.Errorf("SizeUvarint(%d) = %d, want %d", test.value, got, len(want))
 		}
+
 		// The result must not depend on the bytes that follow.
 		for _, rest := range []string{"", "ffffff"} {
 			got, next, err := codec.Uvarint(append(append([]byte{9, 9}, want...), hextest.Bytes(t, rest)...), 2, false)
@@ -65,6 +67,7 @@ func TestUvarintOddities(t *testing.T) {
 		{"a sixth byte", "808080808000", 0, kwire.ErrBadVarint, 0, kwire.ErrBadVarint},
 		{"no end", "ffffffffff", 0, kwire.ErrBadVarint, 0, kwire.ErrBadVarint},
 	}
+
 	for _, test := range tests {
 		check := func(drop bool, value uint32, want error) {
 			got, next, err := codec.Uvarint(hextest.Bytes(t, test.bytes), 0, drop)
@@ -75,6 +78,7 @@ func TestUvarintOddities(t *testing.T) {
 				t.Errorf("%s: got an error at byte %d, want 0", test.name, next)
 			}
 		}
+
 		check(false, test.strict, test.strictError)
 		check(true, test.dropped, test.droppingError)
 	}
@@ -86,6 +90,7 @@ func FuzzUvarint(f *testing.F) {
 	for _, seed := range []string{"", "00", "ff7f", "ffffffff0f", "ffffffff10", "808080808000"} {
 		f.Add(hextest.Bytes(f, seed))
 	}
+
 	f.Fuzz(func(t *testing.T, b []byte) {
 		want, n := binary.Uvarint(b)
 		got, next, err := codec.Uvarint(b, 0, false)

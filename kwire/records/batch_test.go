@@ -25,7 +25,10 @@ func TestPayload(t *testing.T) {
 
 // Appending to a key or a value must not change the bytes after it.
 func TestRecordsDoNotOverlap(t *testing.T) {
-	recs := []Record{{Offset: 0, Key: []byte("k"), Value: []byte("v")}, {Offset: 1, Key: []byte("l"), Value: []byte("w")}}
+	recs := []Record{
+		{Offset: 0, Key: []byte("k"), Value: []byte("v")},
+		{Offset: 1, Key: []byte("l"), Value: []byte("w")},
+	}
 	b := newBuilder(t, nil)
 	for _, rec := range recs {
 		if err := b.Append(rec); err != nil {
@@ -36,6 +39,7 @@ func TestRecordsDoNotOverlap(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, src := range [][]byte{finish(t, b), messages} {
 		before := string(src)
 		for _, rec := range mustCollect(t, src) {
@@ -59,6 +63,7 @@ func TestSkipChecksum(t *testing.T) {
 			at = 17
 		}
 		src[at] ^= 1
+
 		if _, err := collect(src, nil); !errors.Is(err, ErrChecksum) {
 			t.Errorf("magic %d: got error %v, want ErrChecksum", magic, err)
 		}
@@ -73,9 +78,11 @@ func TestSkipChecksum(t *testing.T) {
 func TestNoRecords(t *testing.T) {
 	for _, codec := range codecs {
 		empty := seal(Attributes(codec), 0, nil)
-		if got := offsets(mustCollect(t, append(empty, seal(0, 1, []byte(oneRecord))...))); !cmp.Equal(got, []int64{0}) {
+		if got := offsets(mustCollect(t, append(empty, seal(0, 1, []byte(oneRecord))...))); !cmp.Equal(got,
+			[]int64{0}) {
 			t.Errorf("%v: got offsets %v", codec, got)
 		}
+
 		want := ErrDecompress
 		if codec == None {
 			want = kwire.ErrBadLength
@@ -91,6 +98,7 @@ func TestDeleteHorizon(t *testing.T) {
 	if ms, ok := b.DeleteHorizon(); ms != 0 || ok {
 		t.Errorf("got %d, %v, want no delete horizon", ms, ok)
 	}
+
 	b.Attributes = HasDeleteHorizon
 	if ms, ok := b.DeleteHorizon(); ms != 7 || !ok {
 		t.Errorf("got delete horizon %d, %v", ms, ok)

@@ -15,7 +15,12 @@ func labeled(label string, n int) []Record {
 	recs := make([]Record, n)
 	for i := range recs {
 		text := fmt.Appendf(nil, "%s %d;", label, i)
-		recs[i] = Record{Offset: int64(i), Key: text, Value: bytes.Repeat(text, 9), Headers: []Header{{"id", text}, {label, nil}}}
+		recs[i] = Record{
+			Offset:  int64(i),
+			Key:     text,
+			Value:   bytes.Repeat(text, 9),
+			Headers: []Header{{"id", text}, {label, nil}},
+		}
 	}
 	return recs
 }
@@ -52,12 +57,14 @@ func TestBufferWithMessageSets(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		got, err := collect(set, options)
 		if err != nil || len(got) != 1 || string(got[0].Value) != want {
 			t.Fatalf("got %v, %v; want the value %q", got, err, want)
 		}
 		values = append(values, got[0].Value)
 	}
+
 	if &values[0][0] != &values[1][0] {
 		t.Error("the second message did not reuse the Buffer")
 	}
@@ -68,6 +75,7 @@ func TestNestedLoopLeavesBufferAlone(t *testing.T) {
 		options := &Options{Buffer: new(Buffer)}
 		outer, inner := labeled("outer", 5), labeled("inner", 5)
 		innerBatch := buildWith(t, codec, inner)
+
 		var got []Record
 		for rec, err := range Iterate(buildWith(t, codec, outer), options) {
 			if err != nil {
@@ -78,6 +86,7 @@ func TestNestedLoopLeavesBufferAlone(t *testing.T) {
 			}
 			got = append(got, rec)
 		}
+
 		if !reflect.DeepEqual(got, outer) {
 			t.Errorf("%v: outer loop: got %v", codec, got)
 		}
@@ -93,12 +102,14 @@ func TestBufferSharesNoMemory(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		other := buildWith(t, codec, labeled("your", 50))
 		_, defaultErr := collect(other, nil)
 		_, bufferErr := collect(other, &Options{Buffer: new(Buffer)})
 		if _, err := CheckProduce(other); err != nil || defaultErr != nil || bufferErr != nil {
 			t.Fatal(err, defaultErr, bufferErr)
 		}
+
 		if !reflect.DeepEqual(kept, want) {
 			t.Errorf("%v: other readers changed the records", codec)
 		}
@@ -110,7 +121,15 @@ func TestAlternatingHeaderKeys(t *testing.T) {
 	for _, test := range []struct {
 		keys, perRecord int
 		mayAllocate     bool
-	}{{2, 1, false}, {40, 3, true}, {16, 1, false}, {16, 3, false}, {5, 16, false}, {17, 1, true}, {3, 2, false}} {
+	}{
+		{2, 1, false},
+		{40, 3, true},
+		{16, 1, false},
+		{16, 3, false},
+		{5, 16, false},
+		{17, 1, true},
+		{3, 2, false},
+	} {
 		recs := make([]Record, 100)
 		for i := range recs {
 			for j := range test.perRecord {
@@ -119,10 +138,13 @@ func TestAlternatingHeaderKeys(t *testing.T) {
 			}
 		}
 		batch := buildWith(t, None, recs)
+
 		n := testing.AllocsPerRun(3, func() {
 			for rec, err := range Iterate(batch, options) {
 				want := recs[rec.Offset].Headers
-				if err != nil || !slices.EqualFunc(rec.Headers, want, func(a, b Header) bool { return a.Key == b.Key }) {
+				if err != nil || !slices.EqualFunc(rec.Headers, want, func(a, b Header) bool {
+					return a.Key == b.Key
+				}) {
 					t.Fatalf("%+v: record %d has the wrong header keys, error %v", test, rec.Offset, err)
 				}
 			}
@@ -137,6 +159,7 @@ func TestReusingDoesNotAllocate(t *testing.T) {
 	if alloc.Race {
 		t.Skip("the race detector makes pools drop items")
 	}
+
 	for _, codec := range codecs {
 		batch := buildWith(t, codec, labeled("a", 1000))
 		batches, options := slices.Concat(batch, batch), &Options{Buffer: new(Buffer)}
@@ -155,6 +178,7 @@ func TestReusingDoesNotAllocate(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+
 		for name, f := range map[string]func(){"Iterate": read, "CheckProduce": check} {
 			f() // grows the buffers
 			if n := testing.AllocsPerRun(5, f); n != 0 {

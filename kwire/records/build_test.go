@@ -15,6 +15,7 @@ func TestBuildIsIndependentOfOtherBatches(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	tests := []struct {
 		name     string
 		maxBytes int
@@ -26,6 +27,7 @@ func TestBuildIsIndependentOfOtherBatches(t *testing.T) {
 		{"left uncompressed", len(plain), []Record{random}},
 		{"too large to pool", 2 * maxScratch, []Record{{Value: make([]byte, maxScratch+1)}}},
 	}
+
 	for _, codec := range codecs[1:] {
 		t.Run(codec.String(), func(t *testing.T) {
 			var batches [][]byte
@@ -37,12 +39,15 @@ func TestBuildIsIndependentOfOtherBatches(t *testing.T) {
 				}
 				batches = append(batches, batch)
 			}
+
 			full := &BuilderOptions{Codec: codec, MaxBytes: len(plain)}
 			if batch, err := Build(full, random, random); batch != nil || !errors.Is(err, ErrFull) {
 				t.Fatalf("Build of too many records returns %d bytes and %v, want ErrFull", len(batch), err)
 			}
+
 			for i, test := range tests {
-				got, want := batches[i], withNewBuilder(t, &BuilderOptions{Codec: codec, MaxBytes: test.maxBytes}, test.recs)
+				got, want := batches[i],
+					withNewBuilder(t, &BuilderOptions{Codec: codec, MaxBytes: test.maxBytes}, test.recs)
 				if !bytes.Equal(got, want) {
 					t.Errorf("%s: the batch of Build differs from that of a new Builder", test.name)
 				}

@@ -41,6 +41,7 @@ func TestBuilderRoundTrip(t *testing.T) {
 		}},
 		{Offset: 73, Timestamp: 5000},
 	}
+
 	for _, codec := range codecs {
 		b := newBuilder(t, &BuilderOptions{BaseOffset: 70, Codec: codec})
 		for i := range want {
@@ -50,18 +51,28 @@ func TestBuilderRoundTrip(t *testing.T) {
 			}
 		}
 		batch := finish(t, b)
+
 		if d := cmp.Diff(want, mustCollect(t, batch)); d != "" {
 			t.Errorf("%v: -want +got:\n%s", codec, d)
 		}
+
 		head, _, err := ReadBatch(batch, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
 		head.Payload, head.CRC, head.location = nil, 0, location{}
 		wantHead := Batch{
-			BaseOffset: 70, LeaderEpoch: -1, Magic: 2, Attributes: Attributes(codec), LastOffsetDelta: 3,
-			BaseTimestamp: 5000, MaxTimestamp: 4_102_444_800_000,
-			ProducerID: -1, ProducerEpoch: -1, BaseSequence: -1, Count: 4,
+			BaseOffset:      70,
+			LeaderEpoch:     -1,
+			Magic:           2,
+			Attributes:      Attributes(codec),
+			LastOffsetDelta: 3,
+			BaseTimestamp:   5000,
+			MaxTimestamp:    4_102_444_800_000,
+			ProducerID:      -1,
+			ProducerEpoch:   -1,
+			BaseSequence:    -1,
+			Count:           4,
 		}
 		if d := cmp.Diff(wantHead, head, cmp.AllowUnexported(Batch{}, location{})); d != "" {
 			t.Errorf("%v: -want +got:\n%s", codec, d)
@@ -71,7 +82,7 @@ func TestBuilderRoundTrip(t *testing.T) {
 
 // A batch can be filled up to exactly MaxBytes.
 func TestBuilderLimit(t *testing.T) {
-	// // header of 61 bytes, and 5 records of 10 bytes each
+	// A header of 61 bytes, and 5 records of 10 bytes each.
 	const limit = 61 + 5*10
 	for _, codec := range []Codec{None, Gzip} {
 		b := newBuilder(t, &BuilderOptions{Codec: codec, MaxBytes: limit})
@@ -80,12 +91,14 @@ func TestBuilderLimit(t *testing.T) {
 				t.Fatalf("%v: record %d: %v", codec, i, err)
 			}
 		}
+
 		if b.Size() != limit || b.Len() != 5 {
 			t.Errorf("%v: got size %d with %d records", codec, b.Size(), b.Len())
 		}
 		if err := b.Append(Record{}); err != ErrFull {
 			t.Errorf("%v: appending a sixth record: got error %v, want ErrFull", codec, err)
 		}
+
 		batch := finish(t, b)
 		if codec == None && len(batch) != limit {
 			t.Errorf("got a batch of %d bytes, want %d", len(batch), limit)
@@ -93,6 +106,7 @@ func TestBuilderLimit(t *testing.T) {
 		if got := len(mustCollect(t, batch)); got != 5 {
 			t.Errorf("%v: read %d records, want 5", codec, got)
 		}
+
 		b.Reset(nil)
 		if err := b.Append(Record{Value: make([]byte, 44)}); err != ErrTooLarge {
 			t.Errorf("%v: appending a record that is too large: got error %v, want ErrTooLarge", codec, err)
@@ -109,6 +123,7 @@ func TestBuilderLimitAfterCompression(t *testing.T) {
 	noise := make([]byte, 1000)
 	rand.NewChaCha8([32]byte{}).Read(noise)
 	const full = 61 + 9 + 1000
+
 	for _, codec := range codecs {
 		compressed, err := Build(&BuilderOptions{Codec: codec}, Record{Value: noise})
 		if err != nil {
@@ -124,6 +139,7 @@ func TestBuilderLimitAfterCompression(t *testing.T) {
 				t.Fatalf("%v: %v", codec, err)
 			}
 			batch := finish(t, b)[before:]
+
 			if len(batch) > limit {
 				t.Errorf("%v: got a batch of %d bytes, want at most %d", codec, len(batch), limit)
 			}
@@ -154,6 +170,7 @@ func TestBuilderAfterData(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if err := b.Append(Record{Value: []byte{1}}); err != nil || b.Size() != 61+8 {
 		t.Errorf("first record: got size %d, %v", b.Size(), err)
 	}
@@ -163,6 +180,7 @@ func TestBuilderAfterData(t *testing.T) {
 	if err := b.Append(Record{}); err != ErrFull {
 		t.Errorf("third record: got error %v, want ErrFull", err)
 	}
+
 	batch := finish(t, b)[20:]
 	// The records have lengths 7 and 6, no attributes, offset deltas 0 and 1,
 	// and null keys.
@@ -186,11 +204,13 @@ func TestBuilderTimestamps(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+
 		batch, _, err := ReadBatch(finish(t, b), nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := []int64{batch.BaseTimestamp, batch.MaxTimestamp}; !slices.Equal(got, test.want) || batch.BaseSequence != NoSequence {
+		if got := []int64{batch.BaseTimestamp, batch.MaxTimestamp}; !slices.Equal(got, test.want) ||
+			batch.BaseSequence != NoSequence {
 			t.Errorf("timestamps %v: got base and maximum %v, sequence %d", test.timestamps, got, batch.BaseSequence)
 		}
 	}
@@ -213,6 +233,7 @@ func TestBuilderContinues(t *testing.T) {
 		}
 		dst = finish(t, b)
 	}
+
 	rest, ok := bytes.CutPrefix(dst, []byte("head"))
 	if !ok {
 		t.Fatalf("the data before the batches has changed to %q", dst[:4])
@@ -225,7 +246,8 @@ func TestBuilderContinues(t *testing.T) {
 		got = append(got, fmt.Sprint(batch.BaseOffset, batch.LastOffset(), batch.ProducerID, batch.ProducerEpoch,
 			batch.BaseSequence, batch.Attributes.IsTransactional()))
 	}
-	// // after the largest sequence number
+
+	// After the largest sequence number comes 0.
 	want := []string{"0 1 9 2 2147483646 true", "2 3 9 2 0 true", "4 5 9 2 2 true"}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("-want +got:\n%s", d)
@@ -242,9 +264,11 @@ func TestBuilderForProduce(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+
 		batch, _, err := ReadBatch(finish(t, b), nil)
 		if err != nil || batch.BaseOffset != 0 || batch.LastOffset() != 1 || batch.BaseSequence != 5+2*i {
-			t.Errorf("batch %d: got offsets %d to %d, sequence %d, %v", i, batch.BaseOffset, batch.LastOffset(), batch.BaseSequence, err)
+			t.Errorf("batch %d: got offsets %d to %d, sequence %d, %v",
+				i, batch.BaseOffset, batch.LastOffset(), batch.BaseSequence, err)
 		}
 	}
 }
@@ -258,6 +282,7 @@ func TestBuilderLastOffset(t *testing.T) {
 		if err := b.SetLastOffset(10 + 1<<31 - 1); err != nil { // the highest possible offset
 			t.Error(err)
 		}
+
 		b.Reset(nil)
 		if err := b.AppendWithOffset(Record{Offset: 12}); err != nil {
 			t.Fatal(err)
@@ -268,11 +293,13 @@ func TestBuilderLastOffset(t *testing.T) {
 			}
 		}
 		data := finish(t, b)
+
 		b.Reset(data)
 		if err := b.SetLastOffset(29); err != nil { // all records of this batch were removed
 			t.Fatal(err)
 		}
 		data = finish(t, b)
+
 		b.Reset(data)
 		if err := b.SetLastOffset(30); err != nil {
 			t.Fatal(err)
@@ -293,6 +320,7 @@ func TestBuilderLastOffset(t *testing.T) {
 			}
 			got = append(got, fmt.Sprint(batch.BaseOffset, batch.LastOffset(), batch.Count, batch.BaseSequence))
 		}
+
 		if d := cmp.Diff([]string{"10 19 1 0", "20 29 0 10", "30 31 1 20"}, got); d != "" {
 			t.Errorf("%v (-want +got):\n%s", codec, d)
 		}
@@ -316,6 +344,7 @@ func TestBuilderWithoutReset(t *testing.T) {
 			}
 			batches = append(batches, finish(t, b))
 		}
+
 		for i, batch := range batches {
 			recs := mustCollect(t, batch)
 			if len(recs) != 1 || recs[0].Offset != int64(i) || recs[0].Value[0] != byte(i) {
@@ -344,6 +373,7 @@ func TestBuilderSequenceAfterGaps(t *testing.T) {
 		}
 	}
 	finish(t, b)
+
 	if err := b.Append(Record{}); err != nil {
 		t.Fatal(err)
 	}
@@ -370,9 +400,11 @@ func TestBuilderOffsets(t *testing.T) {
 			t.Errorf("offset %d: got error %v, want %v", c.offset, err, c.want)
 		}
 	}
+
 	if err := b.Append(Record{}); err != ErrOffset {
 		t.Errorf("largest possible offset delta: %v", err)
 	}
+
 	var got []int64
 	for _, rec := range mustCollect(t, finish(t, b)) {
 		got = append(got, rec.Offset)
@@ -417,12 +449,14 @@ func TestAppendMessages(t *testing.T) {
 		{Offset: 20, Timestamp: 1000, Key: []byte("k"), Value: []byte("v")},
 		{Offset: 23, Timestamp: 900, Key: []byte{}},
 	}
+
 	for magic := range int8(2) {
 		for _, codec := range codecs[:4] {
 			set, err := AppendMessages([]byte("x"), magic, codec, 0, recs)
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			want := make([]Record, len(recs))
 			for i, rec := range recs {
 				rec.Attributes = Attributes(codec)
@@ -436,6 +470,7 @@ func TestAppendMessages(t *testing.T) {
 			}
 		}
 	}
+
 	for _, c := range []struct {
 		magic int8
 		codec Codec
@@ -445,6 +480,7 @@ func TestAppendMessages(t *testing.T) {
 			t.Errorf("magic %d, %v: got error %v, want %v", c.magic, c.codec, err, c.want)
 		}
 	}
+
 	if set, err := AppendMessages(nil, 1, Gzip, 0, nil); err != nil || len(set) != 0 {
 		t.Errorf("no records: got %x, %v, want no data", set, err)
 	}

@@ -10,7 +10,9 @@ import (
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
-var similarRecords = slices.Repeat([]records.Record{{Value: make([]byte, 100), Headers: []records.Header{{Key: "k"}}}}, 1000)
+var similarRecords = slices.Repeat([]records.Record{
+	{Value: make([]byte, 100), Headers: []records.Header{{Key: "k"}}},
+}, 1000)
 
 var compressions = []records.Codec{records.Gzip, records.Snappy, records.LZ4, records.Zstd}
 
@@ -18,6 +20,7 @@ func TestBuildAllocatesOnce(t *testing.T) {
 	if alloc.Race {
 		t.Skip("the race detector allocates, too")
 	}
+
 	var batch []byte
 	if allocated := int(alloc.Bytes(func() { batch, _ = records.Build(nil, similarRecords...) })); allocated > len(batch)*5/4 {
 		t.Errorf("Build allocates %d bytes for a batch of %d", allocated, len(batch))
@@ -28,6 +31,7 @@ func TestBuildAllocatesOnlyTheCompressedBatch(t *testing.T) {
 	if alloc.Race {
 		t.Skip("the race detector allocates, too")
 	}
+
 	const overhead = 4 << 10 // the records have more than 100 KiB
 	for _, codec := range compressions {
 		options := &records.BuilderOptions{Codec: codec}
@@ -43,6 +47,7 @@ func TestBuildReservesRecordsThatThePoolCannotHold(t *testing.T) {
 	if alloc.Race {
 		t.Skip("the race detector allocates, too")
 	}
+
 	tests := []struct {
 		name           string
 		size, maxBytes int
@@ -51,6 +56,7 @@ func TestBuildReservesRecordsThatThePoolCannotHold(t *testing.T) {
 		{name: "empty pool", size: 900 << 10},
 		{name: "too large to pool", size: 8 << 20, maxBytes: 16 << 20, earlier: similarRecords},
 	}
+
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			options := &records.BuilderOptions{Codec: records.LZ4, MaxBytes: test.maxBytes}
@@ -74,6 +80,7 @@ func TestBuildReleasesLargeBuffers(t *testing.T) {
 		{name: "followed by a small batch", size: 900 << 10, later: similarRecords[:1]},
 		{name: "too large to pool", size: 8 << 20},
 	}
+
 	options := &records.BuilderOptions{Codec: records.Snappy, MaxBytes: 16 << 20}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -110,6 +117,7 @@ func TestBuildReservesNothingInVain(t *testing.T) {
 	if batch, err := records.Build(nil); batch != nil || err != nil {
 		t.Errorf("without records: got %#v, %v, want nil", batch, err)
 	}
+
 	for _, codec := range []records.Codec{records.None, records.Gzip} {
 		options := &records.BuilderOptions{Codec: codec}
 		mustBuild(t, options, similarRecords[:1]) // leaves a buffer in the pool
@@ -117,12 +125,16 @@ func TestBuildReservesNothingInVain(t *testing.T) {
 			t.Errorf("%v without records: got %#v, %v, want nil", codec, batch, err)
 		}
 	}
-	if batch, err := records.Build(&records.BuilderOptions{Codec: records.Gzip}, similarRecords...); err != nil || cap(batch) > 4*len(batch) {
+
+	if batch, err := records.Build(&records.BuilderOptions{Codec: records.Gzip}, similarRecords...); err != nil ||
+		cap(batch) > 4*len(batch) {
 		t.Errorf("with compression: got %d bytes in a buffer of %d, %v", len(batch), cap(batch), err)
 	}
+
 	large := records.Record{Value: make([]byte, records.DefaultMaxBytes)}
 	var err error
-	if allocated := alloc.Bytes(func() { _, err = records.Build(nil, large) }); !errors.Is(err, records.ErrTooLarge) || allocated > 64<<10 {
+	if allocated := alloc.Bytes(func() { _, err = records.Build(nil, large) }); !errors.Is(err, records.ErrTooLarge) ||
+		allocated > 64<<10 {
 		t.Errorf("a record that is too large: got %v after allocating %d bytes", err, allocated)
 	}
 }

@@ -50,6 +50,7 @@ func rebuild(t testing.TB, src []byte) []byte {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for rec, err := range batch.Records() {
 		if err != nil {
 			t.Fatal(err)
@@ -58,6 +59,7 @@ func rebuild(t testing.TB, src []byte) []byte {
 			t.Fatal(err)
 		}
 	}
+
 	out, err := b.Finish()
 	if err != nil {
 		t.Fatal(err)
@@ -75,9 +77,11 @@ func TestTimestampDeltaHas64Bits(t *testing.T) {
 		{Offset: 101, Timestamp: 4102444801000, Key: []byte("k1"), Value: []byte("v1")},
 		{Offset: 102, Timestamp: 995, Key: []byte("k2"), Value: []byte("v2")},
 	}
+
 	if d := cmp.Diff(want, mustCollect(t, src)); d != "" {
 		t.Errorf("-want +got:\n%s", d)
 	}
+
 	batch, _, err := ReadBatch(src, nil)
 	if err != nil || batch.CRC != 0xef6121bb {
 		t.Errorf("got CRC %08x, %v", batch.CRC, err)
@@ -129,6 +133,7 @@ func TestVarintForms(t *testing.T) {
 		v, next := varint(src, pos, true)
 		return int64(v), next
 	})
+
 	for _, c := range []struct {
 		name string
 		read reader
@@ -170,6 +175,7 @@ func TestHostileCounts(t *testing.T) {
 			src := hextest.Bytes(t, c.hex)
 			var err error
 			n := alloc.Bytes(func() { _, err = collect(src, nil) })
+
 			if !errors.Is(err, kwire.ErrBadLength) {
 				t.Errorf("got error %v, want kwire.ErrBadLength", err)
 			}
@@ -202,9 +208,11 @@ func TestChecksumCoverage(t *testing.T) {
 	if got := hex.EncodeToString(moved); got != want {
 		t.Errorf("after SetBaseOffset and SetLeaderEpoch:\ngot  %s\nwant %s", got, want)
 	}
+
 	batch, _, err = ReadBatch(moved, nil)
 	if err != nil || batch.BaseOffset != 9000 || batch.LeaderEpoch != 77 {
-		t.Errorf("after SetBaseOffset and SetLeaderEpoch: got offset %d, epoch %d, %v", batch.BaseOffset, batch.LeaderEpoch, err)
+		t.Errorf("after SetBaseOffset and SetLeaderEpoch: got offset %d, epoch %d, %v",
+			batch.BaseOffset, batch.LeaderEpoch, err)
 	}
 
 	for _, c := range []struct{ name, hex, mentions string }{
@@ -220,6 +228,7 @@ func TestChecksumCoverage(t *testing.T) {
 			t.Errorf("%s: got %d records, want none", c.name, len(recs))
 		}
 	}
+
 	if recs, err := collect(hextest.Bytes(t, good), &Options{SkipChecksum: true}); err != nil || len(recs) != 2 {
 		t.Errorf("SkipChecksum: got %d records, %v", len(recs), err)
 	}
@@ -230,6 +239,7 @@ func TestPartialBatch(t *testing.T) {
 		one = "000000000000000a0000003b00000000026cd4ef1d00000000000000000000000000050000000000000005ffffffffffffffffffffffffffff000000011200000001066f6e6500"
 		two = "000000000000000b000000530000000002cb0bd49900000000000000000000000000060000000000000006ffffffffffffffffffffffffffff0000000142000000013674776f74776f74776f74776f74776f74776f74776f74776f74776f"
 	)
+
 	for _, c := range []struct {
 		cut   int
 		needs int64
@@ -248,6 +258,7 @@ func TestPartialBatch(t *testing.T) {
 			}
 			values = append(values, string(rec.Value))
 		}
+
 		if d := cmp.Diff([]string{"one"}, values); d != "" {
 			t.Errorf("cut at byte %d (-want +got):\n%s", c.cut, d)
 		}
@@ -295,6 +306,7 @@ func TestCompressedMessageSets(t *testing.T) {
 				timestamps = append(timestamps, rec.Timestamp)
 				keys = append(keys, string(rec.Key))
 			}
+
 			if d := cmp.Diff(c.offsets, offsets); d != "" {
 				t.Errorf("offsets (-want +got):\n%s", d)
 			}
@@ -313,6 +325,7 @@ func TestSnappyFramings(t *testing.T) {
 		{Offset: 3, Timestamp: 10, Key: []byte("a"), Value: []byte("snap"), Attributes: Attributes(Snappy)},
 		{Offset: 4, Timestamp: 11, Key: []byte("b"), Value: []byte("py"), Attributes: Attributes(Snappy)},
 	}
+
 	for name, s := range map[string]string{
 		"two blocks": "000000000000000300000063000000000269a3f445000200000001000000000000000a000000000000000bffffffffffffffffffffffffffff0000000282534e415050590000000001000000010000000b092016000000026108736e0000000f0d3061700012000202026204707900",
 		"bare":       "00000000000000030000004900000000029e96ee12000200000001000000000000000a000000000000000bffffffffffffffffffffffffffff00000002165416000000026108736e61700012000202026204707900",
@@ -321,6 +334,7 @@ func TestSnappyFramings(t *testing.T) {
 			t.Errorf("%s (-want +got):\n%s", name, d)
 		}
 	}
+
 	const badLength = "000000000000000300000047000000000251e2e054000200000001000000000000000a000000000000000bffffffffffffffffffffffffffff0000000282534e41505059000000000100000001773594000000"
 	if _, err := collect(hextest.Bytes(t, badLength), nil); !errors.Is(err, ErrDecompress) {
 		t.Errorf("wrong block length: got error %v, want ErrDecompress", err)
@@ -336,6 +350,7 @@ func TestNullAndEmpty(t *testing.T) {
 			{"t", []byte("1")}, {"t", []byte("2")}, {"u", nil}, {"w", []byte{}},
 		}},
 	}
+
 	if d := cmp.Diff(want, mustCollect(t, src)); d != "" {
 		t.Errorf("-want +got:\n%s", d)
 	}
@@ -344,7 +359,8 @@ func TestNullAndEmpty(t *testing.T) {
 	}
 
 	nullKey := hextest.Bytes(t, "00000000000000000000003d0000000002b57aade100000000000000000000000000000000000000000000ffffffffffffffffffffffffffff0000000116000000026b027602010278")
-	if _, err := collect(nullKey, nil); !errors.Is(err, kwire.ErrBadLength) || !strings.Contains(err.Error(), "header key is null") {
+	if _, err := collect(nullKey, nil); !errors.Is(err, kwire.ErrBadLength) ||
+		!strings.Contains(err.Error(), "header key is null") {
 		t.Errorf("null header key: got error %v", err)
 	}
 }
@@ -353,13 +369,20 @@ func TestNullAndEmpty(t *testing.T) {
 func TestEmptyBatch(t *testing.T) {
 	want := hextest.Bytes(t, "000000000000000000000031ffffffff023830a8fa000000000000ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff00000000")
 	b := Batch{
-		Magic: 2, LeaderEpoch: NoLeaderEpoch, BaseTimestamp: NoTimestamp, MaxTimestamp: NoTimestamp,
-		ProducerID: NoProducerID, ProducerEpoch: NoProducerEpoch, BaseSequence: NoSequence,
+		Magic:         2,
+		LeaderEpoch:   NoLeaderEpoch,
+		BaseTimestamp: NoTimestamp,
+		MaxTimestamp:  NoTimestamp,
+		ProducerID:    NoProducerID,
+		ProducerEpoch: NoProducerEpoch,
+		BaseSequence:  NoSequence,
 	}
+
 	got, err := b.AppendTo(nil)
 	if err != nil || !bytes.Equal(got, want) {
 		t.Errorf("%v\ngot  %x\nwant %x", err, got, want)
 	}
+
 	// After compaction, an empty batch may still have a codec, although there is
 	// nothing to decompress.
 	for _, codec := range codecs {

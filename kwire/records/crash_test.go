@@ -33,13 +33,16 @@ func TestSnappyWhileTracing(t *testing.T) {
 	if testing.Short() || trace.IsEnabled() {
 		t.Skip("runs the execution tracer for two seconds")
 	}
+
 	value := noise(100)
 	want := slices.Concat(value[:20], value[:20], value)
 	src := compressed(t, Snappy, 0, want)
+
 	if err := trace.Start(io.Discard); err != nil {
 		t.Fatal(err)
 	}
 	defer trace.Stop()
+
 	end := time.Now().Add(2 * time.Second)
 	var readers sync.WaitGroup
 	for range 4 {
@@ -54,6 +57,7 @@ func TestSnappyWhileTracing(t *testing.T) {
 			}
 		}()
 	}
+
 	for time.Now().Before(end) {
 		runtime.GC()
 	}

@@ -22,6 +22,7 @@ func TestCheckProduceCompression(t *testing.T) {
 	large := encode(append(noise(400), make([]byte, 70_000)...))
 	start, end := storedBlock(small[:5]), storedBlock(small[5:])
 	const accepted, unreadable = kerror.None, kerror.UnknownServerError
+
 	for _, test := range []struct {
 		name    string
 		codec   Codec
@@ -45,7 +46,12 @@ func TestCheckProduceCompression(t *testing.T) {
 		{"block", Snappy, string(s2.EncodeSnappy(nil, large)), accepted},
 		{"S2", Snappy, string(s2.Encode(nil, large)), unreadable},
 		{"stream", Snappy, "\x82SNAPPY\x00\x00\x00\x00\x01\x00\x00\x00\x01\x00\x00\x00\x15\x13\x48" + small, accepted},
-		{"version 0", Snappy, "\x82SNAPPY\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x15\x13\x48" + small, unreadable},
+		{
+			"version 0",
+			Snappy,
+			"\x82SNAPPY\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x15\x13\x48" + small,
+			unreadable,
+		},
 	} {
 		if got, err := CheckProduce(seal(Attributes(test.codec), 1, []byte(test.payload))); got != test.want {
 			t.Errorf("%v, %s: got %v, %v, want %v", test.codec, test.name, got, err, test.want)

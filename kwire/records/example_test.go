@@ -17,12 +17,14 @@ func fetched() []byte {
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	for _, value := range []string{"apple", "pear", "plum"} {
 		rec := records.Record{Timestamp: 1_700_000_000_000, Value: []byte(value)}
 		if err := b.Append(rec); err != nil {
 			log.Fatal(err)
 		}
 	}
+
 	batch, err := b.Finish()
 	if err != nil {
 		log.Fatal(err)
@@ -54,6 +56,7 @@ func ExampleReader() {
 		}
 		n++
 	}
+
 	fmt.Println(n, "records, next offset", r.NextOffset())
 	fmt.Println("truncated:", r.Partial().Bytes, "bytes")
 	// Output:
@@ -68,13 +71,17 @@ func ExampleReader_Batches() {
 	batch := func(producer, offset int64, control bool, rec records.Record) []byte {
 		rec.Timestamp = 1_700_000_000_000
 		b, err := records.Build(&records.BuilderOptions{
-			BaseOffset: offset, Control: control, Transactional: true, Producer: &records.Producer{ID: producer},
+			BaseOffset:    offset,
+			Control:       control,
+			Transactional: true,
+			Producer:      &records.Producer{ID: producer},
 		}, rec)
 		if err != nil {
 			log.Fatal(err)
 		}
 		return b
 	}
+
 	data := slices.Concat(
 		batch(42, 0, false, records.Record{Value: []byte("first try")}),
 		batch(43, 1, false, records.Record{Value: []byte("another producer")}),
@@ -83,7 +90,7 @@ func ExampleReader_Batches() {
 		batch(42, 4, false, records.Record{Value: []byte("second try")}),
 		batch(42, 5, true, records.EndTxnMarker{Type: records.Commit}.Record(0)),
 	)
-	// // AbortedTransactions in the response, in the order in which they ended
+	// These are the AbortedTransactions of the response, in the order in which they ended.
 	type transaction struct{ ProducerID, FirstOffset int64 }
 	aborted := []transaction{{43, 1}, {42, 0}}
 
@@ -122,6 +129,7 @@ func ExampleBuilder() {
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	send := func() {
 		batch, err := b.Finish()
 		if err != nil {
@@ -134,6 +142,7 @@ func ExampleBuilder() {
 		fmt.Println(header.Count, "records from offset", header.BaseOffset)
 		b.Reset(nil)
 	}
+
 	for i := range 5 {
 		rec := records.Record{Timestamp: 1_700_000_000_000, Value: fmt.Appendf(nil, "message %d", i)}
 		err := b.Append(rec)
@@ -162,6 +171,7 @@ func ExampleSetBaseOffset() {
 	if err := records.SetLeaderEpoch(batch, 12); err != nil {
 		log.Fatal(err)
 	}
+
 	header, _, err := records.ReadBatch(batch, nil)
 	if err != nil {
 		log.Fatal(err)
@@ -180,6 +190,7 @@ func ExampleEndTxnMarker() {
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	marker := records.EndTxnMarker{Type: records.Commit, CoordinatorEpoch: 7}
 	if err := b.Append(marker.Record(1_700_000_000_000)); err != nil {
 		log.Fatal(err)
@@ -188,6 +199,7 @@ func ExampleEndTxnMarker() {
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	for rec, err := range records.Iterate(batch, &records.Options{ControlRecords: true}) {
 		if err != nil {
 			log.Fatal(err)
@@ -218,6 +230,7 @@ func ExampleScan() {
 			log.Fatal(err)
 		}
 	}
+
 	fetch := func(offset int64) ([]byte, error) { return partition.From(offset, 1<<20), nil }
 	for rec, err := range records.Scan(2, fetch) {
 		if err != nil {
@@ -238,6 +251,7 @@ func ExampleBuffer() {
 	if _, err := partition.Append(fetched()); err != nil {
 		log.Fatal(err)
 	}
+
 	options := &records.Options{Buffer: new(records.Buffer)}
 	for options.StartOffset < partition.End() {
 		data := partition.From(options.StartOffset, 1<<20) // or kapi.Cluster.Fetch

@@ -18,6 +18,7 @@ func TestCutEverywhere(t *testing.T) {
 		if len(v.Data) > 2000 {
 			continue
 		}
+
 		for n := range v.Data {
 			r := NewReader(v.Data[:n], nil)
 			whole := 0
@@ -32,8 +33,10 @@ func TestCutEverywhere(t *testing.T) {
 					}
 				}
 			}
+
 			if got := r.Partial().Bytes; got != n-whole {
-				t.Fatalf("%s, cut at byte %d: got %d bytes in complete batches and %d in an incomplete one", v.Name, n, whole, got)
+				t.Fatalf("%s, cut at byte %d: got %d bytes in complete batches and %d in an incomplete one",
+					v.Name, n, whole, got)
 			}
 		}
 	}
@@ -51,6 +54,7 @@ func TestCorruptionEverywhere(t *testing.T) {
 		if v.Batches[0].Magic < 2 {
 			covered = posMessageCRC
 		}
+
 		for i := range v.Data {
 			for _, flip := range []byte{0x01, 0x80, 0xff} {
 				corrupt := bytes.Clone(v.Data)
@@ -91,6 +95,7 @@ func checkHostile(t testing.TB, src []byte) {
 			t.Fatalf("got a record of %d bytes, which is too large", len(rec.Key)+len(rec.Value))
 		}
 	}
+
 	if code, err := CheckProduce(src); (code == 0) != (err == nil) {
 		t.Fatalf("CheckProduce returns %v with the error %v", code, err)
 	}
@@ -116,11 +121,13 @@ func FuzzRewrite(f *testing.F) {
 			f.Add(v.Data)
 		}
 	}
+
 	f.Fuzz(func(t *testing.T, src []byte) {
 		batch, _, err := ReadBatch(src, &Options{SkipChecksum: true, MaxDecompressedSize: 1 << 20})
 		if err != nil || batch.Magic != 2 {
 			return
 		}
+
 		var want []Record
 		for rec, err := range batch.Records() {
 			if err != nil {
@@ -128,6 +135,7 @@ func FuzzRewrite(f *testing.F) {
 			}
 			want = append(want, rec)
 		}
+
 		whole, err := batch.AppendTo(nil)
 		if err != nil {
 			t.Fatal(err)
@@ -150,6 +158,7 @@ func FuzzRewrite(f *testing.F) {
 				t.Fatal(err)
 			}
 		}
+
 		got, err = collect(finish(t, b), &Options{StartOffset: -1 << 63})
 		if err != nil {
 			t.Fatal(err)
@@ -167,11 +176,14 @@ func FuzzRewrite(f *testing.F) {
 func FuzzBuilder(f *testing.F) {
 	f.Add(int8(0), int64(1000), int64(995), []byte("k"), []byte("v"), "h", []byte("w"))
 	f.Add(int8(3), int64(-1), int64(1<<62), []byte{}, []byte(nil), "", []byte(nil))
-	f.Fuzz(func(t *testing.T, codec int8, first, second int64, key, value []byte, headerKey string, headerValue []byte) {
+
+	f.Fuzz(func(t *testing.T, codec int8, first, second int64, key, value []byte,
+		headerKey string, headerValue []byte) {
 		b, err := NewBuilder(nil, &BuilderOptions{Codec: Codec(codec)})
 		if err != nil {
 			return
 		}
+
 		want := []Record{
 			{Offset: 0, Timestamp: first, Key: key, Headers: []Header{{headerKey, headerValue}}},
 			{Offset: 1, Timestamp: second, Value: value, Headers: []Header{{headerKey, nil}, {headerKey, value}}},
@@ -185,6 +197,7 @@ func FuzzBuilder(f *testing.F) {
 				t.Fatal(err)
 			}
 		}
+
 		if d := cmp.Diff(want, mustCollect(t, finish(t, b))); d != "" {
 			t.Errorf("-want +got:\n%s", d)
 		}

@@ -44,6 +44,7 @@ func TestSetOffsets(t *testing.T) {
 	if err != nil || next != 106 {
 		t.Fatalf("got next offset %d, %v, want 106", next, err)
 	}
+
 	want := int64(100)
 	for rec, err := range records.Iterate(data, nil) {
 		if err != nil || rec.Offset != want {
@@ -69,6 +70,7 @@ func TestSetOffsets(t *testing.T) {
 		second := c.change(bytes.Clone(list[1]))
 		data := append(bytes.Clone(list[0]), second...)
 		before := bytes.Clone(data)
+
 		next, err := records.SetOffsets(data, 7)
 		if !errors.Is(err, c.want) || next != 7 {
 			t.Errorf("%s: got next offset %d, error %v, want 7 and %v", name, next, err, c.want)
@@ -89,6 +91,7 @@ func TestLog(t *testing.T) {
 	if got := log.From(0, 1<<20); log.End() != 0 || len(got) > 0 {
 		t.Errorf("empty log: got end %d and %d bytes", log.End(), len(got))
 	}
+
 	for _, c := range []struct {
 		data []byte
 		base int64
@@ -97,10 +100,12 @@ func TestLog(t *testing.T) {
 			t.Fatalf("Append: got offset %d, %v, want %d", base, err, c.base)
 		}
 	}
+
 	all := log.From(0, 1<<20)
 	if n := len(list[0]) + len(list[1]) + len(list[2]); log.End() != 6 || len(all) != n {
 		t.Fatalf("got end %d and %d bytes, want 6 and %d", log.End(), len(all), n)
 	}
+
 	one, two := len(list[0]), len(list[0])+len(list[1])
 	for _, c := range []struct {
 		offset int64
@@ -124,6 +129,7 @@ func TestLog(t *testing.T) {
 		}
 		_ = append(got, 0xff) // must not overwrite the next batch
 	}
+
 	offset := int64(0)
 	for rec, err := range records.Iterate(all, nil) {
 		if err != nil || rec.Offset != offset {
@@ -134,6 +140,7 @@ func TestLog(t *testing.T) {
 	if offset != 6 {
 		t.Errorf("got %d as the last offset, want 5", offset-1)
 	}
+
 	if _, err := log.Append(list[0][:20]); !errors.Is(err, kwire.ErrShortBuffer) || log.End() != 6 {
 		t.Errorf("Append of an incomplete batch: got error %v, and the log ends at %d", err, log.End())
 	}
@@ -146,6 +153,7 @@ func TestScan(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	broken := errors.New("broken")
 	for _, c := range []struct {
 		from, brokenAt int64
@@ -170,10 +178,12 @@ func TestScan(t *testing.T) {
 				got = append(got, rec.Offset)
 			}
 		}
+
 		if !slices.Equal(got, c.want) || failed != c.err {
 			t.Errorf("from %d: got %v, %v, want %v, %v", c.from, got, failed, c.want, c.err)
 		}
 	}
+
 	for range records.Scan(0, func(int64) ([]byte, error) { return log.From(0, 1), nil }) {
 		break
 	}
@@ -186,6 +196,7 @@ func TestScanCorrupt(t *testing.T) {
 		t.Fatal(err)
 	}
 	data[len(data)-1] ^= 1
+
 	var errs []error
 	for _, err := range records.Scan(0, func(int64) ([]byte, error) { return data, nil }) {
 		errs = append(errs, err)
@@ -203,6 +214,7 @@ func TestScanPartial(t *testing.T) {
 		t.Fatal(err)
 	}
 	second := len(batches(t, 2)[0])
+
 	var got []int64
 	var failed error
 	for rec, err := range records.Scan(0, func(offset int64) ([]byte, error) {
@@ -216,13 +228,15 @@ func TestScanPartial(t *testing.T) {
 			got = append(got, rec.Offset)
 		}
 	}
+
 	if !slices.Equal(got, []int64{0, 1}) || !errors.Is(failed, kwire.ErrShortBuffer) {
 		t.Errorf("got %v, %v, want records 0 and 1 and ErrShortBuffer", got, failed)
 	}
 }
 
 func TestBuildRefuses(t *testing.T) {
-	if _, err := records.Build(&records.BuilderOptions{MaxBytes: 100}, records.Record{Value: make([]byte, 200)}); !errors.Is(err, records.ErrTooLarge) {
+	if _, err := records.Build(&records.BuilderOptions{MaxBytes: 100},
+		records.Record{Value: make([]byte, 200)}); !errors.Is(err, records.ErrTooLarge) {
 		t.Errorf("record larger than MaxBytes: got error %v, want ErrTooLarge", err)
 	}
 	if _, err := records.Build(&records.BuilderOptions{Transactional: true}); err == nil {

@@ -27,11 +27,20 @@ func TestMessageFields(t *testing.T) {
 			if err != nil || string(rest) != "rest" {
 				t.Fatalf("got rest %q, %v", rest, err)
 			}
+
 			want := Batch{
-				BaseOffset: 5, LeaderEpoch: NoLeaderEpoch, Magic: int8(magic), CRC: binary.BigEndian.Uint32(src[12:]),
-				Attributes: Attributes(attributes), BaseTimestamp: timestamp, MaxTimestamp: timestamp,
-				ProducerID: NoProducerID, ProducerEpoch: NoProducerEpoch, BaseSequence: NoSequence,
-				Count: count, Payload: []byte("\x00\x00\x00\x01k\x00\x00\x00\x02vw"),
+				BaseOffset:    5,
+				LeaderEpoch:   NoLeaderEpoch,
+				Magic:         int8(magic),
+				CRC:           binary.BigEndian.Uint32(src[12:]),
+				Attributes:    Attributes(attributes),
+				BaseTimestamp: timestamp,
+				MaxTimestamp:  timestamp,
+				ProducerID:    NoProducerID,
+				ProducerEpoch: NoProducerEpoch,
+				BaseSequence:  NoSequence,
+				Count:         count,
+				Payload:       []byte("\x00\x00\x00\x01k\x00\x00\x00\x02vw"),
 			}
 			if d := cmp.Diff(want, b, cmpopts.IgnoreUnexported(Batch{})); d != "" {
 				t.Errorf("magic %d, attributes %d (-want +got):\n%s", magic, attributes, d)
@@ -51,6 +60,7 @@ func TestOffsetsInsideMagic0(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	binary.BigEndian.PutUint64(set, 99)
 	if got := offsets(mustCollect(t, set)); !cmp.Equal(got, []int64{40, 42}) {
 		t.Errorf("got offsets %v", got)
@@ -66,6 +76,7 @@ func TestAfterCompressedMessage(t *testing.T) {
 	if set, err = AppendMessages(set, 1, None, 0, []Record{{Offset: 2}}); err != nil {
 		t.Fatal(err)
 	}
+
 	if got := offsets(mustCollect(t, set)); !cmp.Equal(got, []int64{0, 1, 2}) {
 		t.Errorf("got offsets %v", got)
 	}
@@ -81,6 +92,7 @@ func TestOffsetsInsideMagic1(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	b, _, err := ReadBatch(set, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -118,12 +130,14 @@ func TestOffsetOfCompressed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for offset, want := range map[int64][]int64{0: {0, 3}, 3: {0, 3}, 7: {4, 7}} {
 		binary.BigEndian.PutUint64(set, uint64(offset))
 		if got := offsets(mustCollect(t, set)); !cmp.Equal(got, want) {
 			t.Errorf("offset %d: got offsets %v, want %v", offset, got, want)
 		}
 	}
+
 	for _, offset := range []int64{-1, 1, 2} {
 		binary.BigEndian.PutUint64(set, uint64(offset))
 		if recs, err := collect(set, nil); !errors.Is(err, ErrMessageOffset) || len(recs) > 0 {
@@ -155,6 +169,7 @@ func TestTimestampOfCompressed(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		want := timestamps[0]
 		for _, timestamp := range timestamps {
 			want = max(want, timestamp)
@@ -178,6 +193,7 @@ func TestSmallestLength(t *testing.T) {
 		for _, err := range r.Batches() {
 			failed = err
 		}
+
 		if r.Partial() != test.want || (failed == nil) != (test.want.Bytes > 0) {
 			t.Errorf("length %d: got %v, error %v", test.length, r.Partial(), failed)
 		}

@@ -33,15 +33,20 @@ func TestCheckProduce(t *testing.T) {
 		}
 		return data
 	}
+
 	good := build(BuilderOptions{Codec: Zstd}, Record{Timestamp: now})
 	largest := build(BuilderOptions{}, Record{Timestamp: now, Value: make([]byte, 1<<20-100)})
-	largest = build(BuilderOptions{}, Record{Timestamp: now, Value: make([]byte, 1<<20-100+DefaultMaxBytes-len(largest))})
+	largest = build(BuilderOptions{}, Record{
+		Timestamp: now,
+		Value:     make([]byte, 1<<20-100+DefaultMaxBytes-len(largest)),
+	})
 	corrupt := slices.Clone(good)
 	corrupt[len(corrupt)-1]++
 	messages, err := AppendMessages(nil, 1, None, 0, []Record{{Timestamp: now}})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, test := range []struct {
 		name string
 		data []byte
@@ -60,16 +65,32 @@ func TestCheckProduce(t *testing.T) {
 		{"base offset 100", build(BuilderOptions{BaseOffset: 100}, Record{Timestamp: now}), kerror.InvalidRecord},
 		{"control records", build(BuilderOptions{Control: true}, Record{Timestamp: now}), kerror.InvalidRecord},
 		{"gap between offsets", changed(func(b *Batch) { b.LastOffsetDelta = 2 }), kerror.InvalidRecord},
-		{"no records", changed(func(b *Batch) { b.Count, b.LastOffsetDelta, b.Payload = 0, -1, nil }), kerror.InvalidRecord},
-		{"no sequence", build(BuilderOptions{Producer: &Producer{ID: 1, BaseSequence: NoSequence}}, Record{Timestamp: now}), kerror.InvalidRecord},
+		{
+			"no records",
+			changed(func(b *Batch) { b.Count, b.LastOffsetDelta, b.Payload = 0, -1, nil }),
+			kerror.InvalidRecord,
+		},
+		{
+			"no sequence",
+			build(BuilderOptions{Producer: &Producer{ID: 1, BaseSequence: NoSequence}}, Record{Timestamp: now}),
+			kerror.InvalidRecord,
+		},
 		{"record truncated", changed(func(b *Batch) { b.Payload = b.Payload[:10] }), kerror.InvalidRecord},
 		{"checksum", corrupt, kerror.CorruptMessage},
-		{"too large", build(BuilderOptions{MaxBytes: 2 << 20}, Record{Timestamp: now, Value: make([]byte, 1<<20)}), kerror.MessageTooLarge},
+		{
+			"too large",
+			build(BuilderOptions{MaxBytes: 2 << 20}, Record{Timestamp: now, Value: make([]byte, 1<<20)}),
+			kerror.MessageTooLarge,
+		},
 		{"as large as possible", largest, kerror.None},
 		{"negative count", changed(func(b *Batch) { b.Count = -1 }), kerror.InvalidRecord},
 		{"tomorrow", build(BuilderOptions{}, Record{Timestamp: now + 86_400_000}), kerror.InvalidTimestamp},
 		{"codec 5", changed(func(b *Batch) { b.Attributes = 5 }), kerror.UnknownServerError},
-		{"not compressed with its codec", changed(func(b *Batch) { b.Attributes = Attributes(Gzip) }), kerror.UnknownServerError},
+		{
+			"not compressed with its codec",
+			changed(func(b *Batch) { b.Attributes = Attributes(Gzip) }),
+			kerror.UnknownServerError,
+		},
 	} {
 		if code, err := CheckProduce(test.data); code != test.want || (err == nil) != (code == kerror.None) {
 			t.Errorf("%s: got %v, %v, want %v", test.name, code, err, test.want)
@@ -87,6 +108,7 @@ func TestLatestTimestamp(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for latest, want := range map[int64]kerror.Code{999: kerror.InvalidTimestamp, 1000: kerror.None} {
 		if code, err := b.checkProduced(latest); code != want {
 			t.Errorf("latest timestamp %d: got %v, %v, want %v", latest, code, err, want)

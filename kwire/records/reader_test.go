@@ -20,19 +20,24 @@ func threeBatches(t testing.TB, codec Codec) []byte {
 	var src []byte
 	b := newBuilder(t, &BuilderOptions{Codec: codec})
 	control := newBuilder(t, &BuilderOptions{
-		BaseOffset: 3, Control: true, Transactional: true,
-		Producer: &Producer{ID: 1, BaseSequence: NoSequence},
+		BaseOffset:    3,
+		Control:       true,
+		Transactional: true,
+		Producer:      &Producer{ID: 1, BaseSequence: NoSequence},
 	})
+
 	for range 3 {
 		if err := b.Append(Record{Timestamp: 7, Value: []byte("v")}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	src = append(src, finish(t, b)...)
+
 	if err := control.Append(EndTxnMarker{Type: Commit, CoordinatorEpoch: 5}.Record(8)); err != nil {
 		t.Fatal(err)
 	}
 	src = append(src, finish(t, control)...)
+
 	b = newBuilder(t, &BuilderOptions{Codec: codec, BaseOffset: 4})
 	for range 3 {
 		if err := b.Append(Record{Timestamp: 9, Value: []byte("w")}); err != nil {
@@ -74,6 +79,7 @@ func TestStartOffset(t *testing.T) {
 			}
 			recs = append(recs, rec)
 		}
+
 		if d := cmp.Diff(c.want, offsets(recs)); d != "" {
 			t.Errorf("from offset %d (-want +got):\n%s", c.start, d)
 		}
@@ -81,6 +87,7 @@ func TestStartOffset(t *testing.T) {
 			t.Errorf("from offset %d: got next offset %d, want %d", c.start, r.NextOffset(), c.next)
 		}
 	}
+
 	for start, want := range map[int64][]int64{0: {0, 3, 4}, 2: {0, 3, 4}, 3: {3, 4}, 6: {4}, 7: nil} {
 		var got []int64
 		for b, err := range NewReader(src, &Options{StartOffset: start}).Batches() {
@@ -102,6 +109,7 @@ func TestStartOffsetInMessages(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		got, err := collect(src, &Options{StartOffset: 6})
 		if err != nil {
 			t.Fatal(err)
@@ -119,6 +127,7 @@ func TestNegativeOffsets(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for name, data := range map[string][]byte{
 		"magic 0": hextest.Bytes(t, "ffffffffffffffff00000010fd6ebddb0000ffffffff000000026869"), // of a Kafka 0.8 producer
 		"magic 2": batch,
@@ -142,6 +151,7 @@ func TestStartOffsetInsideMagic0(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	binary.BigEndian.PutUint64(set, 3)
 	if recs, err := collect(set, &Options{StartOffset: 41}); err != nil || !slices.Equal(offsets(recs), []int64{42}) {
 		t.Errorf("got offsets %v, %v, want 42", offsets(recs), err)
@@ -164,6 +174,7 @@ func TestNextOffsetAfterStop(t *testing.T) {
 	if r.NextOffset() != 4 {
 		t.Errorf("got next offset %d after stopping in the last batch, want 4", r.NextOffset())
 	}
+
 	// A second iteration must start at the beginning.
 	n := 0
 	for _, err := range r.Batches() {
@@ -175,12 +186,14 @@ func TestNextOffsetAfterStop(t *testing.T) {
 	if n != 3 || r.NextOffset() != 7 {
 		t.Errorf("second iteration: got %d batches, next offset %d, want 3 and 7", n, r.NextOffset())
 	}
+
 	for range r.Batches() {
 		break
 	}
 	if r.NextOffset() != 0 {
 		t.Errorf("got next offset %d after stopping in the first batch, want 0", r.NextOffset())
 	}
+
 	// After an error in the last batch, the next offset must be its start.
 	src[len(src)-1]++
 	r = NewReader(src, nil)
@@ -191,6 +204,7 @@ func TestNextOffsetAfterStop(t *testing.T) {
 	if !errors.Is(failed, ErrChecksum) || r.NextOffset() != 4 {
 		t.Errorf("Records: got error %v, next offset %d", failed, r.NextOffset())
 	}
+
 	n = 0
 	for _, err := range r.Batches() {
 		failed = err
@@ -233,6 +247,7 @@ func TestStop(t *testing.T) {
 			}
 			break
 		}
+
 		for rec, err := range r.Records() {
 			if err != nil || (len(first.Records) > 0 && rec.Offset != first.Records[0].Offset) {
 				t.Errorf("%s: got offset %d, %v", v.Name, rec.Offset, err)
@@ -247,6 +262,7 @@ func TestControlRecords(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if want := "\x00\x00\x00\x01"; string(recs[0].Key) != want { // version 0 and the type
 		t.Errorf("got key %x, want %x", recs[0].Key, want)
 	}
@@ -257,17 +273,30 @@ func TestControlRecords(t *testing.T) {
 	if want := (EndTxnMarker{Commit, 5}); err != nil || marker != want {
 		t.Errorf("got %+v, %v, want %+v", marker, err, want)
 	}
+
 	for _, c := range []struct {
 		key, value string
 		want       string
 	}{
 		{"\x00\x00\x00\x00", "\x00\x00\x00\x00\x00\x07", "{ABORT 7} <nil>"},
 		{"\x00\x03\x00\x01more", "\x00\x02\xff\xff\xff\xffmore", "{COMMIT -1} <nil>"},
-		{"\x00\x00\x00\x02", "", "{ABORT 0} records: control record at offset 8 has type LEADER_CHANGE, want COMMIT or ABORT"},
+		{
+			"\x00\x00\x00\x02",
+			"",
+			"{ABORT 0} records: control record at offset 8 has type LEADER_CHANGE, want COMMIT or ABORT",
+		},
 		{"\x00\x00\x00", "", "{ABORT 0} records: control record at offset 8: input too short: key of 3 bytes"},
 		{"\xff\xff\x00\x00", "", "{ABORT 0} records: control record at offset 8: invalid version: key version -1"},
-		{"\x00\x00\x00\x01", "\x00\x00\x00\x00\x00", "{ABORT 0} records: control record at offset 8: input too short: value of 5 bytes"},
-		{"\x00\x00\x00\x01", "\x80\x00\x00\x00\x00\x00", "{ABORT 0} records: control record at offset 8: invalid version: value version -32768"},
+		{
+			"\x00\x00\x00\x01",
+			"\x00\x00\x00\x00\x00",
+			"{ABORT 0} records: control record at offset 8: input too short: value of 5 bytes",
+		},
+		{
+			"\x00\x00\x00\x01",
+			"\x80\x00\x00\x00\x00\x00",
+			"{ABORT 0} records: control record at offset 8: invalid version: value version -32768",
+		},
 	} {
 		rec := Record{Offset: 8, Attributes: Control, Key: []byte(c.key), Value: []byte(c.value)}
 		marker, err := rec.EndTxnMarker()
@@ -275,6 +304,7 @@ func TestControlRecords(t *testing.T) {
 			t.Errorf("key %x, value %x:\ngot  %s\nwant %s", c.key, c.value, got, c.want)
 		}
 	}
+
 	names := []string{
 		"ABORT", "COMMIT", "LEADER_CHANGE", "SNAPSHOT_HEADER", "SNAPSHOT_FOOTER",
 		"KRAFT_VERSION", "KRAFT_VOTERS", "control type 7",
@@ -291,7 +321,12 @@ func TestControlRecords(t *testing.T) {
 // A record of an application may have a key that looks like that of a control
 // record.
 func TestControlKeyOfApplication(t *testing.T) {
-	rec := Record{Offset: 8, Attributes: Transactional, Key: ControlKey(Commit), Value: []byte("\x00\x00\x00\x00\x00\x05")}
+	rec := Record{
+		Offset:     8,
+		Attributes: Transactional,
+		Key:        ControlKey(Commit),
+		Value:      []byte("\x00\x00\x00\x00\x00\x05"),
+	}
 	if kind, err := rec.ControlType(); !errors.Is(err, ErrNotControl) {
 		t.Errorf("got type %v, error %v, want ErrNotControl", kind, err)
 	}
@@ -309,6 +344,7 @@ func TestAllocations(t *testing.T) {
 		}
 	}
 	src := finish(t, b)
+
 	n := 0
 	got := testing.AllocsPerRun(20, func() {
 		for rec, err := range Iterate(src, nil) {
@@ -354,6 +390,7 @@ func TestHeadersShareKeys(t *testing.T) {
 		}
 	}
 	src := finish(t, b)
+
 	recs := mustCollect(t, src)
 	_ = append(recs[0].Headers, Header{Key: "overwrites?"})
 	for i, rec := range recs {
@@ -362,6 +399,7 @@ func TestHeadersShareKeys(t *testing.T) {
 			t.Fatalf("record %d (-want +got):\n%s", i, d)
 		}
 	}
+
 	got := testing.AllocsPerRun(20, func() {
 		for rec, err := range Iterate(src, nil) {
 			if err != nil {
@@ -382,23 +420,36 @@ func TestErrorEndsSequence(t *testing.T) {
 	good := seal(0, 1, []byte("\x0c\x00\x00\x00\x01\x01\x00"))
 	badChecksum := append([]byte(nil), good...)
 	badChecksum[17] ^= 1
+
 	for name, test := range map[string]struct {
 		batch []byte
 		kind  error
 		count int // records before the error
 	}{
-		"checksum":            {badChecksum, ErrChecksum, 0},
-		"magic":               {append(append([]byte(nil), good[:16]...), 3), ErrMagic, 0},
-		"compression":         {seal(Attributes(Gzip), 1, []byte("no gzip")), ErrDecompress, 0},
-		"too many records":    {seal(0, 3, []byte("\x0c\x00\x00\x00\x01\x01\x00")), kwire.ErrBadLength, 0},
-		"a record":            {seal(0, 1, []byte("\x0c\x00\x00\x00\x01\x08\x00")), kwire.ErrBadLength, 0},
-		"left over":           {seal(0, 1, []byte("\x0c\x00\x00\x00\x01\x01\x00\x00")), kwire.ErrTrailingBytes, 1},
-		"a message":           {sealMessage(0, 0, "\x00\x00\x00\x09\x00\x00\x00\x00"), kwire.ErrBadLength, 0},
-		"compressed messages": {sealMessage(0, byte(Gzip), "\xff\xff\xff\xff\x00\x00\x00\x07no gzip"), ErrDecompress, 0},
-		// // Snappy data with 26 uncompressed bytes
-		"a message inside": {sealMessage(0, byte(Snappy), "\xff\xff\xff\xff\x00\x00\x00\x1c\x1a\x64"+
-			string(sealMessage(0, 0, "\x00\x00\x00\x09\xff\xff\xff\xff"))), kwire.ErrBadLength, 0},
-		"nothing in messages": {sealMessage(0, byte(Snappy), "\xff\xff\xff\xff\x00\x00\x00\x01\x00"), kwire.ErrShortBuffer, 0},
+		"checksum":         {badChecksum, ErrChecksum, 0},
+		"magic":            {append(append([]byte(nil), good[:16]...), 3), ErrMagic, 0},
+		"compression":      {seal(Attributes(Gzip), 1, []byte("no gzip")), ErrDecompress, 0},
+		"too many records": {seal(0, 3, []byte("\x0c\x00\x00\x00\x01\x01\x00")), kwire.ErrBadLength, 0},
+		"a record":         {seal(0, 1, []byte("\x0c\x00\x00\x00\x01\x08\x00")), kwire.ErrBadLength, 0},
+		"left over":        {seal(0, 1, []byte("\x0c\x00\x00\x00\x01\x01\x00\x00")), kwire.ErrTrailingBytes, 1},
+		"a message":        {sealMessage(0, 0, "\x00\x00\x00\x09\x00\x00\x00\x00"), kwire.ErrBadLength, 0},
+		"compressed messages": {
+			sealMessage(0, byte(Gzip), "\xff\xff\xff\xff\x00\x00\x00\x07no gzip"),
+			ErrDecompress,
+			0,
+		},
+		// Snappy data with 26 uncompressed bytes
+		"a message inside": {
+			sealMessage(0, byte(Snappy), "\xff\xff\xff\xff\x00\x00\x00\x1c\x1a\x64"+
+				string(sealMessage(0, 0, "\x00\x00\x00\x09\xff\xff\xff\xff"))),
+			kwire.ErrBadLength,
+			0,
+		},
+		"nothing in messages": {
+			sealMessage(0, byte(Snappy), "\xff\xff\xff\xff\x00\x00\x00\x01\x00"),
+			kwire.ErrShortBuffer,
+			0,
+		},
 	} {
 		src := append(append([]byte(nil), test.batch...), good...)
 		var errs []error
@@ -410,8 +461,10 @@ func TestErrorEndsSequence(t *testing.T) {
 				count++
 			}
 		}
+
 		if len(errs) != 1 || !errors.Is(errs[0], test.kind) || count != test.count {
-			t.Errorf("%s: got %d records and errors %v, want one %v after %d records", name, count, errs, test.kind, test.count)
+			t.Errorf("%s: got %d records and errors %v, want one %v after %d records",
+				name, count, errs, test.kind, test.count)
 		}
 	}
 }
@@ -425,12 +478,16 @@ func TestHeadersDoNotOverlap(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	var all [][]Header
 	for _, rec := range mustCollect(t, finish(t, b)) {
 		all = append(all, append(rec.Headers, Header{Key: "mine"}))
 	}
+
 	want := [][]Header{
-		{{Key: "a"}, {Key: "aa"}, {Key: "mine"}}, {{Key: "b"}, {Key: "bb"}, {Key: "mine"}}, {{Key: "c"}, {Key: "cc"}, {Key: "mine"}},
+		{{Key: "a"}, {Key: "aa"}, {Key: "mine"}},
+		{{Key: "b"}, {Key: "bb"}, {Key: "mine"}},
+		{{Key: "c"}, {Key: "cc"}, {Key: "mine"}},
 	}
 	if d := cmp.Diff(want, all); d != "" {
 		t.Errorf("(-want +got):\n%s", d)
@@ -454,6 +511,7 @@ func TestManyHeaders(t *testing.T) {
 		}
 	}
 	src := finish(t, b)
+
 	var recs []Record
 	n := alloc.Bytes(func() { recs = mustCollect(t, src) })
 	if d := cmp.Diff(want, recs[0].Headers); d != "" {
@@ -466,7 +524,9 @@ func TestManyHeaders(t *testing.T) {
 
 func TestPartialString(t *testing.T) {
 	for p, want := range map[Partial]string{
-		{}: "no partial batch", {Bytes: 5}: "5 bytes of a batch of unknown size", {Bytes: 12, Needs: 70}: "12 bytes of a batch of 70",
+		{}:                     "no partial batch",
+		{Bytes: 5}:             "5 bytes of a batch of unknown size",
+		{Bytes: 12, Needs: 70}: "12 bytes of a batch of 70",
 	} {
 		if got := p.String(); got != want {
 			t.Errorf("got %q, want %q", got, want)

@@ -25,6 +25,7 @@ func TestUncompressed(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+
 		encoded, err := builder.Finish()
 		if err != nil {
 			t.Fatal(err)
@@ -35,6 +36,7 @@ func TestUncompressed(t *testing.T) {
 		}
 		return b
 	}
+
 	plain := batch(records.None)
 	for _, codec := range []records.Codec{records.None, records.Gzip, records.Snappy, records.LZ4, records.Zstd} {
 		b := batch(codec)
@@ -46,6 +48,7 @@ func TestUncompressed(t *testing.T) {
 			t.Errorf("%v (-want +got):\n%s", codec, d)
 		}
 	}
+
 	for magic := range int8(2) {
 		want, err := records.AppendMessages(nil, magic, records.None, 0, recs)
 		if err != nil {
@@ -58,6 +61,7 @@ func TestUncompressed(t *testing.T) {
 		if got, err := single.Uncompressed(); err != nil || !cmp.Equal(got, single.Payload) {
 			t.Errorf("magic %d without compression: got %x, %v, want the payload %x", magic, got, err, single.Payload)
 		}
+
 		compressed, err := records.AppendMessages(nil, magic, records.Gzip, 0, recs)
 		if err != nil {
 			t.Fatal(err)
@@ -70,7 +74,7 @@ func TestUncompressed(t *testing.T) {
 		if err != nil {
 			t.Errorf("magic %d: %v", magic, err)
 		}
-		// // the offsets of recs start at 0, like the inner offsets of magic 1
+		// The offsets of recs start at 0, like the inner offsets of magic 1.
 		if d := cmp.Diff(want, got); d != "" {
 			t.Errorf("magic %d (-want +got):\n%s", magic, d)
 		}
@@ -80,10 +84,12 @@ func TestUncompressed(t *testing.T) {
 	if got, err := emptied.Uncompressed(); err != nil || len(got) != 0 {
 		t.Errorf("batch without records: got %x, %v", got, err)
 	}
+
 	emptied.Payload = []byte("left")
 	if got, err := emptied.Uncompressed(); !errors.Is(err, records.ErrDecompress) {
 		t.Errorf("batch with count 0 but with data: got %x, %v", got, err)
 	}
+
 	corrupt := batch(records.Gzip)
 	corrupt.Payload = corrupt.Payload[:10]
 	if _, err := corrupt.Uncompressed(); !errors.Is(err, records.ErrDecompress) {

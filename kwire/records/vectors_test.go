@@ -31,6 +31,7 @@ func kafkaVectors(t testing.TB) []vector {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var vectors []vector
 	for d := json.NewDecoder(lines); d.More(); {
 		var v vector
@@ -39,6 +40,7 @@ func kafkaVectors(t testing.TB) []vector {
 		}
 		vectors = append(vectors, v)
 	}
+
 	if len(vectors) < 50 {
 		t.Fatalf("got only %d vectors", len(vectors))
 	}
@@ -54,13 +56,23 @@ func describe(t *testing.T, data []byte) []recordtool.Batch {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		v := recordtool.Batch{
-			Magic: b.Magic, BaseOffset: b.BaseOffset, LastOffset: b.LastOffset(),
-			LeaderEpoch: b.LeaderEpoch, CRC: b.CRC, Codec: b.Attributes.Codec().String(),
-			AppendTime: b.Attributes.IsLogAppendTime(), Transactional: b.Attributes.IsTransactional(),
-			Control: b.Attributes.IsControl(), MaxTimestamp: b.MaxTimestamp, ProducerID: b.ProducerID,
-			ProducerEpoch: b.ProducerEpoch, BaseSequence: b.BaseSequence, Size: b.Size(),
-			Records: []recordtool.Record{},
+			Magic:         b.Magic,
+			BaseOffset:    b.BaseOffset,
+			LastOffset:    b.LastOffset(),
+			LeaderEpoch:   b.LeaderEpoch,
+			CRC:           b.CRC,
+			Codec:         b.Attributes.Codec().String(),
+			AppendTime:    b.Attributes.IsLogAppendTime(),
+			Transactional: b.Attributes.IsTransactional(),
+			Control:       b.Attributes.IsControl(),
+			MaxTimestamp:  b.MaxTimestamp,
+			ProducerID:    b.ProducerID,
+			ProducerEpoch: b.ProducerEpoch,
+			BaseSequence:  b.BaseSequence,
+			Size:          b.Size(),
+			Records:       []recordtool.Record{},
 		}
 		if ms, ok := b.DeleteHorizon(); ok {
 			v.DeleteHorizon = &ms
@@ -69,6 +81,7 @@ func describe(t *testing.T, data []byte) []recordtool.Batch {
 			count := b.Count // copied, because the Batch is reused
 			v.Count = &count
 		}
+
 		for rec, err := range b.Records() {
 			if err != nil {
 				t.Fatal(err)
@@ -77,6 +90,7 @@ func describe(t *testing.T, data []byte) []recordtool.Batch {
 		}
 		all = append(all, v)
 	}
+
 	if p := r.Partial(); p != (Partial{}) {
 		t.Errorf("got %v at the end", p)
 	}
@@ -86,8 +100,11 @@ func describe(t *testing.T, data []byte) []recordtool.Batch {
 func describeRecord(t *testing.T, rec Record) recordtool.Record {
 	t.Helper()
 	v := recordtool.Record{
-		Offset: rec.Offset, Timestamp: rec.Timestamp,
-		Key: rec.Key, Value: rec.Value, Headers: []recordtool.Header{},
+		Offset:    rec.Offset,
+		Timestamp: rec.Timestamp,
+		Key:       rec.Key,
+		Value:     rec.Value,
+		Headers:   []recordtool.Header{},
 	}
 	for _, h := range rec.Headers {
 		v.Headers = append(v.Headers, recordtool.Header{Key: []byte(h.Key), Value: h.Value})
@@ -95,6 +112,7 @@ func describeRecord(t *testing.T, rec Record) recordtool.Record {
 	if !rec.Attributes.IsControl() {
 		return v
 	}
+
 	kind, err := rec.ControlType()
 	if err != nil {
 		t.Fatal(err)
@@ -145,6 +163,7 @@ func TestKafkaBytes(t *testing.T) {
 				}
 				newBatches = rebuildBatch(t, b, encoded, newBatches)
 			}
+
 			if !bytes.Equal(wholeBatches, v.Data) {
 				t.Errorf("AppendTo:\ngot  %x\nwant %x", wholeBatches, v.Data)
 			}
@@ -171,6 +190,7 @@ func rebuildBatch(t *testing.T, b *Batch, encoded, dst []byte) []byte {
 	if b.Attributes.Codec() != None || b.Attributes&(LogAppendTime|HasDeleteHorizon) != 0 {
 		return append(dst, encoded...)
 	}
+
 	var recs []Record
 	for rec, err := range b.Records() {
 		if err != nil {
@@ -178,6 +198,7 @@ func rebuildBatch(t *testing.T, b *Batch, encoded, dst []byte) []byte {
 		}
 		recs = append(recs, rec)
 	}
+
 	if b.Magic < 2 {
 		out, err := AppendMessages(dst, b.Magic, None, 0, recs)
 		if err != nil {
@@ -185,6 +206,7 @@ func rebuildBatch(t *testing.T, b *Batch, encoded, dst []byte) []byte {
 		}
 		return out
 	}
+
 	o := BuilderOptions{
 		BaseOffset:    b.BaseOffset,
 		Transactional: b.Attributes.IsTransactional(),
@@ -193,6 +215,7 @@ func rebuildBatch(t *testing.T, b *Batch, encoded, dst []byte) []byte {
 	if b.ProducerID != NoProducerID {
 		o.Producer = &Producer{b.ProducerID, b.ProducerEpoch, b.BaseSequence}
 	}
+
 	builder, err := NewBuilder(nil, &o)
 	if err != nil {
 		t.Fatal(err)
@@ -209,6 +232,7 @@ func rebuildBatch(t *testing.T, b *Batch, encoded, dst []byte) []byte {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	again, _, err := ReadBatch(built, nil)
 	if err != nil {
 		t.Fatal(err)
