@@ -92,40 +92,40 @@ type copier struct {
 
 var errTooFarApart = errors.New("the fields of a value are too far apart for the buffer")
 
-// fill reads more input into c.b.
+// fill reads more input into c.input.
 func (c *copier) fill() error {
-	if len(c.b) == c.left {
-		return c.short()
+	if len(c.input) == c.left {
+		return c.truncationError()
 	}
 
 	c.detachRows()
-	if len(c.b) == c.r.Size() {
+	if len(c.input) == c.r.Size() {
 		if err := c.makeRoom(); err != nil || c.left == 0 {
 			return err
 		}
 	}
 
 	// Do not wait for more bytes than necessary.
-	if _, err := c.r.Peek(len(c.b) + 1); err != nil {
+	if _, err := c.r.Peek(len(c.input) + 1); err != nil {
 		return noEOF(err)
 	}
 	b, err := c.r.Peek(min(c.left, c.r.Buffered()))
-	c.b = b
+	c.input = b
 	return err
 }
 
 // makeRoom writes the buffered bytes that can no longer change, and forwards the bytes
 // beyond the buffer that the cursor has skipped.
 func (c *copier) makeRoom() error {
-	n := min(c.i, len(c.b), c.edit.firstNeeded())
+	n := min(c.pos, len(c.input), c.edit.firstNeeded())
 	if n == 0 {
 		return c.errorAt(0, errTooFarApart, "")
 	}
-	if err := c.write(n); err != nil || len(c.b) > 0 {
+	if err := c.write(n); err != nil || len(c.input) > 0 {
 		return err
 	}
 
-	skipped := min(c.i, c.left)
+	skipped := min(c.pos, c.left)
 	c.left -= skipped
 	c.rebase(skipped)
 	return forward(c.w, c.r, skipped)
@@ -139,7 +139,7 @@ func (c *copier) flush() error {
 	return forward(c.w, c.r, c.left)
 }
 
-// write writes the first n bytes of c.b with their changes.
+// write writes the first n bytes of c.input with their changes.
 func (c *copier) write(n int) error {
 	e := c.edit
 	out := e.out[:0]
@@ -152,7 +152,7 @@ func (c *copier) write(n int) error {
 		e.hasFixedSize = true
 	}
 
-	out = e.render(out, c.b, 0, n)
+	out = e.render(out, c.input, 0, n)
 	e.out = out
 	e.discard(n)
 
@@ -164,7 +164,7 @@ func (c *copier) write(n int) error {
 	}
 
 	c.left -= n
-	c.b = c.b[n:]
+	c.input = c.input[n:]
 	c.rebase(n)
 	return nil
 }

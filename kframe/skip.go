@@ -19,14 +19,14 @@ func skip(steps []step, b []byte, i int) int {
 	for k := range steps {
 		s := &steps[k]
 		if at := i + s.skip; uint(at+1) < uint(len(b)) {
-			switch { // short lengths do not need a function call
+			switch { // small lengths do not need a function call
 			case s.kind == compact && b[at] < 0x80:
 				i = at + 1 + max(int(b[at])-1, 0)*s.width
 				continue
 			case s.kind == section && b[at] == 0:
 				i = at + 1
 				continue
-			case s.kind == short && b[at] < 0x80:
+			case s.kind == length16 && b[at] < 0x80:
 				i = at + 2 + int(b[at])<<8 + int(b[at+1])
 				continue
 			}
@@ -71,7 +71,7 @@ func (s *step) pass(b []byte, i int) int {
 		return i
 	}
 
-	if n > 0x7f && n > (farthest-i)/max(s.width, 1) {
+	if s.endsTooFar(i, n) {
 		return -1
 	}
 	return i + max(n, 0)*s.width

@@ -13,24 +13,24 @@ import (
 )
 
 // set stores a value in the rows. The content has no length and is nil for null.
-func (s *binding) set(rows unsafe.Pointer, content []byte) {
-	p := unsafe.Add(rows, s.offset)
-	switch s.storage {
+func (b *binding) set(rows unsafe.Pointer, content []byte) {
+	p := unsafe.Add(rows, b.offset)
+	switch b.storage {
 	case text:
 		*(*string)(p) = string(content)
-		if s.recordsNull {
-			(*hidden)(unsafe.Add(p, -int(s.column.offset))).isNull = content == nil
+		if b.recordsNull {
+			(*hidden)(unsafe.Add(p, -int(b.column.offset))).isNull = content == nil
 		}
 	case slice:
 		*(*[]byte)(p) = content
 	case integer4:
-		*(*uint32)(p) = uint32(s.integer(content))
+		*(*uint32)(p) = uint32(b.integer(content))
 	case integer2:
-		*(*uint16)(p) = uint16(s.integer(content))
+		*(*uint16)(p) = uint16(b.integer(content))
 	case integer1:
-		*(*uint8)(p) = uint8(s.integer(content))
+		*(*uint8)(p) = uint8(b.integer(content))
 	case integer8:
-		*(*uint64)(p) = s.integer(content)
+		*(*uint64)(p) = b.integer(content)
 	case floating:
 		*(*uint64)(p) = binary.BigEndian.Uint64(content)
 	case boolean:
@@ -43,46 +43,46 @@ func (s *binding) set(rows unsafe.Pointer, content []byte) {
 }
 
 // integer returns an integer of the message. Negative ones are extended to 64 bits.
-func (s *binding) integer(b []byte) uint64 {
-	switch len(b) {
+func (b *binding) integer(buf []byte) uint64 {
+	switch len(buf) {
 	case 4:
-		n := binary.BigEndian.Uint32(b)
-		if s.field.Kind == kreflect.Uint32 {
+		n := binary.BigEndian.Uint32(buf)
+		if b.field.Kind == kreflect.Uint32 {
 			return uint64(n)
 		}
 		return uint64(int32(n))
 	case 2:
-		n := binary.BigEndian.Uint16(b)
-		if s.field.Kind == kreflect.Uint16 {
+		n := binary.BigEndian.Uint16(buf)
+		if b.field.Kind == kreflect.Uint16 {
 			return uint64(n)
 		}
 		return uint64(int16(n))
 	case 1:
-		return uint64(int8(b[0]))
+		return uint64(int8(buf[0]))
 	}
-	return binary.BigEndian.Uint64(b)
+	return binary.BigEndian.Uint64(buf)
 }
 
 // equal reports whether two rows have the same value.
-func (s *binding) equal(a, b unsafe.Pointer) bool {
-	a, b = unsafe.Add(a, s.column.offset), unsafe.Add(b, s.column.offset)
-	switch s.storage {
+func (b *binding) equal(p, q unsafe.Pointer) bool {
+	p, q = unsafe.Add(p, b.column.offset), unsafe.Add(q, b.column.offset)
+	switch b.storage {
 	case integer1, boolean:
-		return *(*uint8)(a) == *(*uint8)(b)
+		return *(*uint8)(p) == *(*uint8)(q)
 	case integer2:
-		return *(*uint16)(a) == *(*uint16)(b)
+		return *(*uint16)(p) == *(*uint16)(q)
 	case integer4:
-		return *(*uint32)(a) == *(*uint32)(b)
+		return *(*uint32)(p) == *(*uint32)(q)
 	case integer8, floating:
-		return *(*uint64)(a) == *(*uint64)(b)
+		return *(*uint64)(p) == *(*uint64)(q)
 	case uuid:
-		return *(*kwire.UUID)(a) == *(*kwire.UUID)(b)
+		return *(*kwire.UUID)(p) == *(*kwire.UUID)(q)
 	case text:
-		return *(*string)(a) == *(*string)(b)
+		return *(*string)(p) == *(*string)(q)
 	case nullString:
-		return *(*kwire.NullString)(a) == *(*kwire.NullString)(b)
+		return *(*kwire.NullString)(p) == *(*kwire.NullString)(q)
 	}
-	x, y := *(*[]byte)(a), *(*[]byte)(b)
+	x, y := *(*[]byte)(p), *(*[]byte)(q)
 	return (x == nil) == (y == nil) && bytes.Equal(x, y)
 }
 
@@ -90,50 +90,50 @@ var errOverflow = errors.New("the value is out of range for the field")
 
 // append appends the value of a row as the version encodes it. The value without its
 // length is encoded[content:]. If it is null, content is -1.
-func (s *binding) append(b []byte, row unsafe.Pointer, version int16) (encoded []byte, content int, err error) {
-	p := unsafe.Add(row, s.column.offset)
+func (b *binding) append(buf []byte, row unsafe.Pointer, version int16) (encoded []byte, content int, err error) {
+	p := unsafe.Add(row, b.column.offset)
 	var value string
 	isNull := false
-	switch s.storage {
+	switch b.storage {
 	case text:
 		value = *(*string)(p)
 	case nullString:
 		n := *(*kwire.NullString)(p)
 		value, isNull = n.Value, !n.Valid
 		if isNull && value != "" {
-			return b, 0, kwire.ErrNullNotAllowed
+			return buf, 0, kwire.ErrNullNotAllowed
 		}
 	case slice:
 		bytes := *(*[]byte)(p)
-		value, isNull = unsafe.String(unsafe.SliceData(bytes), len(bytes)),
-			bytes == nil && !s.field.Nullable.Empty() && !s.field.Array
+		value = unsafe.String(unsafe.SliceData(bytes), len(bytes))
+		isNull = bytes == nil && !b.field.Nullable.Empty() && !b.field.Array
 	case uuid:
-		return append(b, (*kwire.UUID)(p)[:]...), len(b), nil
+		return append(buf, (*kwire.UUID)(p)[:]...), len(buf), nil
 	case boolean:
 		if *(*bool)(p) {
-			return append(b, 1), len(b), nil
+			return append(buf, 1), len(buf), nil
 		}
-		return append(b, 0), len(b), nil
+		return append(buf, 0), len(buf), nil
 	default:
-		b, err := s.appendNumber(b, p)
-		return b, len(b) - widths[s.field.Kind], err
+		buf, err := b.appendNumber(buf, p)
+		return buf, len(buf) - widths[b.field.Kind], err
 	}
 
 	switch {
-	case isNull && (s.field.Array || !s.field.Nullable.Contains(version)):
-		return b, 0, kwire.ErrNullNotAllowed
+	case isNull && (b.field.Array || !b.field.Nullable.Contains(version)):
+		return buf, 0, kwire.ErrNullNotAllowed
 	case isNull:
-		return appendLength(b, s.kind, 0, true), -1, nil
-	case len(value) > kwire.MaxLen || (s.field.Kind == kreflect.String && len(value) > kwire.MaxStringLen):
-		return b, 0, kwire.ErrBadLength
+		return appendLength(buf, b.kind, 0, true), -1, nil
+	case len(value) > kwire.MaxLen || (b.field.Kind == kreflect.String && len(value) > kwire.MaxStringLen):
+		return buf, 0, kwire.ErrBadLength
 	}
 
-	b = appendLength(b, s.kind, len(value), false)
-	return append(b, value...), len(b), nil
+	buf = appendLength(buf, b.kind, len(value), false)
+	return append(buf, value...), len(buf), nil
 }
 
-func (s *binding) appendNumber(b []byte, p unsafe.Pointer) ([]byte, error) {
-	size := s.column.goType.Size()
+func (b *binding) appendNumber(buf []byte, p unsafe.Pointer) ([]byte, error) {
+	size := b.column.goType.Size()
 	var n uint64
 	switch size {
 	case 1:
@@ -146,26 +146,26 @@ func (s *binding) appendNumber(b []byte, p unsafe.Pointer) ([]byte, error) {
 		n = *(*uint64)(p)
 	}
 
-	width := widths[s.field.Kind]
-	start := len(b)
-	b = append(b, 0, 0, 0, 0, 0, 0, 0, 0)
-	binary.BigEndian.PutUint64(b[start:], n<<(64-8*width))
-	b = b[:start+width]
+	width := widths[b.field.Kind]
+	start := len(buf)
+	buf = append(buf, 0, 0, 0, 0, 0, 0, 0, 0)
+	binary.BigEndian.PutUint64(buf[start:], n<<(64-8*width))
+	buf = buf[:start+width]
 
-	if int(size) > width && s.integer(b[start:]) != n {
-		return b, errOverflow
+	if int(size) > width && b.integer(buf[start:]) != n {
+		return buf, errOverflow
 	}
-	return b, nil
+	return buf, nil
 }
 
 // isDefault reports whether encoders omit a tagged field with this value, which is not
 // null.
-func (s *binding) isDefault(content []byte) bool {
-	if s.field.Kind == kreflect.Float64 { // -0.0 equals 0.0, and NaN does not equal itself
+func (b *binding) isDefault(content []byte) bool {
+	if b.field.Kind == kreflect.Float64 { // -0.0 equals 0.0, and NaN does not equal itself
 		return math.Float64frombits(binary.BigEndian.Uint64(content)) ==
-			math.Float64frombits(binary.BigEndian.Uint64(s.deflt))
+			math.Float64frombits(binary.BigEndian.Uint64(b.defaultBytes))
 	}
-	return bytes.Equal(content, s.deflt) && (s.deflt != nil || s.field.Nullable.Empty())
+	return bytes.Equal(content, b.defaultBytes) && (b.defaultBytes != nil || b.field.Nullable.Empty())
 }
 
 // defaultOf returns the default of a field, encoded without a length. It is nil for
@@ -202,18 +202,4 @@ func defaultOf(f *kreflect.Field) []byte {
 		n = v.Uint()
 	}
 	return binary.BigEndian.AppendUint64(nil, n)[8-widths[f.Kind]:]
-}
-
-// appendLength appends a length or count of the given kind.
-func appendLength(b []byte, k kind, n int, isNull bool) []byte {
-	if isNull {
-		n = -1
-	}
-	switch k {
-	case short:
-		return binary.BigEndian.AppendUint16(b, uint16(n))
-	case long, classicArray:
-		return binary.BigEndian.AppendUint32(b, uint32(n))
-	}
-	return binary.AppendUvarint(b, uint64(n+1))
 }
