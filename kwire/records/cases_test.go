@@ -143,15 +143,15 @@ func TestVarintForms(t *testing.T) {
 	}{
 		{"eleven bytes", long, "ffffffffffffffffffff01", 0, varintOverlong},
 		{"tenth byte above 1", long, "ffffffffffffffffff02", 0, varintOverlong},
-		{"truncated", long, "ffffffffffffffffff", 0, varintShort},
-		{"nothing", long, "", 0, varintShort},
+		{"truncated", long, "ffffffffffffffffff", 0, varintTruncated},
+		{"nothing", long, "", 0, varintTruncated},
 		{"padded", long, "828000", 1, 3},
 		{"largest", short, "feffffff0f", 2147483647, 5},
 		{"smallest", short, "ffffffff0f", -2147483648, 5},
 		{"33 bits", short, "ffffffff10", 0, varintOverlong},
 		{"six bytes", short, "808080808000", 0, varintOverlong},
 		{"padded to five bytes", short, "8480808000", 2, 5},
-		{"truncated after four", short, "80808080", 0, varintShort},
+		{"truncated after four", short, "80808080", 0, varintTruncated},
 	} {
 		v, next := c.read(hextest.Bytes(t, c.hex), 0)
 		if next != c.next || (next > 0 && v != c.want) {

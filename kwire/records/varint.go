@@ -5,12 +5,12 @@ import "math/bits"
 // Functions that read a varint return one of these as the next position if it is
 // invalid.
 const (
-	varintShort    = -1 // the data ends before the varint does
-	varintOverlong = -2 // the value does not fit into the type
+	varintTruncated = -1 // the data ends before the varint does
+	varintOverlong  = -2 // the value does not fit into the type
 )
 
 // varint reads a zigzag varint of up to 32 bits. It returns the position after
-// it, or varintShort or varintOverlong. Like Kafka, it accepts varints that are
+// it, or varintTruncated or varintOverlong. Like Kafka, it accepts varints that are
 // longer than necessary, up to 5 bytes, and ignores excess bits unless strict is set.
 func varint(src []byte, pos int, strict bool) (v int32, next int) {
 	if u, next := shortUvarint(src, uint(pos)); next != notShort {
@@ -34,7 +34,7 @@ func longVarint(src []byte, pos, maxBytes int, lastBits byte, strict bool) (int6
 	var u uint64
 	for i := range maxBytes {
 		if pos+i >= len(src) {
-			return 0, varintShort
+			return 0, varintTruncated
 		}
 		b := src[pos+i]
 		if i == maxBytes-1 && b > lastBits {
