@@ -8,7 +8,7 @@ const (
 	// them. Do not change the input while any of the strings is in use.
 	//
 	// A later call without this flag never keeps a string that aliases its own input,
-	// but it keeps an equal string that aliases another buffer.
+	// but it keeps an equal string that aliases other memory, even in the same buffer.
 	AliasStrings DecodeFlags = 1 << iota
 	// Lenient accepts everything that Kafka's own classes accept:
 	//
