@@ -94,3 +94,15 @@ func TestEmbeddingStructPassedByValue(t *testing.T) {
 		t.Errorf("Log without a message = %s, want null", got)
 	}
 }
+
+func TestLogWithShowsLengthForNilMessage(t *testing.T) {
+	m := &kafka.SyncGroupResponse{Assignment: []byte{1}}
+	const want = "SyncGroupResponse{Assignment: (1 byte)}"
+
+	for _, none := range []kwire.Message{nil, (*kafka.FetchRequest)(nil), &embedsPointer{}, embedsPointer{}} {
+		decode := func([]byte) kwire.Message { return none }
+		if got := kreflect.LogWith(m, decode).String(); got != want {
+			t.Errorf("decode returns %T: got %s, want %s", none, got, want)
+		}
+	}
+}

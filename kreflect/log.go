@@ -214,8 +214,13 @@ func (w *logWriter) nested(m kwire.Message) bool {
 		return false
 	}
 
+	v := facts.structOf(m)
+	if !v.IsValid() {
+		return false
+	}
+
 	w.b.WriteString(facts.Info.Name)
-	w.structure(facts.Body, facts.structOf(m))
+	w.structure(facts.Body, v)
 	return true
 }
 
