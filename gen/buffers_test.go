@@ -22,6 +22,7 @@ func TestRequestBuffers(t *testing.T) {
 			{Index: 0, Records: large}, {Index: 1, Records: small}, {Index: 2, Records: large},
 		},
 	}}}
+
 	var v kwire.Vector
 	buffers, err := kafka.RequestBuffers(&v, 7, "me", req, 9)
 	if err != nil {
@@ -32,6 +33,7 @@ func TestRequestBuffers(t *testing.T) {
 		t.Fatal(err)
 	}
 	got := joined.Bytes()
+
 	// The size: 13 bytes of header; 1, 2 and 4 of TransactionalId, Acks and
 	// TimeoutMs; 1, 7 and 1 of the topic up to its partitions; 4+3+65536+1,
 	// 4+1+3+1 and again 4+3+65536+1; tags 1 and 1. Then key 0, version 9,
@@ -40,6 +42,7 @@ func TestRequestBuffers(t *testing.T) {
 	if prefix := hex.EncodeToString(got[:len(head)/2]); prefix != head {
 		t.Errorf("frame starts with %s, want %s", prefix, head)
 	}
+
 	whole, err := kafka.AppendRequest(nil, 7, "me", req, 9)
 	if err != nil {
 		t.Fatal(err)
@@ -47,6 +50,7 @@ func TestRequestBuffers(t *testing.T) {
 	if !bytes.Equal(got, whole) {
 		t.Error("the buffers differ from the result of AppendRequest")
 	}
+
 	again, err := kafka.RequestBuffers(&v, 7, "me", req, 9)
 	if err != nil {
 		t.Fatal(err)

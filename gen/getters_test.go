@@ -16,6 +16,7 @@ func TestGetters(t *testing.T) {
 	if p.CurrentLeader != nil {
 		t.Error("the getter has changed the message")
 	}
+
 	p.CurrentLeader = &kafka.FetchResponseLeaderIdAndEpoch{LeaderId: 3, LeaderEpoch: 7}
 	got := p.GetCurrentLeader()
 	if got.LeaderId != 3 || got.LeaderEpoch != 7 {
@@ -24,6 +25,7 @@ func TestGetters(t *testing.T) {
 	if got.LeaderId = 4; p.CurrentLeader.LeaderId != 3 {
 		t.Error("changing the result has changed the message")
 	}
+
 	p.CurrentLeader = nil
 	if n := testing.AllocsPerRun(100, func() { leader = p.GetCurrentLeader().LeaderId }); n != 0 {
 		t.Errorf("%v allocations, want 0", n)

@@ -17,6 +17,7 @@ func TestRequestInfo(t *testing.T) {
 	if info, found := kafka.RequestInfo(int16(0)); !found || info.Name != "ProduceRequest" {
 		t.Errorf("key 0 has %+v, %v", info, found)
 	}
+
 	for _, key := range []kafka.Key{-1, kafka.KeyLeaderAndIsr} {
 		if info, found := kafka.RequestInfo(key); found {
 			t.Errorf("key %d, of which no version is left, has %+v", key, info)
@@ -40,10 +41,12 @@ func TestAppendRequestHeader(t *testing.T) {
 	if err != nil || !bytes.Equal(got, want) {
 		t.Errorf("got  %x, %v\nwant %x", got, err, want)
 	}
+
 	back, body, err := kafka.DecodeRequestWith(got[4:], kwire.AliasStrings)
 	if err != nil || back.ClientId.Valid || back.UnknownTags.String() != "1=aa" || body.Info().Name != "ListGroupsRequest" {
 		t.Errorf("comes back as %+v, %v, %v", back, body, err)
 	}
+
 	if got, err := kafka.AppendRequestHeader([]byte("x"), header, &kafka.ListGroupsResponse{}, 3); err == nil || string(got) != "x" {
 		t.Errorf("a response was written as a request: %q", got)
 	}
@@ -57,6 +60,7 @@ func TestDecodeWithFlags(t *testing.T) {
 	if _, _, err := kafka.DecodeRequestWith(trailing, kwire.Lenient); err != nil {
 		t.Errorf("lenient: %v", err)
 	}
+
 	trailing = hextest.Bytes(t, "00000007", "0000 00000000", "00")
 	resp := (*kafka.ListGroupsRequest)(nil).NewResponse()
 	if id, err := kwire.PeekResponse(trailing); id != 7 || err != nil {
@@ -68,6 +72,7 @@ func TestDecodeWithFlags(t *testing.T) {
 	if _, err := kafka.DecodeResponseWith(trailing, resp, 0, kwire.Lenient); err != nil {
 		t.Errorf("lenient: %v", err)
 	}
+
 	if _, err := kwire.PeekResponse(trailing[:3]); !errors.Is(err, kwire.ErrShortBuffer) {
 		t.Errorf("three bytes: %v", err)
 	}
@@ -85,6 +90,7 @@ func TestFind(t *testing.T) {
 	if got := resp.FindTopic("b"); got != nil {
 		t.Errorf("found %v", got)
 	}
+
 	configs := &kafka.AlterConfigsRequest{Resources: []kafka.AlterConfigsRequestResource{
 		{ResourceType: 4, ResourceName: "1"}, {ResourceType: 2, ResourceName: "1"},
 	}}

@@ -30,6 +30,7 @@ func TestMetadataRecords(t *testing.T) {
 	partitionDelete.BrokerId = 1
 	partitionDelete.EventTimestampMs = 2
 	partitionDelete.RemotePartitionDeleteState = 3
+
 	for _, c := range []struct {
 		name    string
 		bytes   []byte
@@ -82,6 +83,7 @@ func TestMetadataRecords(t *testing.T) {
 			if d := cmp.Diff(append([]byte("before"), c.bytes...), got); d != "" {
 				t.Errorf("encoded (-want +got):\n%s", d)
 			}
+
 			record, version, err := c.decode(c.bytes)
 			if err != nil {
 				t.Fatal(err)
@@ -134,6 +136,7 @@ func TestLenientMetadataRecord(t *testing.T) {
 	if d := cmp.Diff(kwire.Message(&metadata.NoOpRecord{}), record, sameTags); err != nil || d != "" || version != 0 {
 		t.Errorf("version %d, %v (-want +got):\n%s", version, err, d)
 	}
+
 	if _, _, err := metadata.DecodeRecord(value); !errors.Is(err, kwire.ErrBadVarint) {
 		t.Errorf("in strict mode: %v", err)
 	}
@@ -144,9 +147,16 @@ func TestLenientMetadataRecord(t *testing.T) {
 func TestCoordinatorRecords(t *testing.T) {
 	offset := groupcoordinator.NewOffsetCommitValue()
 	offset.Offset, offset.LeaderEpoch, offset.Metadata, offset.CommitTimestamp = 42, 6, "m", 3
+
 	update := sharecoordinator.NewShareUpdateValue()
 	update.SnapshotEpoch, update.LeaderEpoch, update.StartOffset = 1, 2, 3
-	update.StateBatches = []sharecoordinator.ShareUpdateValueStateBatch{{FirstOffset: 4, LastOffset: 5, DeliveryState: 2, DeliveryCount: 1}}
+	update.StateBatches = []sharecoordinator.ShareUpdateValueStateBatch{{
+		FirstOffset:   4,
+		LastOffset:    5,
+		DeliveryState: 2,
+		DeliveryCount: 1,
+	}}
+
 	for _, c := range []struct {
 		name                 string
 		keyBytes, valueBytes []byte
@@ -208,6 +218,7 @@ func TestCoordinatorRecords(t *testing.T) {
 					t.Errorf("value: %v (-want +got):\n%s", err, d)
 				}
 			}
+
 			key, err := c.decodeKey(c.keyBytes)
 			if d := cmp.Diff(c.key, key, sameTags); err != nil || d != "" {
 				t.Fatalf("decoded key: %v (-want +got):\n%s", err, d)
@@ -226,10 +237,14 @@ func TestTransactionRecords(t *testing.T) {
 		"0000",      // type: TransactionLog
 		"0002 7478", // TransactionalId "tx"
 	)
+
 	wantValue := transactioncoordinator.NewTransactionLogValue()
 	wantValue.ProducerId, wantValue.ProducerEpoch, wantValue.TransactionTimeoutMs = 8, 1, 60000
 	wantValue.TransactionStatus = 1
-	wantValue.TransactionPartitions = []transactioncoordinator.TransactionLogValuePartitionsSchema{{Topic: "t", PartitionIds: []int32{2}}}
+	wantValue.TransactionPartitions = []transactioncoordinator.TransactionLogValuePartitionsSchema{{
+		Topic:        "t",
+		PartitionIds: []int32{2},
+	}}
 	wantValue.TransactionLastUpdateTimestampMs, wantValue.TransactionStartTimestampMs = 4, 3
 	wantValue.ClientTransactionVersion = 2
 	valueBytes := hextest.Bytes(t,
@@ -248,6 +263,7 @@ func TestTransactionRecords(t *testing.T) {
 		"01",               // one tagged field:
 		"02 02 0002",       // ClientTransactionVersion: tag 2, 2 bytes
 	)
+
 	key, err := transactioncoordinator.DecodeKey(keyBytes)
 	if d := cmp.Diff(wantKey, key, sameTags); err != nil || d != "" {
 		t.Errorf("decoded key: %v (-want +got):\n%s", err, d)
@@ -256,6 +272,7 @@ func TestTransactionRecords(t *testing.T) {
 	if d := cmp.Diff(wantValue, value, sameTags); err != nil || d != "" || version != 1 {
 		t.Errorf("decoded value: %v, version %d (-want +got):\n%s", err, version, d)
 	}
+
 	got, err := transactioncoordinator.AppendKey(nil, wantKey)
 	if d := cmp.Diff(keyBytes, got); err != nil || d != "" {
 		t.Errorf("key: %v (-want +got):\n%s", err, d)
@@ -264,6 +281,7 @@ func TestTransactionRecords(t *testing.T) {
 	if d := cmp.Diff(valueBytes, got); err != nil || d != "" {
 		t.Errorf("value: %v (-want +got):\n%s", err, d)
 	}
+
 	if value, version, err := transactioncoordinator.DecodeValue(nil); value != nil || version != -1 || err != nil {
 		t.Errorf("tombstone: got %v, %d, %v", value, version, err)
 	}
@@ -283,6 +301,7 @@ func TestCoordinatorRecordErrors(t *testing.T) {
 			return err
 		}
 	}
+
 	for _, c := range []struct {
 		name string
 		run  func() error

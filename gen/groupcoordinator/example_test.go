@@ -8,10 +8,15 @@ import (
 )
 
 func Example() {
-	keyBytes, err := groupcoordinator.AppendKey(nil, &groupcoordinator.OffsetCommitKey{Group: "billing", Topic: "orders", Partition: 2})
+	keyBytes, err := groupcoordinator.AppendKey(nil, &groupcoordinator.OffsetCommitKey{
+		Group:     "billing",
+		Topic:     "orders",
+		Partition: 2,
+	})
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	value := groupcoordinator.NewOffsetCommitValue()
 	value.Offset = 4711
 	valueBytes, err := groupcoordinator.AppendValue(nil, value, 3)
@@ -28,6 +33,7 @@ func Example() {
 		if err != nil {
 			log.Fatal(err)
 		}
+
 		switch k := key.(type) {
 		case *groupcoordinator.OffsetCommitKey:
 			if value == nil {

@@ -43,6 +43,7 @@ func Example() {
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	fmt.Println("answer to request", header.CorrelationId)
 	if err := resp.ErrorCode.Err(); err != nil {
 		log.Fatal(err)
@@ -67,6 +68,7 @@ func answerOne(conn net.Conn) {
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	resp := kafka.NewApiVersionsResponse()
 	switch body.(type) {
 	case *kafka.ApiVersionsRequest:
@@ -77,6 +79,7 @@ func answerOne(conn net.Conn) {
 	default:
 		resp.ErrorCode = kerror.InvalidRequest
 	}
+
 	frame, err := kafka.AppendResponse(nil, header.CorrelationId, resp, header.RequestApiVersion)
 	if err != nil {
 		log.Fatal(err)

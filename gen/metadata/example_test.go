@@ -17,6 +17,7 @@ func Example() {
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	switch r := record.(type) {
 	case *metadata.TopicRecord:
 		fmt.Println("topic", r.Name, "in version", version)

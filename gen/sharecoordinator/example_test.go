@@ -17,6 +17,7 @@ func Example() {
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	switch k := key.(type) {
 	case *sharecoordinator.ShareSnapshotKey:
 		fmt.Println("snapshot of", k.GroupId, "in partition", k.Partition)

@@ -53,6 +53,7 @@ func Load(dir string) ([]Case, error) {
 	if len(files) == 0 {
 		return nil, fmt.Errorf("%s: no cases", dir)
 	}
+
 	var list []Case
 	for _, file := range files {
 		text, err := os.ReadFile(file)
@@ -82,6 +83,7 @@ func Parse(id string, archive []byte) (Case, error) {
 	if len(bytes.TrimSpace(a.Comment)) == 0 {
 		return c, errors.New("missing comment that describes the correct behavior")
 	}
+
 	for _, f := range a.Files {
 		var err error
 		switch {
@@ -98,6 +100,7 @@ func Parse(id string, archive []byte) (Case, error) {
 			return c, fmt.Errorf("%s: %w", f.Name, err)
 		}
 	}
+
 	for i := range c.Vectors {
 		if err := c.complete(&c.Vectors[i]); err != nil {
 			return c, fmt.Errorf("vector %d: %w", i+1, err)

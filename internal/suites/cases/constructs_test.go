@@ -61,7 +61,13 @@ func lenient(version int16, value, input, again string) testvector.Vector {
 // cannotEncode returns a vector whose value causes an error with the given
 // class and a text that contains word.
 func cannotEncode(version int16, value, class, word string) testvector.Vector {
-	return testvector.Vector{Do: "encode", Version: version, JSON: json.RawMessage(value), Error: class, Mentions: []string{word}}
+	return testvector.Vector{
+		Do:       "encode",
+		Version:  version,
+		JSON:     json.RawMessage(value),
+		Error:    class,
+		Mentions: []string{word},
+	}
 }
 
 // cannotDecode returns a vector whose bytes cause an error with the given class

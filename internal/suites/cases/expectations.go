@@ -99,14 +99,17 @@ func (r *runner) expectations(f *Expectations) {
 			}
 		}
 	}
+
 	for name, want := range f.Versions {
 		r.versions(name, want)
 	}
+
 	for name, key := range f.Retired {
 		r.checks += 3
 		if r.pkg.New(name) != nil {
 			r.problem("%s exists, but must not", name)
 		}
+
 		// The error for this key must differ from the one for unknown keys.
 		if _, err := r.pkg.NewRequest(key); !errors.Is(err, kwire.ErrUnsupportedVersion) {
 			r.problem("key %d: got error %v, want %v", key, err, kwire.ErrUnsupportedVersion)
@@ -123,6 +126,7 @@ func (r *runner) versions(name string, want Versions) {
 		r.problem("unknown message %s, or the case lacks its header versions", name)
 		return
 	}
+
 	info := m.Info()
 	r.checks += 2 + len(want.HeaderVersions)
 	if info.Lowest != want.Lowest || info.Highest != want.Highest {
@@ -131,6 +135,7 @@ func (r *runner) versions(name string, want Versions) {
 	if want.HighestStable != nil && info.HighestStable() != *want.HighestStable {
 		r.problem("%s has highest stable version %d, want %d", name, info.HighestStable(), *want.HighestStable)
 	}
+
 	for version := info.Lowest; version <= info.Highest; version++ {
 		header, expected := want.HeaderVersions[strconv.Itoa(int(version))]
 		if got := info.HeaderVersion(version); expected && got != header {

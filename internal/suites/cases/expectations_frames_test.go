@@ -29,12 +29,14 @@ func (f *caseChecker) check() {
 	f.headerVersions(kafka.NewRequest, f.c.Expectations.RequestHeaderVersions)
 	f.headerVersions(kafka.NewResponse, f.c.Expectations.ResponseHeaderVersions)
 	f.uuidText()
+
 	f.schemaErrors()
 	f.doubtfulFields()
 	f.invalidFiles()
 	f.unknownKeys()
 	f.badHeaderVersions()
 	f.reservedKeys()
+
 	f.distinctTypes()
 	f.sameOutput()
 	f.lineEndings()
@@ -51,6 +53,7 @@ func (f *caseChecker) frame(want Frame) {
 	if err != nil || len(rest) > 0 {
 		f.Fatalf("SplitFrame leaves %d bytes, %v", len(rest), err)
 	}
+
 	body := messages.New(want.Message)
 	var correlationID int32
 	headerVersion := body.Info().HeaderVersion(want.Version)
@@ -64,6 +67,7 @@ func (f *caseChecker) frame(want Frame) {
 	} else {
 		err = headerErr
 	}
+
 	if want.Error != "" {
 		if wrong := vectors.CheckError(err, want.Error, nil); wrong != "" {
 			f.Errorf("%s: %s", want.Hex, wrong)
@@ -73,10 +77,12 @@ func (f *caseChecker) frame(want Frame) {
 	if err != nil {
 		f.Fatal(err) // also if bytes are left over
 	}
+
 	if body.Info().Name != want.Message || headerVersion != want.HeaderVersion || correlationID != want.CorrelationID {
 		f.Errorf("%s: got %s, header version %d, correlation id %d, want %+v",
 			want.Hex, body.Info().Name, headerVersion, correlationID, want)
 	}
+
 	if want.Value == nil {
 		return
 	}
@@ -98,6 +104,7 @@ func (f *caseChecker) headerVersions(create func(kafka.Key) (kwire.Message, erro
 		if _, err := fmt.Sscanf(where, "%d/%d", &key, &version); err != nil {
 			f.Fatal(err)
 		}
+
 		m, err := create(kafka.Key(key))
 		if err != nil {
 			f.Errorf("%s: %v", where, err)
@@ -117,6 +124,7 @@ func (f *caseChecker) uuidText() {
 			f.Fatal(err)
 		}
 		u := kwire.UUID(b)
+
 		if got := u.String(); got != text {
 			f.Errorf("%x prints as %s, want %s", b, got, text)
 		}

@@ -25,10 +25,12 @@ func generate(t testing.TB, files []*schema.File) map[string]string {
 	if set == nil {
 		t.Fatal(found)
 	}
+
 	sources, found, err := gogen.Generate(set, gogen.Options{Package: "same"})
 	if err != nil || len(found) > 0 {
 		t.Fatal(found, err)
 	}
+
 	contents := map[string]string{}
 	for _, f := range sources {
 		contents[f.Name] = string(f.Content)
@@ -63,12 +65,14 @@ func (f *caseChecker) sameOutput() {
 	if f.c.Expectations.SameOutputRuns == 0 {
 		return
 	}
+
 	dir := f.TempDir()
 	if err := f.c.Schemas.Write(dir); err != nil {
 		f.Fatal(err)
 	}
 	files := load(f.TB, dir)
 	first := generate(f.TB, files)
+
 	for run := range f.c.Expectations.SameOutputRuns {
 		f.checks++
 		slices.Reverse(files)
@@ -79,6 +83,7 @@ func (f *caseChecker) sameOutput() {
 			f.Fatalf("run %d differs (-first +this):\n%s", run+2, diff)
 		}
 	}
+
 	forbidden := []string{dir, filepath.ToSlash(dir)}
 	if host, err := os.Hostname(); err == nil && len(host) > 4 {
 		forbidden = append(forbidden, host)
@@ -87,6 +92,7 @@ func (f *caseChecker) sameOutput() {
 		forbidden = append(forbidden, u.Username)
 	}
 	date := regexp.MustCompile(`\b20\d\d-\d\d-\d\d|\d\d:\d\d:\d\d`)
+
 	for name, content := range first {
 		f.checks++
 		for _, text := range forbidden {
@@ -106,6 +112,7 @@ func (f *caseChecker) lineEndings() {
 	if !f.c.Expectations.SameOutputWithCRLF {
 		return
 	}
+
 	f.checks++
 	crlf := Schemas{}
 	for name, text := range f.c.Schemas {
@@ -122,6 +129,7 @@ func (f *caseChecker) distinctTypes() {
 	if len(f.c.Expectations.DistinctTypes) == 0 {
 		return
 	}
+
 	files := f.generated(f.c.Schemas)
 	all := strings.Join(slices.Collect(maps.Values(files)), "\n")
 	for _, name := range f.c.Expectations.DistinctTypes {
@@ -130,6 +138,7 @@ func (f *caseChecker) distinctTypes() {
 		if strings.Count(all, declaration) != 1 {
 			f.Errorf("found %q %d times, want once", declaration, strings.Count(all, declaration))
 		}
+
 		message, _, _ := strings.Cut(name, " ")
 		if !strings.HasSuffix(message, "Response") {
 			continue // a request cannot be generated without its response

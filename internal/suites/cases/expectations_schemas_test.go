@@ -23,6 +23,7 @@ func diagnose(schemas Schemas, opts model.Options) []schema.Diagnostic {
 			files = append(files, file)
 		}
 	}
+
 	_, found := model.Build(files, opts)
 	return append(all, found...)
 }
@@ -57,6 +58,7 @@ func (f *caseChecker) schemaErrors() {
 		if !mentions(found, false, e.Mentions...) {
 			f.Errorf("%v: found %v", e.Field, found)
 		}
+
 		// The field must be valid without the default.
 		delete(e.Field, "default")
 		if found := diagnose(holder(f.TB, e.Field), model.Options{}); len(found) > 0 {
@@ -87,6 +89,7 @@ func (f *caseChecker) invalidFiles() {
 		// The name of the file differs from the message, which causes another
 		// diagnostic.
 		found := diagnose(Schemas{"Bad.json": f.schema(name)}, model.Options{Accept: model.Accept{Level: model.AcceptNone}})
+
 		place := "Bad.json:"
 		if want.Line > 0 {
 			place = fmt.Sprintf("Bad.json:%d:", want.Line)
@@ -123,6 +126,7 @@ func (f *caseChecker) unknownKeys() {
 	if len(f.c.Expectations.UnknownKeys) == 0 {
 		return
 	}
+
 	strict := diagnose(f.c.Schemas, model.Options{})
 	relaxed := diagnose(f.c.Schemas, model.Options{Accept: model.Accept{Level: model.AcceptAll}})
 	for _, word := range f.c.Expectations.UnknownKeys {
@@ -134,6 +138,7 @@ func (f *caseChecker) unknownKeys() {
 			f.Errorf("no warning names %q: %v", word, relaxed)
 		}
 	}
+
 	if schema.HasErrors(relaxed) {
 		f.Errorf("accepted unknown keys still cause errors: %v", relaxed)
 	}
@@ -151,6 +156,7 @@ func (f *caseChecker) badHeaderVersions() {
 		if changed[file] == f.schema(file) {
 			f.Fatalf("%s has no header versions %s", file, good)
 		}
+
 		found := diagnose(changed, model.Options{Accept: model.Accept{Level: model.AcceptAll}})
 		if !mentions(found, false, file) {
 			f.Errorf("%s (%s): found %v", bad.Value, bad.Why, found)
@@ -166,6 +172,7 @@ func (f *caseChecker) reservedKeys() {
 		if found := diagnose(f.c.Schemas, model.Options{}); len(found) > 0 {
 			f.Errorf("found %v", found)
 		}
+
 		changed := maps.Clone(f.c.Schemas)
 		changed["SecondRequest.json"] = fmt.Sprintf(`{"apiKey": %d, "type": "request", "listeners": ["broker"], "name": "SecondRequest", "validVersions": "0", "flexibleVersions": "none"}`,
 			key)

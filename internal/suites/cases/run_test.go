@@ -19,20 +19,47 @@ func TestVectorFinds(t *testing.T) {
 		vector, problem string // the problem is empty for correct vectors
 	}{
 		{`{"version": 4, ` + value + `, "hex": "026700000001026d0000"}`, ""},
-		{`{"version": 4, ` + value + `, "hex": "026700000002026d0000"}`, "encoding returns 10 bytes, want 10; byte 5 is 01, want 02"},
+		{
+			`{"version": 4, ` + value + `, "hex": "026700000002026d0000"}`,
+			"encoding returns 10 bytes, want 10; byte 5 is 01, want 02",
+		},
 		{`{"version": 4, ` + value + `, "hex": "026700000002026d0000"}`, "decoding: GenerationId: got 2, want 1"},
 		{`{"do": "decode", "version": 4, ` + value + `, "hex": "026700000001026d00010900"}`, "UnknownTags: got "},
-		{`{"do": "decode", "version": 4, ` + value + `, "hex": "82006700000001026d0000"}`, "after decoding: encoding returns 10 bytes, want 11"},
-		{`{"do": "decode", "version": 4, ` + value + `, "hex": "82006700000001026d0000", "encodeAgain": "026700000001026d0000"}`, ""},
-		{`{"do": "decode", "version": 4, "hex": "0267", "error": "short-buffer", "mentions": ["GenerationId", "byte 2"]}`, ""},
-		{`{"do": "decode", "version": 4, "hex": "0267", "error": "short-buffer", "mentions": ["MemberId"]}`, `does not contain "MemberId"`},
+		{
+			`{"do": "decode", "version": 4, ` + value + `, "hex": "82006700000001026d0000"}`,
+			"after decoding: encoding returns 10 bytes, want 11",
+		},
+		{
+			`{"do": "decode", "version": 4, ` + value + `, "hex": "82006700000001026d0000", "encodeAgain": "026700000001026d0000"}`,
+			"",
+		},
+		{
+			`{"do": "decode", "version": 4, "hex": "0267", "error": "short-buffer", "mentions": ["GenerationId", "byte 2"]}`,
+			"",
+		},
+		{
+			`{"do": "decode", "version": 4, "hex": "0267", "error": "short-buffer", "mentions": ["MemberId"]}`,
+			`does not contain "MemberId"`,
+		},
 		{`{"do": "decode", "version": 4, "hex": "0267", "error": "bad-length"}`, "want bad-length"},
 		{`{"do": "decode", "version": 4, "hex": "0267", "error": "other"}`, `unknown error class "other"`},
-		{`{"do": "decode", "version": 4, "hex": "026700000001026d0000", "error": "short-buffer"}`, "error <nil>, want short-buffer"},
-		{`{"do": "decode", "version": 4, ` + value + `, "hex": "026700000001026d000001"}`, "decoding: HeartbeatRequest v4: at byte 10: 1 byte after the end"},
-		{`{"do": "decode", "version": 4, "lenient": true, ` + value + `, "hex": "026700000001026d000001", "encodeAgain": "026700000001026d0000"}`, ""},
+		{
+			`{"do": "decode", "version": 4, "hex": "026700000001026d0000", "error": "short-buffer"}`,
+			"error <nil>, want short-buffer",
+		},
+		{
+			`{"do": "decode", "version": 4, ` + value + `, "hex": "026700000001026d000001"}`,
+			"decoding: HeartbeatRequest v4: at byte 10: 1 byte after the end",
+		},
+		{
+			`{"do": "decode", "version": 4, "lenient": true, ` + value + `, "hex": "026700000001026d000001", "encodeAgain": "026700000001026d0000"}`,
+			"",
+		},
 		{`{"do": "encode", "version": 5, "json": {}, "error": "unsupported-version", "mentions": ["5"]}`, ""},
-		{`{"do": "encode", "version": 4, "json": {"other": 1}, "hex": ""}`, "other: HeartbeatRequest does not have this field"},
+		{
+			`{"do": "encode", "version": 4, "json": {"other": 1}, "hex": ""}`,
+			"other: HeartbeatRequest does not have this field",
+		},
 		{`{"do": "read", "version": 4}`, `invalid do: "read"`},
 		{`{"version": 4, ` + value + `}`, "missing hex"},
 		{`{"version": 4, "hex": "0267", "error": "short-buffer"}`, "need do"},
@@ -47,8 +74,10 @@ func TestVectorFinds(t *testing.T) {
 		if v.Message == "" {
 			v.Message = "HeartbeatRequest"
 		}
+
 		r := newRunner(messages.Package("kafka"))
 		r.run(&Case{Vectors: []testvector.Vector{v}})
+
 		problems := strings.Join(r.problems, "\n")
 		if !strings.Contains(problems, test.problem) || (test.problem == "") != (problems == "") {
 			t.Errorf("%s\nproblems: %q, want %q", test.vector, problems, test.problem)
@@ -59,13 +88,31 @@ func TestVectorFinds(t *testing.T) {
 // The runner must detect wrong expectations about generated code.
 func TestWrongExpectationsOfGeneratedCode(t *testing.T) {
 	for _, test := range []struct{ expectations, problem string }{
-		{`{"versions": {"HeartbeatRequest": {"lowest": 0, "highest": 4, "highest_stable": 4, "request_header_version": {"3": 1, "4": 2}}}}`, ""},
-		{`{"versions": {"HeartbeatRequest": {"lowest": 1, "highest": 4, "request_header_version": {"3": 1}}}}`, "has versions 0-4, want 1-4"},
-		{`{"versions": {"HeartbeatRequest": {"lowest": 0, "highest": 4, "highest_stable": 3, "request_header_version": {"3": 1}}}}`, "has highest stable version 4, want 3"},
-		{`{"versions": {"HeartbeatRequest": {"lowest": 0, "highest": 4, "request_header_version": {"3": 2}}}}`, "v3 has header version 1, want 2"},
-		{`{"versions": {"HeartbeatRequest": {"lowest": 0, "highest": 4, "request_header_version": {"5": 2}}}}`, "header versions for invalid versions"},
+		{
+			`{"versions": {"HeartbeatRequest": {"lowest": 0, "highest": 4, "highest_stable": 4, "request_header_version": {"3": 1, "4": 2}}}}`,
+			"",
+		},
+		{
+			`{"versions": {"HeartbeatRequest": {"lowest": 1, "highest": 4, "request_header_version": {"3": 1}}}}`,
+			"has versions 0-4, want 1-4",
+		},
+		{
+			`{"versions": {"HeartbeatRequest": {"lowest": 0, "highest": 4, "highest_stable": 3, "request_header_version": {"3": 1}}}}`,
+			"has highest stable version 4, want 3",
+		},
+		{
+			`{"versions": {"HeartbeatRequest": {"lowest": 0, "highest": 4, "request_header_version": {"3": 2}}}}`,
+			"v3 has header version 1, want 2",
+		},
+		{
+			`{"versions": {"HeartbeatRequest": {"lowest": 0, "highest": 4, "request_header_version": {"5": 2}}}}`,
+			"header versions for invalid versions",
+		},
 		{`{"versions": {"HeartbeatRequest": {"lowest": 0, "highest": 4}}}`, "lacks its header versions"},
-		{`{"versions": {"Heartbeat": {"lowest": 0, "highest": 4, "request_header_version": {"3": 1}}}}`, "unknown message Heartbeat"},
+		{
+			`{"versions": {"Heartbeat": {"lowest": 0, "highest": 4, "request_header_version": {"3": 1}}}}`,
+			"unknown message Heartbeat",
+		},
 		{`{"retired": {"HeartbeatRequest": 12}}`, "HeartbeatRequest exists"},
 		{`{"retired": {"GoneRequest": 555}}`, "key 555: got error "},
 		{`{"new_value": {"groupId": "g"}}`, "new value: "},
@@ -75,8 +122,10 @@ func TestWrongExpectationsOfGeneratedCode(t *testing.T) {
 		if err := strict(json.NewDecoder(strings.NewReader(test.expectations)), &c.Expectations); err != nil {
 			t.Fatal(err)
 		}
+
 		r := newRunner(messages.Package("kafka"))
 		r.run(&c)
+
 		problems := strings.Join(r.problems, "\n")
 		if !strings.Contains(problems, test.problem) || (test.problem == "") != (problems == "") {
 			t.Errorf("%s\nproblems: %q, want %q", test.expectations, problems, test.problem)
@@ -98,6 +147,7 @@ func TestMainExitCode(t *testing.T) {
 		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
 			t.Fatal(err)
 		}
+
 		p := messages.Package("kafka")
 		p.Name = "heartbeat"
 		if got := Main([]generated.Package{p}, []string{file}); got != want {
@@ -128,6 +178,7 @@ func TestParse(t *testing.T) {
 	if c.Package() != "abc" || len(c.Schemas) != 1 || c.Expectations.UUIDText["a"] != "b" {
 		t.Errorf("got %+v", c)
 	}
+
 	for _, change := range []struct{ old, new, want string }{
 		{"The correct behavior.\n", "", "missing comment"},
 		{"-- expected.json --", "-- other.txt --", "other.txt: want NAME.json"},
@@ -141,6 +192,7 @@ func TestParse(t *testing.T) {
 			t.Errorf("%q instead of %q: got error %v, want %q", change.new, change.old, err, change.want)
 		}
 	}
+
 	if list, err := Load(t.TempDir()); err == nil {
 		t.Errorf("an empty directory returns %v, want an error", list)
 	}

@@ -34,6 +34,7 @@ func TestAPIOfGeneratedCode(t *testing.T) {
 	forEachCommit(t, releases, func(t *testing.T, r release, released *source) {
 		dir := r.generatedModule(t, released)
 		before := exportAPI(t, dir, "-allow-internal", appPath)
+
 		require(t, dir, workingTree)
 		goCommand(t, dir, "tool", "kgen", "-update", "./...")
 		after := exportAPI(t, dir, "-allow-internal", appPath)
@@ -61,6 +62,7 @@ func TestAPIDiffFindsSubtleBreaks(t *testing.T) {
 		"embedded":   {"type E struct{ A int }; type T struct{ A int }", "type E struct{ A int }; type T struct{ E }"},
 		"compatible": {"func F[T any](T) {}", "func F[E any](E) {}; func G() {}"},
 	}
+
 	var exported [2]string
 	for i := range exported {
 		dir := t.TempDir()
@@ -70,6 +72,7 @@ func TestAPIDiffFindsSubtleBreaks(t *testing.T) {
 		}
 		exported[i] = exportAPI(t, dir, appPath)
 	}
+
 	found := fmt.Sprint(incompatible(t, exported[0], exported[1]))
 	for name := range changes {
 		if got, want := strings.Contains(found, "/"+name+"."), name != "compatible"; got != want {
@@ -109,6 +112,7 @@ func runAPIDiff(t *testing.T, dir string, args []string) string {
 		return nil
 	})
 	check(t, err)
+
 	out, err := output(dir, filepath.Join(bin, "apidiff"), append([]string{"-m"}, args...)...)
 	check(t, err)
 	return string(out)

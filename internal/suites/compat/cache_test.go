@@ -20,6 +20,7 @@ func cachedSource(repository, revision string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	commit := strings.TrimSpace(string(hash))
 	dir := filepath.Join(cacheDir(), commit)
 	_, err = once("source in "+dir, func(string) error { return extract(repository, commit, dir) })
@@ -33,10 +34,12 @@ func cacheDir() string {
 	if err != nil {
 		return sharedDir
 	}
+
 	dir := filepath.Join(cache, "kgen-compat")
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return sharedDir
 	}
+
 	probe, err := os.MkdirTemp(dir, "probe")
 	if err != nil {
 		return sharedDir
@@ -51,6 +54,7 @@ func extract(repository, commit, dir string) error {
 	if exists(dir) {
 		return nil
 	}
+
 	// Without tests, because apidiff takes a directory with only tests for a public package.
 	data, err := output(repository, "git", "archive", "--format=zip", "-0", commit, "--", ":!*_test.go")
 	if err != nil {
@@ -60,6 +64,7 @@ func extract(repository, commit, dir string) error {
 	if err != nil {
 		return err
 	}
+
 	partial, err := os.MkdirTemp(filepath.Dir(dir), "partial")
 	if err != nil {
 		return err
@@ -68,6 +73,7 @@ func extract(repository, commit, dir string) error {
 	if err := os.CopyFS(partial, archive); err != nil {
 		return err
 	}
+
 	err = os.Rename(partial, dir)
 	if exists(dir) { // another process may have been faster
 		return nil
@@ -119,6 +125,7 @@ func TestCacheFollowsTheCommitOfATag(t *testing.T) {
 	setUserCache(t, t.TempDir())
 	repository := newRepository(t, "first")
 	checkCachedSource(t, repository, "first")
+
 	moveTag(t, repository, "moved")
 	checkCachedSource(t, repository, "moved")
 	checkCachedSource(t, newRepository(t, "another clone"), "another clone")
@@ -138,6 +145,7 @@ func TestCacheIsOptional(t *testing.T) {
 func TestConcurrentExtractionsShareOneDirectory(t *testing.T) {
 	repository, cache := newRepository(t, "text"), t.TempDir()
 	dir := filepath.Join(cache, "source")
+
 	var extractions sync.WaitGroup
 	for range 8 {
 		extractions.Add(1)
@@ -152,6 +160,7 @@ func TestConcurrentExtractionsShareOneDirectory(t *testing.T) {
 		}()
 	}
 	extractions.Wait()
+
 	if entries, err := os.ReadDir(cache); err != nil || len(entries) != 1 {
 		t.Errorf("the cache has %v (%v), want only the source", entries, err)
 	}

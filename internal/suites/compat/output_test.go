@@ -21,6 +21,7 @@ func jsonAssertions(output string) []string {
 	if err != nil {
 		return nil
 	}
+
 	var assertions []string
 	for _, value := range values {
 		assertions = appendAssertions(assertions, "", value)
@@ -61,6 +62,7 @@ func jsonValues(output string) (values []any, err error) {
 	if !strings.HasPrefix(output, "{") && !strings.HasPrefix(output, "[") {
 		return nil, errors.New("not JSON")
 	}
+
 	decoder := json.NewDecoder(strings.NewReader(output))
 	decoder.UseNumber()
 	for {
@@ -84,6 +86,7 @@ func difference(recorded, now string) string {
 		}
 		return "the text differs"
 	}
+
 	after, err := jsonValues(now)
 	if err != nil {
 		return err.Error()

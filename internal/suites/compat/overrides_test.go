@@ -15,11 +15,13 @@ func TestTemplatesAsOverrides(t *testing.T) {
 		if err != nil || len(templates) == 0 {
 			t.Fatal("no templates", err)
 		}
+
 		dir := r.newModule(t, workingTree)
 		addOverridingPackage(t, dir, "all", templates...)
 		for _, path := range templates {
 			addOverridingPackage(t, dir, strings.TrimSuffix(filepath.Base(path), ".go.tmpl"), path)
 		}
+
 		t.Logf("Users have copied the templates of %s. Restore the names and data that they use.", r)
 		goCommand(t, dir, "generate", "./overridden/...")
 		goCommand(t, dir, "test", "-vet=off", "./overridden/...")

@@ -48,6 +48,7 @@ func TestEncodeAllocations(t *testing.T) {
 	if alloc.Race {
 		t.Skip("the race detector allocates, too")
 	}
+
 	forEachCase(t, func(t *testing.T, c workload.Case) {
 		buf := make([]byte, 0, len(c.Wire))
 		atMost(t, "Encode into a large enough buffer", 0, func() error {
@@ -55,6 +56,7 @@ func TestEncodeAllocations(t *testing.T) {
 			buf, err = c.Message.Encode(buf[:0], c.Version)
 			return err
 		})
+
 		var fresh []byte
 		atMost(t, "Encode(nil)", 1, func() error {
 			var err error
@@ -80,6 +82,7 @@ func TestVectoredEncodeAllocations(t *testing.T) {
 			return
 		}
 		tested = true
+
 		var v kwire.Vector
 		// The first call allocates a growing buffer for the bytes that it copies. Bytes
 		// that it only refers to must not need memory.
@@ -91,11 +94,13 @@ func TestVectoredEncodeAllocations(t *testing.T) {
 		if copied := len(c.Wire) - v.Len(); memory > 6*copied+16<<10 {
 			t.Errorf("EncodeBuffers allocates %d bytes to copy %d, limit %d", memory, copied, 6*copied+16<<10)
 		}
+
 		atMost(t, "EncodeBuffers", 0, func() error {
 			_, err := m.EncodeBuffers(&v, c.Version)
 			return err
 		})
 	})
+
 	if !tested {
 		t.Error("no message has EncodeBuffers")
 	}
@@ -115,6 +120,7 @@ func TestDecodeAllocations(t *testing.T) {
 		if used > memory {
 			t.Errorf("Decode with aliased strings allocates %d bytes, limit %d", used, memory)
 		}
+
 		// The chunks for lists of unknown tagged fields start small and grow.
 		limit := kinds
 		if hasUnknownTags[c.Name] {
@@ -155,12 +161,14 @@ func TestHeaderAllocatesOnlyItsClientID(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var header kafka.RequestHeader
 	used := memoryOf(func() error {
 		header.SetDefaults()
 		_, err := header.DecodePrefix(frame[4:], 1, 0)
 		return err
 	})
+
 	if header.ClientId.Value != "client" || used > 16 {
 		t.Errorf("decoding the client ID %q allocates %d bytes, limit 16", header.ClientId.Value, used)
 	}
@@ -185,10 +193,12 @@ func TestRepeatedDecodeOfAllAPIs(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, s := range samples {
 		if s.Elements > 1 {
 			continue
 		}
+
 		c, err := s.Case()
 		if err != nil {
 			t.Fatal(err)
@@ -197,6 +207,7 @@ func TestRepeatedDecodeOfAllAPIs(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		atMost(t, c.String()+", same strings", 0, func() error { return c.Message.Decode(c.Wire, c.Version) })
 		inputs, turn := [2][]byte{c.Wire, other}, 0
 		atMost(t, c.String()+", other strings", 1, func() error {
@@ -216,6 +227,7 @@ func TestStringsInTaggedFieldsShareAnAllocation(t *testing.T) {
 		kwire.Add(&m.FinalizedFeatures).Name = name
 		inputs[i] = encode(t, m, version)
 	}
+
 	m, turn := kafka.NewApiVersionsResponse(), 0
 	atMost(t, "Decode into the same value", 1, func() error {
 		turn++
@@ -227,13 +239,22 @@ func TestStringsInTaggedFieldsShareAnAllocation(t *testing.T) {
 // fields.
 func TestRepeatedDecodeOfTaggedArrays(t *testing.T) {
 	m := kafka.NewApiVersionsResponse()
-	m.SupportedFeatures = []kafka.ApiVersionsResponseSupportedFeatureKey{{Name: "metadata.version", MinVersion: 1, MaxVersion: 25}}
-	m.FinalizedFeatures = []kafka.ApiVersionsResponseFinalizedFeatureKey{{Name: "metadata.version", MaxVersionLevel: 25, MinVersionLevel: 25}}
+	m.SupportedFeatures = []kafka.ApiVersionsResponseSupportedFeatureKey{{
+		Name:       "metadata.version",
+		MinVersion: 1,
+		MaxVersion: 25,
+	}}
+	m.FinalizedFeatures = []kafka.ApiVersionsResponseFinalizedFeatureKey{{
+		Name:            "metadata.version",
+		MaxVersionLevel: 25,
+		MinVersionLevel: 25,
+	}}
 	m.FinalizedFeaturesEpoch = 7
 	wire, err := m.Encode(nil, 3)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	again := kafka.NewApiVersionsResponse()
 	atMost(t, "Decode into the same value", 0, func() error { return again.Decode(wire, 3) })
 	if len(again.SupportedFeatures) != 1 || again.FinalizedFeatures[0].Name != "metadata.version" {

@@ -22,6 +22,7 @@ func TestErrorCodesAreSmall(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
+
 	t.Setenv("GOOS", "linux") // for debug/elf
 	file, err := filepath.Abs("../../../gen/kafka/delete_records_response.go")
 	if err != nil {
@@ -31,17 +32,20 @@ func TestErrorCodesAreSmall(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	plain := strings.NewReplacer("kerror.Code", "int16", "d.ErrorCode", "d.Int16",
 		`"github.com/kgen-go/kgen/kerror"`, "").Replace(string(source))
 	if plain == string(source) {
 		t.Fatal("the message has no typed error codes")
 	}
+
 	with, without := build(t, "oneresponse"), build(t, "oneresponse", overlaid(t, file, []byte(plain)))
 	if added := loaded(t, with) - loaded(t, without); added > maxNamesSize {
 		t.Errorf("error codes add %d bytes, limit %d", added, maxNamesSize)
 	} else {
 		t.Logf("error codes add %d bytes", added)
 	}
+
 	if name := kerror.RebootstrapRequired.String(); !bytes.Contains(with, []byte(name)) || bytes.Contains(without, []byte(name)) {
 		t.Error("only the program with typed error codes must contain their names")
 	}
@@ -61,6 +65,7 @@ func loaded(t *testing.T, binary []byte) int {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	size := 0
 	for _, s := range f.Sections {
 		if s.Flags&elf.SHF_ALLOC != 0 {

@@ -18,11 +18,13 @@ func TestUnusedFactsCostNothing(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
+
 	facts, err := filepath.Abs("../../../gen/kafka/facts.go")
 	if err != nil {
 		t.Fatal(err)
 	}
 	overlay := overlaid(t, facts, []byte("package kafka\n"))
+
 	for _, program := range []string{"onemessage", "oneframe"} {
 		with, without := build(t, program), build(t, program, overlay)
 		if added := len(with) - len(without); added > maxFactsSize {
@@ -43,6 +45,7 @@ func overlaid(t *testing.T, file string, content []byte) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for name, content := range map[string][]byte{other: content, overlay: replace} {
 		if err := os.WriteFile(name, content, 0o644); err != nil {
 			t.Fatal(err)

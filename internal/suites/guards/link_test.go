@@ -22,11 +22,13 @@ func TestUnusedMessagesAreNotLinked(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
+
 	binary := build(t, "onemessage")
 	const used = "DeleteRecordsRequest"
 	if !links(binary, used) {
 		t.Fatalf("%s not found in the binary that uses it", used)
 	}
+
 	for _, key := range kafka.Keys() {
 		for _, create := range []func(kafka.Key) (kwire.Message, error){kafka.NewRequest, kafka.NewResponse} {
 			m, err := create(key)
@@ -53,11 +55,13 @@ func TestClientLinksOnlyItsMessages(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
+
 	binary := build(t, "client", "-ldflags=") // with symbols, as go build leaves it
 	t.Logf("the client has %d bytes", len(binary))
 	if len(binary) > maxClientSize() {
 		t.Errorf("the client has %d bytes, limit %d", len(binary), maxClientSize())
 	}
+
 	for _, key := range kafka.Keys() {
 		want := key == kafka.KeyMetadata || key == kafka.KeyApiVersions
 		for _, name := range []string{key.String() + "Request", key.String() + "Response"} {
@@ -66,7 +70,13 @@ func TestClientLinksOnlyItsMessages(t *testing.T) {
 			}
 		}
 	}
-	for _, symbol := range []string{"crypto/tls.(*Conn).clientHandshake", "kapi.scram.", "kapi.(*Server).", "kapi.(*session)."} {
+
+	for _, symbol := range []string{
+		"crypto/tls.(*Conn).clientHandshake",
+		"kapi.scram.",
+		"kapi.(*Server).",
+		"kapi.(*session).",
+	} {
 		if bytes.Contains(binary, []byte(symbol)) {
 			t.Errorf("the binary contains %s, which it does not use", symbol)
 		}
@@ -78,9 +88,14 @@ func TestConnectLinksNeitherTLSNorSASL(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
+
 	binary := build(t, "cluster", "-ldflags=")
 	t.Logf("the program has %d bytes", len(binary))
-	for symbol, want := range map[string]bool{"kapi.(*session).": true, "crypto/tls.(*Conn).clientHandshake": false, "kapi.scram.": false} {
+	for symbol, want := range map[string]bool{
+		"kapi.(*session).":                   true,
+		"crypto/tls.(*Conn).clientHandshake": false,
+		"kapi.scram.":                        false,
+	} {
 		if got := bytes.Contains(binary, []byte(symbol)); got != want {
 			t.Errorf("the binary contains %s: %v, want %v", symbol, got, want)
 		}
@@ -97,6 +112,7 @@ func TestOneMessageIsSmall(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
+
 	with, without := build(t, "onemessage"), build(t, "headeronly")
 	if added := len(with) - len(without); added > maxMessageSize {
 		t.Errorf("one message adds %d bytes to a program that has the request header, limit %d", added, maxMessageSize)
@@ -112,6 +128,7 @@ func build(t *testing.T, program string, flags ...string) []byte {
 	if msg, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, msg)
 	}
+
 	binary, err := os.ReadFile(out)
 	if err != nil {
 		t.Fatal(err)

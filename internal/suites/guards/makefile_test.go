@@ -13,10 +13,12 @@ func TestMakeTargetsFailWithTheirCommands(t *testing.T) {
 	if _, err := exec.LookPath("make"); err != nil || runtime.GOOS == "windows" {
 		t.Skip("NO make or no Unix: the Makefile was not tested")
 	}
+
 	makefile, err := os.ReadFile("../../../Makefile")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	// The stand-in for the go command prints a line, and fails if its arguments contain $FAIL.
 	const goCommand = "#!/bin/sh\necho output\ncase \"$*\" in *\"$FAIL\"*) exit 1 ;; esac\n"
 	dir := t.TempDir()
@@ -28,6 +30,7 @@ func TestMakeTargetsFailWithTheirCommands(t *testing.T) {
 	if err := os.Mkdir(filepath.Join(dir, "conformance"), 0o755); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, c := range []struct{ name, target, failing string }{
 		{"start of a pipeline", "vectors", "test"},
 		{"pipeline after cd", "conformance", "test"},
@@ -39,6 +42,7 @@ func TestMakeTargetsFailWithTheirCommands(t *testing.T) {
 				cmd.Env = append(cmd.Environ(), "MAKEFLAGS=", "FAIL="+failing)
 				return cmd.CombinedOutput()
 			}
+
 			if out, err := run("no such argument"); err != nil {
 				t.Fatalf("make %s without a failing command: %v\n%s", c.target, err, out)
 			}

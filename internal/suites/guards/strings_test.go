@@ -36,6 +36,7 @@ func TestRetainedStringsNeverChange(t *testing.T) {
 		m.Topics = []kafka.FetchRequestTopic{{Topic: text, Partitions: make([]kafka.FetchRequestPartition, 1)}}
 		return m
 	}
+
 	const version = 12
 	for n := range 130 {
 		text := strings.Repeat("a", n)
@@ -43,8 +44,10 @@ func TestRetainedStringsNeverChange(t *testing.T) {
 		input := encode(t, fetch(text), version)
 		decodeInto(t, &m, input, version)
 		got := [...]string{m.Topics[0].Topic, m.RackId, m.ClusterId.Value}
+
 		clear(input)
 		decodeInto(t, &m, encode(t, fetch(strings.ToUpper(text)), version), version)
+
 		if want := [...]string{text, text + "r", text + "c"}; got != want {
 			t.Errorf("retained %q, want %q", got, want)
 		}
@@ -64,17 +67,25 @@ func TestDecodeCopiesStringsThatAliasItsInput(t *testing.T) {
 		fetch.ClusterId = kwire.StringOf(text)  // tagged
 		fetch.RackId = strings.Repeat("r", 300) // too long to be copied as a whole
 		heartbeat.MemberId = fetch.RackId
+
 		for _, test := range []struct {
 			want    kwire.Message
 			version int16
-		}{{heartbeat, 3}, {heartbeat, 4}, {fetch, 12}, {&kafka.DeleteGroupsRequest{GroupsNames: []string{text}}, 0}} {
+		}{
+			{heartbeat, 3},
+			{heartbeat, 4},
+			{fetch, 12},
+			{&kafka.DeleteGroupsRequest{GroupsNames: []string{text}}, 0},
+		} {
 			input := encode(t, test.want, test.version)
 			m := kafka.NewMessage(test.want.Info().Name)
 			if err := m.DecodeWith(input, test.version, kwire.AliasStrings); err != nil {
 				t.Fatal(err)
 			}
+
 			decodeInto(t, m, input, test.version)
 			clear(input)
+
 			if !bytes.Equal(encode(t, m, test.version), encode(t, test.want, test.version)) {
 				t.Errorf("v%d: clearing the input changed the message to %#v", test.version, m)
 			}
@@ -88,17 +99,20 @@ func TestTopicNameDoesNotRetainOtherData(t *testing.T) {
 	const version = 8
 	commit := func(partitions int) *kafka.OffsetCommitResponse {
 		m := &kafka.OffsetCommitResponse{Topics: []kafka.OffsetCommitResponseTopic{{
-			Name: "orders", Partitions: make([]kafka.OffsetCommitResponsePartition, partitions),
+			Name:       "orders",
+			Partitions: make([]kafka.OffsetCommitResponsePartition, partitions),
 		}}}
 		m.Topics[0].UnknownTags.Set(7, []byte("aliases the input"))
 		return m
 	}
+
 	t.Run("input", func(t *testing.T) {
 		buffer := append(make([]byte, 0, 1<<20), encode(t, commit(1), version)...)
 		m := new(kafka.OffsetCommitResponse)
 		decodeInto(t, m, buffer, version)
 		wantCollected(t, weak.Make(&buffer[0]), m.Topics[0].Name)
 	})
+
 	t.Run("later contents", func(t *testing.T) {
 		m := new(kafka.OffsetCommitResponse)
 		decodeInto(t, m, encode(t, commit(1), version), version)

@@ -23,11 +23,13 @@ func TestConstants(t *testing.T) {
 	if len(rows) < 20 {
 		t.Errorf("the page has only %d limits, want 20 or more", len(rows))
 	}
+
 	packages := map[string]*types.Package{}
 	for name, row := range rows {
 		stated, path, _ := strings.Cut(strings.TrimSuffix(row[0], " -->"), " <!-- ")
 		dot := strings.LastIndex(path, ".")
 		dir, constantName := path[:dot], path[dot+1:]
+
 		if packages[dir] == nil {
 			packages[dir] = declarations(t, dir)
 		}
@@ -36,6 +38,7 @@ func TestConstants(t *testing.T) {
 			t.Errorf("%s: unknown constant %s", name, path)
 			continue
 		}
+
 		value, _ := constant.Int64Val(constant.ToInt(c.Val()))
 		stated, _, _ = strings.Cut(strings.TrimPrefix(stated, "about "), ", or ")
 		if forms := written(value); !slices.Contains(forms, stated) {
@@ -50,6 +53,7 @@ func written(n int64) []string {
 	for i := len(digits) - 3; i > 0; i -= 3 {
 		digits = digits[:i] + "," + digits[i:]
 	}
+
 	forms := []string{digits}
 	for i, unit := range []string{"KiB", "MiB", "GiB"} {
 		if size := int64(1) << (10 * (i + 1)); n%size == 0 {
@@ -67,6 +71,7 @@ func declarations(t *testing.T, dir string) *types.Package {
 	if err != nil || len(paths) == 0 {
 		t.Fatalf("%s: no files, %v", dir, err)
 	}
+
 	var files []*ast.File
 	for _, path := range paths {
 		if strings.HasSuffix(path, "_test.go") {
@@ -78,6 +83,7 @@ func declarations(t *testing.T, dir string) *types.Package {
 		}
 		files = append(files, f)
 	}
+
 	config := types.Config{Importer: mathOnly{}, IgnoreFuncBodies: true, Error: func(error) {}}
 	pkg, _ := config.Check(dir, fset, files, nil) // fails because most imports are skipped
 	return pkg
@@ -92,10 +98,16 @@ func (mathOnly) Import(path string) (*types.Package, error) {
 	if path != "math" {
 		return nil, errors.New("skipped")
 	}
+
 	pkg := types.NewPackage(path, path)
 	for name, value := range map[string]int64{
-		"MaxInt8": math.MaxInt8, "MaxInt16": math.MaxInt16, "MaxInt32": math.MaxInt32, "MaxInt64": math.MaxInt64,
-		"MaxUint8": math.MaxUint8, "MaxUint16": math.MaxUint16, "MaxUint32": math.MaxUint32,
+		"MaxInt8":   math.MaxInt8,
+		"MaxInt16":  math.MaxInt16,
+		"MaxInt32":  math.MaxInt32,
+		"MaxInt64":  math.MaxInt64,
+		"MaxUint8":  math.MaxUint8,
+		"MaxUint16": math.MaxUint16,
+		"MaxUint32": math.MaxUint32,
 	} {
 		pkg.Scope().Insert(types.NewConst(token.NoPos, pkg, name, types.Typ[types.UntypedInt], constant.MakeInt64(value)))
 	}
@@ -111,6 +123,7 @@ func table(t *testing.T, heading string) map[string][]string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	rows := map[string][]string{}
 	inside := false
 	for line := range strings.Lines(string(page)) {
@@ -118,6 +131,7 @@ func table(t *testing.T, heading string) map[string][]string {
 		for i := range cells {
 			cells[i] = strings.TrimSpace(cells[i])
 		}
+
 		switch {
 		case len(cells) < 2:
 			inside = false
@@ -127,6 +141,7 @@ func table(t *testing.T, heading string) map[string][]string {
 			rows[cells[0]] = cells[1:]
 		}
 	}
+
 	if len(rows) == 0 {
 		t.Fatalf("the page has no table with the heading %s", heading)
 	}

@@ -149,11 +149,15 @@ func unless(expected bool, err error) error {
 
 // text returns an input that repeats middle.
 func text(start, middle, end string) func(testing.TB) []byte {
-	return func(testing.TB) []byte { return []byte(start + strings.Repeat(middle, 1<<16) + end) }
+	return func(testing.TB) []byte {
+		return []byte(start + strings.Repeat(middle, 1<<16) + end)
+	}
 }
 
 func zeros(codec records.Codec) func(testing.TB) []byte {
-	return func(t testing.TB) []byte { return batch(t, codec, records.Record{Value: make([]byte, 16*megabyte)}) }
+	return func(t testing.TB) []byte {
+		return batch(t, codec, records.Record{Value: make([]byte, 16*megabyte)})
+	}
 }
 
 func batch(t testing.TB, codec records.Codec, rec records.Record) []byte {
@@ -180,10 +184,12 @@ func TestMemory(t *testing.T) {
 	if alloc.Race {
 		t.Skip("the race detector allocates, too")
 	}
+
 	rows := table(t, "Reader")
 	if len(rows) != len(decoders) {
 		t.Errorf("the page has %d readers, want %d as in this test", len(rows), len(decoders))
 	}
+
 	for _, d := range decoders {
 		row, found := rows[d.name]
 		if !found || row[0] != d.worst {
@@ -194,6 +200,7 @@ func TestMemory(t *testing.T) {
 		if err != nil {
 			t.Errorf("%s: %v", d.name, err)
 		}
+
 		b := d.input(t)
 		runtime.GC()
 		runtime.GC() // the second collection empties the pools, which is the worst case
@@ -201,6 +208,7 @@ func TestMemory(t *testing.T) {
 		if err != nil {
 			t.Errorf("%s: %v", d.name, err)
 		}
+
 		t.Logf("%s: %.1f bytes allocated for each byte", d.name, allocated)
 		if allocated > float64(stated) {
 			t.Errorf("%s: %.1f bytes allocated for each byte, but the page states %d", d.name, allocated, stated)

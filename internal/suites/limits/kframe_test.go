@@ -67,6 +67,7 @@ func stream[T any](s *kframe.Selection[T], frame []byte, piece int) error {
 	if err != nil {
 		return err
 	}
+
 	for b := range slices.Chunk(f.Content, piece) {
 		for _, err := range stream.Next(b) {
 			if err != nil {
@@ -119,11 +120,13 @@ func TestKframeIsLinear(t *testing.T) {
 	if alloc.Race {
 		t.Skip("the race detector allocates, too")
 	}
+
 	const unit, fixedCost = 2 << 10, 64 << 10
 	for _, p := range passes {
 		if err := p.run(p.frame(t, 8), 1); err != nil { // compiles the selection
 			t.Fatalf("%s: %v", p.name, err)
 		}
+
 		for _, scale := range []int{1, 10, 100} {
 			frame := p.frame(t, scale*unit)
 			for _, piece := range []int{1, 1460, len(frame)} {
@@ -149,6 +152,7 @@ func TestKframeUnknownVersions(t *testing.T) {
 			}
 		}
 	})
+
 	if got > 1000*versions {
 		t.Errorf("allocated %d bytes for %d versions", got, versions)
 	}

@@ -54,6 +54,7 @@ func (c *checker) layout(r *rand.Rand) {
 				c.problem(s, "package layout cannot encode the value: %v", err)
 				continue
 			}
+
 			c.check(s)
 			c.guard(s, c.checkInvalid)
 		}
@@ -94,11 +95,13 @@ func (c *checker) checkEncode(s *sample) {
 	}
 	encoded := c.encode(s, m, "filled")
 	c.checkReflect(s, m)
+
 	d, err := c.catalog.Decode(encoded, c.m, s.version, layout.BodyOnly, layout.Options{Values: true})
 	if err != nil || d.Fault != nil || d.Leftover > 0 {
 		c.problem(s, "package layout decodes %x: %v, %v, %d bytes left over", encoded, err, d.Fault, d.Leftover)
 		return
 	}
+
 	again, err := value.Append(nil, c.m, d.Body, s.version)
 	if err != nil || !bytes.Equal(again, s.body) {
 		c.problem(s, "package layout decodes %x and encodes the result to %x, %v", encoded, again, err)
@@ -109,11 +112,13 @@ func (c *checker) checkEncode(s *sample) {
 // converted to JSON and back, must encode to the same bytes.
 func (c *checker) checkReflect(s *sample, m kwire.Message) {
 	c.encode(s, kreflect.Clone(m), "cloned")
+
 	text, err := kreflect.AppendJSON(nil, m, s.version)
 	if err != nil {
 		c.problem(s, "converting to JSON: %v", err)
 		return
 	}
+
 	again := c.pkg.New(c.m.Name)
 	if err := kreflect.ParseJSON(again, text, s.version); err != nil {
 		c.problem(s, "parsing the JSON: %v\n%s", err, text)
@@ -125,7 +130,11 @@ func (c *checker) checkReflect(s *sample, m kwire.Message) {
 // checkFrames checks that package kframe reads and changes the same fields as
 // decoding. Pieces of messages take much longer, so only some are read in pieces.
 func (c *checker) checkFrames(s *sample) {
-	b := kframetest.Body{New: func() kwire.Message { return c.pkg.New(c.m.Name) }, Version: s.version, Bytes: s.body}
+	b := kframetest.Body{
+		New:     func() kwire.Message { return c.pkg.New(c.m.Name) },
+		Version: s.version,
+		Bytes:   s.body,
+	}
 	for _, problem := range c.frames.Check(b, len(s.body) < 60 && c.values%4 == 1) {
 		c.problem(s, "%s", problem)
 	}
@@ -163,10 +172,12 @@ func (c *checker) checkInvalid(s *sample) {
 		c.cuts++
 		for _, flags := range []kwire.DecodeFlags{0, kwire.Lenient} {
 			if err := m.DecodeWith(s.body[:n:n], s.version, flags); err == nil {
-				c.problem(s, "decoding only the first %d of %d bytes returns no error (flags %d)", n, len(s.body), flags)
+				c.problem(s, "decoding only the first %d of %d bytes returns no error (flags %d)",
+					n, len(s.body), flags)
 			}
 		}
 	}
+
 	longer := append(bytes.Clone(s.body), 0)
 	if err := m.Decode(longer, s.version); !errors.Is(err, kwire.ErrTrailingBytes) {
 		c.problem(s, "decoding with an extra byte: got error %v, want %v", err, kwire.ErrTrailingBytes)

@@ -71,10 +71,12 @@ func newChecker(t *testing.T) *checker {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return &checker{
 		pkg:     generated.Package{New: func(string) kwire.Message { return new(heartbeat) }},
 		catalog: &layout.Catalog{Sets: []layout.Set{{Name: "kafka", Set: set, Files: files}}},
-		m:       messages.Schema("HeartbeatRequest"), used: new(heartbeat),
+		m:       messages.Schema("HeartbeatRequest"),
+		used:    new(heartbeat),
 	}
 }
 
@@ -95,6 +97,7 @@ func TestNotices(t *testing.T) {
 		c := newChecker(t)
 		fault = test.fault
 		c.layout(rand.New(rand.NewPCG(1, 2)))
+
 		problems := strings.Join(c.problems, "\n")
 		if !strings.Contains(problems, test.problem) || (problems == "") != (test.problem == "") {
 			t.Errorf("%s: want the problem %q, got:\n%.2000s", test.fault, test.problem, problems)
@@ -117,12 +120,14 @@ func TestReadNotices(t *testing.T) {
 		if err := os.WriteFile(file, []byte(`{"message": "HeartbeatRequest", "version": 0, "sent": "0001670000000100016d", "value": `+value+"}\n"), 0o644); err != nil {
 			t.Fatal(err)
 		}
+
 		c := newChecker(t)
 		err := readFile([]*checker{c}, file)
 		problems := strings.Join(c.problems, "\n")
 		if err != nil {
 			problems += err.Error()
 		}
+
 		if !strings.Contains(problems, want) || (problems == "") != (want == "") {
 			t.Errorf("%s: got problems %q, want %q", value, problems, want)
 		}

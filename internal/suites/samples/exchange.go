@@ -45,11 +45,13 @@ func (c *checker) write(r *rand.Rand) {
 				c.problem(s, "filling the message: %v", err)
 				continue
 			}
+
 			body, err := m.Encode(nil, version)
 			if err != nil {
 				c.problem(s, "%v", err)
 				continue
 			}
+
 			c.values++
 			fmt.Printf("%s\t%d\t%x\n", c.m.Name, version, body)
 		}
@@ -63,11 +65,13 @@ func readFile(checkers []*checker, path string) error {
 	for _, c := range checkers {
 		byName[c.m.Name] = c
 	}
+
 	f, err := os.Open(path)
 	if err != nil {
 		return err
 	}
 	defer f.Close()
+
 	d := json.NewDecoder(bufio.NewReaderSize(f, 1<<20))
 	for {
 		var r Reading
@@ -76,6 +80,7 @@ func readFile(checkers []*checker, path string) error {
 		} else if err != nil {
 			return fmt.Errorf("%s: %w", path, err)
 		}
+
 		c := byName[r.Message]
 		if c == nil {
 			return fmt.Errorf("%s: unknown message %q", path, r.Message)
@@ -91,6 +96,7 @@ func (c *checker) read(r *Reading) error {
 	if err != nil {
 		return err
 	}
+
 	s := &sample{version: r.Version, body: body}
 	s.value, err = value.FromPartialJSON(c.m, r.Value)
 	if err != nil {

@@ -20,10 +20,12 @@ func TestAddEncodesInEveryVersion(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
+
 	_, set, err := generated.Load("embedded:kafka", model.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	source, err := os.ReadFile("testdata/addall/main.go")
 	if err != nil {
 		t.Fatal(err)
@@ -41,10 +43,12 @@ func TestAddEncodesInEveryVersion(t *testing.T) {
 			}
 		}
 	}
+
 	program := filepath.Join(t.TempDir(), "main.go")
 	if err := os.WriteFile(program, append(source, "}\n"...), 0o644); err != nil {
 		t.Fatal(err)
 	}
+
 	out, err := exec.Command("go", "run", program).CombinedOutput()
 	if err != nil || strings.TrimSpace(string(out)) != strconv.Itoa(versions) {
 		t.Errorf("want only the number of versions, %d; got error %v and this output:\n%s", versions, err, out)

@@ -20,15 +20,18 @@ func FuzzAgreement(f *testing.F) {
 	if err != nil {
 		f.Fatal(err)
 	}
+
 	f.Fuzz(func(t *testing.T, number, above uint16, b []byte) {
 		msg, version := pickMessage(messages, number, above)
 		m := msg.create()
 		err := m.Decode(b, version)
+
 		schema := catalog.Message(msg.model.Name)
 		d, layoutErr := catalog.Decode(b, schema, version, layout.BodyOnly, layout.Options{Values: true, NoTree: true})
 		if layoutErr != nil {
 			t.Fatal(layoutErr)
 		}
+
 		accepted := d.Fault == nil && d.Leftover == 0
 		if accepted != (err == nil) {
 			t.Fatalf("%s v%d: %x: generated code returns error %v, but package layout %v with %d bytes left over",
@@ -37,9 +40,11 @@ func FuzzAgreement(f *testing.F) {
 		if err != nil {
 			return
 		}
+
 		for _, difference := range values.Compare(m, d.Body) {
 			t.Errorf("%s v%d: %x: %s", schema.Name, version, b, difference)
 		}
+
 		lenient := msg.create()
 		if err := lenient.DecodeWith(b, version, kwire.Lenient); err != nil {
 			t.Fatalf("%s v%d: %x: strict decoding accepts it, but lenient decoding returns %v",

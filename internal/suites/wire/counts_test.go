@@ -36,8 +36,12 @@ func TestLargeCounts(t *testing.T) {
 		{"tagged fields", "MetadataRequest", 9, "00 00 00 00", true},
 		{"size of a tagged field", "MetadataRequest", 9, "00 00 00 00 01 09", true},
 	}
+
 	for _, p := range places {
-		for _, count := range []uint32{1 << 27, 1 << 28, 1<<28 + 1, 1 << 29, 1<<29 + 1, 1 << 30, 1<<30 + 1, math.MaxInt32 - 1} {
+		for _, count := range []uint32{
+			1 << 27, 1 << 28, 1<<28 + 1, 1 << 29, 1<<29 + 1, 1 << 30, 1<<30 + 1,
+			math.MaxInt32 - 1,
+		} {
 			input := hextest.Bytes(t, p.before)
 			if p.compact {
 				input = binary.AppendUvarint(input, uint64(count)+1)
@@ -45,6 +49,7 @@ func TestLargeCounts(t *testing.T) {
 				input = binary.BigEndian.AppendUint32(input, count)
 			}
 			input = append(input, make([]byte, 8)...)
+
 			for _, flags := range []kwire.DecodeFlags{0, kwire.Lenient} {
 				name := fmt.Sprintf("%d %s, flags %d", count, p.what, flags)
 				err := kafka.NewMessage(p.message).DecodeWith(input, p.version, flags)

@@ -18,11 +18,13 @@ func TestDecodeAfterEditsInPlace(t *testing.T) {
 	if testing.Short() {
 		rounds = 10
 	}
+
 	for i, c := range committed(t) {
 		t.Run(c.model.Name, func(t *testing.T) {
 			r := rand.New(rand.NewPCG(1, uint64(i)))
 			valid := c.model.Valid
 			m := c.create()
+
 			for round := range rounds {
 				version := valid.Low + int16(r.IntN(int(valid.High-valid.Low)+1))
 				want := randomvalue.Message(r, c.model, version)
@@ -30,6 +32,7 @@ func TestDecodeAfterEditsInPlace(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
+
 				// The second time, every slice grows back within its capacity.
 				for range 2 {
 					if err := m.Decode(input, version); err != nil {
@@ -38,6 +41,7 @@ func TestDecodeAfterEditsInPlace(t *testing.T) {
 					if diffs := values.Compare(m, want); len(diffs) > 0 {
 						t.Fatalf("round %d, v%d: %s", round, version, diffs[0])
 					}
+
 					editSlices(r, reflect.ValueOf(m), map[reflect.Type]reflect.Value{})
 					if r.IntN(4) == 0 {
 						// Truncated input leaves the message partly overwritten.
@@ -69,6 +73,7 @@ func editSlices(r *rand.Rand, v reflect.Value, previous map[reflect.Type]reflect
 		for i := range v.Len() {
 			editSlices(r, v.Index(i), previous)
 		}
+
 		if to, ok := previous[v.Type()]; ok && r.IntN(4) == 0 {
 			to.Set(reflect.Append(to, v.Index(v.Len()-1)))
 			v.SetLen(v.Len() - 1)

@@ -30,6 +30,7 @@ func committed(t testing.TB) []committedMessage {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, m := range all {
 		list = append(list, committedMessage{m, func() kwire.Message { return messages.New(m.Name) }})
 	}
@@ -47,6 +48,7 @@ func addSeeds(f *testing.F, messages []committedMessage) {
 	seed := func(number int, version int16, b []byte) {
 		f.Add(uint16(number), uint16(version-messages[number].model.Valid.Low), b)
 	}
+
 	r := rand.New(rand.NewPCG(1, 2))
 	for number, m := range messages {
 		for _, version := range []int16{m.model.Valid.Low, m.model.Valid.High} {
@@ -61,6 +63,7 @@ func addSeeds(f *testing.F, messages []committedMessage) {
 			}
 		}
 	}
+
 	numbers := map[string]int{}
 	for number, m := range messages {
 		numbers[m.model.Name] = number
@@ -86,6 +89,7 @@ func pickMessage(messages []committedMessage, number, above uint16) (m committed
 func FuzzDecode(f *testing.F) {
 	messages := committed(f)
 	addSeeds(f, messages)
+
 	var meter alloc.Meter
 	f.Fuzz(func(t *testing.T, number, above uint16, b []byte) {
 		msg, version := pickMessage(messages, number, above)
@@ -109,7 +113,14 @@ func FuzzDecode(f *testing.F) {
 }
 
 // checkAgain encodes m, which was decoded from b, and decodes the result.
-func checkAgain(t *testing.T, create func() kwire.Message, m kwire.Message, b []byte, version int16, flags kwire.DecodeFlags) {
+func checkAgain(
+	t *testing.T,
+	create func() kwire.Message,
+	m kwire.Message,
+	b []byte,
+	version int16,
+	flags kwire.DecodeFlags,
+) {
 	t.Helper()
 	where := m.Info().Name
 	again, err := m.Encode(nil, version)
@@ -120,12 +131,14 @@ func checkAgain(t *testing.T, create func() kwire.Message, m kwire.Message, b []
 		}
 		return
 	}
+
 	if n, err := m.EncodedSize(version); err != nil || n != len(again) {
 		t.Errorf("%s v%d: EncodedSize returns %d, %v, want %d", where, version, n, err, len(again))
 	}
 	if flags != kwire.Lenient && !mayBeEquivalent(b, again) {
 		t.Errorf("%s v%d (flags %d): %x decodes, but encodes to %x", where, version, flags, b, again)
 	}
+
 	back := create()
 	if err := back.Decode(again, version); err != nil {
 		t.Fatalf("%s v%d (flags %d): %x decodes and encodes to %x, which does not decode: %v",
@@ -137,7 +150,7 @@ func checkAgain(t *testing.T, create func() kwire.Message, m kwire.Message, b []
 	}
 }
 
-// sameButForForm reports whether b and again, the result of decoding b and
+// mayBeEquivalent reports whether b and again, the result of decoding b and
 // encoding it again, can represent the same value. Either again is shorter,
 // because b has padded varints or tagged fields with their default. Or only
 // booleans differ: any byte except 0 means true, but it is encoded as 1.

@@ -17,7 +17,8 @@ func checkDocuments(t *testing.T, dir string) {
 	for _, l := range layouts {
 		for _, leaf := range l.leaves {
 			name := leaf.path[strings.LastIndexByte(leaf.path, '.')+1:]
-			table = append(table, fmt.Sprintf("%04x %d %s %s %s", leaf.offset, leaf.length, name, leaf.kind, leaf.value))
+			table = append(table, fmt.Sprintf("%04x %d %s %s %s",
+				leaf.offset, leaf.length, name, leaf.kind, leaf.value))
 		}
 	}
 	if len(table) == 0 {

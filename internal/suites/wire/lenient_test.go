@@ -37,6 +37,7 @@ func TestOddities(t *testing.T) {
 	for _, o := range oddities {
 		t.Run(o.name, func(t *testing.T) {
 			input := hextest.Bytes(t, o.input)
+
 			m := kafka.NewMessage(o.message)
 			err := m.DecodeWith(input, o.version, kwire.Lenient)
 			if o.value == "" {
@@ -47,6 +48,7 @@ func TestOddities(t *testing.T) {
 				o.checkValue(t, m, err)
 				o.checkAgain(t, m, input)
 			}
+
 			m = kafka.NewMessage(o.message)
 			err = m.Decode(input, o.version)
 			if o.strict != nil {
@@ -66,6 +68,7 @@ func (o oddity) checkValue(t *testing.T, m kwire.Message, err error) {
 		t.Error(err)
 		return
 	}
+
 	_, want := fill(t, o.message, o.value)
 	for _, difference := range values.Compare(m, want) {
 		t.Error(difference)
@@ -86,6 +89,7 @@ func (o oddity) checkAgain(t *testing.T, m kwire.Message, input []byte) {
 	default:
 		want = hextest.Bytes(t, o.again)
 	}
+
 	if err != nil || !bytes.Equal(got, want) {
 		t.Errorf("encoding again returns %x, %v, want %x", got, err, want)
 	}
@@ -198,9 +202,11 @@ func TestUnknownTagTwice(t *testing.T) {
 	if err := m.Decode(input, 3); !errors.Is(err, kwire.ErrTagOrder) {
 		t.Errorf("strict decoding: got error %v, want %v", err, kwire.ErrTagOrder)
 	}
+
 	if err := m.DecodeWith(input, 3, kwire.Lenient); err != nil || m.UnknownTags.Len() != 2 {
 		t.Fatalf("lenient decoding: got %d tags, %v, want 2", m.UnknownTags.Len(), err)
 	}
+
 	if _, err := m.Encode(nil, 3); !errors.Is(err, kwire.ErrTagOrder) {
 		t.Errorf("encoding: got error %v, want %v", err, kwire.ErrTagOrder)
 	}
@@ -215,6 +221,7 @@ func TestSizeIgnored(t *testing.T) {
 	if err := m.DecodeWith(input, 3, kwire.Lenient); err != nil || m.FinalizedFeaturesEpoch != 5 || !m.ZkMigrationReady {
 		t.Errorf("got %+v, %v", m, err)
 	}
+
 	if err := m.Decode(input, 3); !errors.Is(err, kwire.ErrTagSize) {
 		t.Errorf("strict decoding: got error %v, want %v", err, kwire.ErrTagSize)
 	}
@@ -222,7 +229,10 @@ func TestSizeIgnored(t *testing.T) {
 
 // Strings must keep bytes that are not valid UTF-8. Kafka replaces them.
 func TestInvalidUTF8(t *testing.T) {
-	for _, text := range []string{"ff", "c080", "c3", "c328", "e282", "eda080", "f0808080", "f09f98", "f888808080", "80", "f4908080", "61ff62", "efbbbf61"} {
+	for _, text := range []string{
+		"ff", "c080", "c3", "c328", "e282", "eda080", "f0808080",
+		"f09f98", "f888808080", "80", "f4908080", "61ff62", "efbbbf61",
+	} {
 		b := hextest.Bytes(t, text)
 		input := append(append([]byte{0, byte(len(b))}, b...), hextest.Bytes(t, "00000001 00016d ffff")...)
 		m := kafka.NewHeartbeatRequest()

@@ -14,23 +14,27 @@ import (
 func TestNilSliceIsUnsetWhereTheVersionLacksIt(t *testing.T) {
 	req := &kafka.OffsetFetchRequest{}
 	kwire.Add(&req.Groups).GroupId = "g"
+
 	// One group, its ID, no topics, its tags, RequireStable and the request's tags.
 	want := hextest.Bytes(t, "02 0267 01 00 00 00")
 	if got, err := req.Encode(nil, 8); err != nil || string(got) != string(want) {
 		t.Errorf("Encode = %x, %v, want %x", got, err, want)
 	}
+
 	if _, err := kreflect.AppendJSON(nil, req, 8); err != nil {
 		t.Errorf("AppendJSON: %v", err)
 	}
 	if version, found := kreflect.LowestVersion(req); version != 8 || !found {
 		t.Errorf("LowestVersion = %d, %v, want 8", version, found)
 	}
+
 	if lost := kreflect.Trim(req, 8); len(lost) > 0 {
 		t.Errorf("Trim reports %v, want nothing", lost)
 	}
 	if req.Topics == nil {
 		t.Error("Trim left Topics nil, which code from earlier releases does not encode")
 	}
+
 	kwire.Add(&req.Topics)
 	if _, err := req.Encode(nil, 8); !errors.Is(err, kwire.ErrFieldNotInVersion) || len(kreflect.Loss(req, 8)) != 1 {
 		t.Errorf("with a topic: got error %v and loss %v, want both to report Topics", err, kreflect.Loss(req, 8))
@@ -62,6 +66,7 @@ func TestLossReportsNilSliceThatReleasedCodeRejects(t *testing.T) {
 func TestErrorNamesTheDefaultThatLiteralLacks(t *testing.T) {
 	fetch := kafka.NewFetchRequest()
 	kwire.Add(&fetch.Topics).Partitions = []kafka.FetchRequestPartition{{}}
+
 	for _, test := range []struct {
 		m           kwire.Message
 		version     int16
@@ -90,6 +95,7 @@ func TestFindIgnoresKeyPartsThatElementLacks(t *testing.T) {
 		3: {Name: "a", TopicId: kwire.UUID{3}},
 		4: {Name: "b", TopicId: kwire.UUID{4}},
 	}}
+
 	for _, test := range []struct {
 		name string
 		id   kwire.UUID
@@ -151,6 +157,7 @@ func FuzzSplitRequest(f *testing.F) {
 	for _, key := range kafka.Keys() {
 		f.Add([]byte{0, byte(key), 0, 3, 0, 0, 0, 7, 0, 1, 'c', 0, 0})
 	}
+
 	f.Fuzz(func(t *testing.T, frame []byte) {
 		_, body, err := kafka.SplitRequest(frame)
 		key, _, _ := kwire.PeekRequest(frame)
@@ -160,6 +167,7 @@ func FuzzSplitRequest(f *testing.F) {
 			}
 			return
 		}
+
 		_, n, want := kafka.DecodeRequestHeader(frame)
 		if (err == nil) != (want == nil) || (err == nil && len(body) != len(frame)-n) {
 			t.Errorf("%x: got body %x and error %v, want a header of %d bytes and error %v", frame, body, err, n, want)

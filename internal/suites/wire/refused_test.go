@@ -47,6 +47,7 @@ func TestInvalidValues(t *testing.T) {
 		{"a negative version", "HeartbeatRequest", -1, `{}`, kwire.ErrUnsupportedVersion, ""},
 		{"a version below the lowest", "FetchRequest", 3, `{}`, kwire.ErrUnsupportedVersion, ""},
 	}
+
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			m, _ := fill(t, test.message, test.value)
@@ -76,6 +77,7 @@ func TestLongestString(t *testing.T) {
 		if err != nil || len(b) != 32778 || !strings.HasPrefix(string(b), string(hextest.Bytes(t, prefix))+"aaa") {
 			t.Fatalf("v%d: %d bytes, %v", version, len(b), err)
 		}
+
 		back := kafka.NewHeartbeatRequest()
 		if err := back.Decode(b, version); err != nil || back.GroupId != m.GroupId {
 			t.Errorf("v%d: decodes to %d bytes, %v", version, len(back.GroupId), err)
@@ -89,6 +91,7 @@ func TestNilIsEmpty(t *testing.T) {
 	topics := &kafka.DeleteTopicsRequest{}
 	checkEncode(t, topics, 1, hextest.Bytes(t, "00000000 00000000"))
 	checkEncode(t, topics, 4, hextest.Bytes(t, "01 00000000 00"))
+
 	auth := &kafka.SaslAuthenticateRequest{}
 	checkEncode(t, auth, 1, hextest.Bytes(t, "00000000"))
 	checkEncode(t, auth, 2, hextest.Bytes(t, "01 00"))
@@ -106,6 +109,7 @@ func TestUnsupportedVersion(t *testing.T) {
 			t.Errorf("EncodedSize in v%d: got error %v, want %v", version, err, kwire.ErrUnsupportedVersion)
 		}
 	}
+
 	_, err := m.Encode(nil, 99)
 	for _, word := range []string{"HeartbeatRequest", "99", "0-4"} {
 		if !strings.Contains(err.Error(), word) {

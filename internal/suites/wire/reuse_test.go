@@ -23,6 +23,7 @@ func TestEveryStringLength(t *testing.T) {
 		m := kafka.NewDeleteTopicsRequest()
 		m.TopicNames = []string{letters[:n]}
 		all.TopicNames = append(all.TopicNames, letters[n%36:n%36+n])
+
 		for _, version := range []int16{1, 4} {
 			b, err := m.Encode(nil, version)
 			if err != nil {
@@ -34,10 +35,12 @@ func TestEveryStringLength(t *testing.T) {
 			}
 		}
 	}
+
 	b, err := all.Encode(nil, 1)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	back := kafka.NewDeleteTopicsRequest()
 	if err := back.Decode(b, 1); err != nil {
 		t.Fatal(err)
@@ -71,6 +74,7 @@ func TestStringsAreCopies(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		copied, aliased := kafka.NewMetadataResponse(), kafka.NewMetadataResponse()
 		if err := copied.Decode(b, version); err != nil {
 			t.Fatal(err)
@@ -81,8 +85,11 @@ func TestStringsAreCopies(t *testing.T) {
 		if diff := cmp.Diff(copied, aliased); diff != "" {
 			t.Errorf("v%d: results differ (-Decode +AliasStrings):\n%s", version, diff)
 		}
+
 		clear(b)
-		if copied.Brokers[0].Host != "a.example" || copied.ClusterId.Value != "cluster" || copied.Topics[1].Name.Value != "second" {
+		if copied.Brokers[0].Host != "a.example" ||
+			copied.ClusterId.Value != "cluster" ||
+			copied.Topics[1].Name.Value != "second" {
 			t.Errorf("v%d: strings changed with the input: %+v", version, copied)
 		}
 		if aliased.Brokers[0].Host != strings.Repeat("\x00", 9) {
@@ -101,15 +108,18 @@ func TestBytesReferToInput(t *testing.T) {
 			t.Fatal(err)
 		}
 		before := bytes.Clone(b)
+
 		back := kafka.NewProduceRequest()
 		if err := back.Decode(b, version); err != nil {
 			t.Fatal(err)
 		}
 		records := back.TopicData[0].PartitionData[0].Records
+
 		_ = append(records, 0xff)
 		if !bytes.Equal(b, before) {
 			t.Errorf("v%d: appending to a field changed the input", version)
 		}
+
 		records[0] = 0x11
 		if bytes.Equal(b, before) {
 			t.Errorf("v%d: records are a copy, want a part of the input", version)
@@ -127,8 +137,10 @@ func TestReuseStopsAllocating(t *testing.T) {
 			t.Fatal(err)
 		}
 		if len(b) != cap(b) {
-			t.Errorf("v%d: Encode(nil) returns %d bytes with capacity %d, want the exact capacity", version, len(b), cap(b))
+			t.Errorf("v%d: Encode(nil) returns %d bytes with capacity %d, want the exact capacity",
+				version, len(b), cap(b))
 		}
+
 		m := kafka.NewMetadataResponse()
 		decode := func() {
 			if err := m.Decode(b, version); err != nil {
@@ -138,6 +150,7 @@ func TestReuseStopsAllocating(t *testing.T) {
 		if n := testing.AllocsPerRun(20, decode); n > 0 {
 			t.Errorf("v%d: decoding again allocates %v times", version, n)
 		}
+
 		buffer := make([]byte, 0, len(b))
 		encode := func() {
 			if buffer, err = m.Encode(buffer[:0], version); err != nil {
@@ -161,6 +174,7 @@ func TestSameShapeDoesNotAllocate(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			m := c.create()
 			allocs := testing.AllocsPerRun(20, func() { err = m.Decode(input, version) })
 			if allocs > 0 || err != nil {

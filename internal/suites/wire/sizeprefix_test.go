@@ -21,13 +21,16 @@ func TestRequestWithSizePrefixGetsAHint(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			if _, _, err := kafka.DecodeRequest(frame); !hintsAtSize(err) {
 				t.Errorf("size %d, ID %d: got error %v, want a hint", size, id, err)
 			}
+
 			_, _, want := kafka.DecodeRequest(frame)
 			if _, _, err := kafka.DecodeRequestWith(frame, 0); fmt.Sprint(err) != fmt.Sprint(want) {
 				t.Errorf("size %d, ID %d: DecodeRequestWith returns %v, but DecodeRequest %v", size, id, err, want)
 			}
+
 			if _, _, err := kafka.DecodeRequest(frame[4 : len(frame)-1]); err == nil || hintsAtSize(err) {
 				t.Errorf("size %d, ID %d, truncated: got error %v, want one without a hint", size, id, err)
 			}
@@ -42,6 +45,7 @@ func TestResponseWithSizePrefixGetsAHint(t *testing.T) {
 		if _, ok := err.(*kwire.Error); !ok || !errors.Is(err, kwire.ErrBadLength) || !hintsAtSize(err) {
 			t.Errorf("v%d: got error %#v, want ErrBadLength with a hint", version, err)
 		}
+
 		if _, with := kafka.DecodeResponseWith(frame, new(kafka.DescribeGroupsResponse), version, 0); fmt.Sprint(with) != fmt.Sprint(err) {
 			t.Errorf("v%d: DecodeResponseWith returns %v, but DecodeResponse %v", version, with, err)
 		}

@@ -24,11 +24,13 @@ type Meter struct {
 func (m *Meter) Exceeds(bound uint64, f func()) (bytes uint64, exceeds bool) {
 	before := m.estimate()
 	f()
+
 	// The estimate omits memory in spans that are still being filled, so any result
 	// near the bound is measured exactly.
 	if m.estimate()-before <= bound/4 {
 		return 0, false
 	}
+
 	if Bytes(f) <= bound {
 		return 0, false
 	}

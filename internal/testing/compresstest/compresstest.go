@@ -40,6 +40,7 @@ func (s *Script) Compress(codec int, content []byte) (parts [][]byte) {
 		chunks, content = append(chunks, content[:n]), content[n:]
 	}
 	chunks = slices.AppendSeq(chunks, slices.Chunk(content, 64<<10))
+
 	return []func([][]byte) [][]byte{1: s.gzip, 2: s.snappy, 3: s.lz4, 4: s.zstd}[codec](chunks)
 }
 
@@ -52,6 +53,7 @@ func (s *Script) Corrupt(parts [][]byte) []byte {
 		if len(part) == 0 {
 			continue
 		}
+
 		switch at := s.position(len(part)); s.Choose(6) {
 		case 0:
 			part[at] ^= 1 << s.Choose(8)
@@ -78,6 +80,7 @@ func (s *Script) gzip(chunks [][]byte) (parts [][]byte) {
 		w := must(gzip.NewWriterLevel(&out, gzip.StatelessCompression))
 		must(w.Write(chunk))
 		must(0, w.Close())
+
 		b := out.Bytes()
 		parts = append(parts, b[:10], b[10:len(b)-8], b[len(b)-8:])
 	}
@@ -93,6 +96,7 @@ func (s *Script) snappy(chunks [][]byte) [][]byte {
 	if s.Choose(2) == 0 {
 		return [][]byte{encode(nil, slices.Concat(chunks...))}
 	}
+
 	parts := [][]byte{[]byte("\x82SNAPPY\x00"), {0, 0, 0, 1}, {0, 0, 0, 1}}
 	for _, chunk := range chunks {
 		block := encode(nil, chunk)
@@ -111,6 +115,7 @@ func (s *Script) lz4(chunks [][]byte) [][]byte {
 		descriptor = binary.LittleEndian.AppendUint64(descriptor, uint64(len(content)))
 	}
 	parts := [][]byte{LZ4Header(descriptor...)}
+
 	for _, chunk := range chunks {
 		block := make([]byte, lz4.CompressBlockBound(len(chunk)))
 		block = block[:must(lz4.CompressBlock(chunk, block, nil))]
@@ -123,6 +128,7 @@ func (s *Script) lz4(chunks [][]byte) [][]byte {
 			parts = append(parts, LZ4Checksum(block))
 		}
 	}
+
 	parts = append(parts, []byte{0, 0, 0, 0})
 	if flags&contentChecksum != 0 {
 		parts = append(parts, LZ4Checksum(content))
@@ -156,6 +162,7 @@ func (s *Script) zstd(chunks [][]byte) (parts [][]byte) {
 		frame := zstdEncoder().EncodeAll(chunk, nil)
 		blocks := must(new(zstd.Header).DecodeAndStrip(frame))
 		header := frame[4 : len(frame)-len(blocks)]
+
 		if s.Choose(2) == 1 {
 			header = []byte{0, 7 << 3} // only a window size, 128 KiB
 		}

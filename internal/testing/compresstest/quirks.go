@@ -26,11 +26,15 @@ const (
 
 // Quirks lists the known quirks. conformance/broker checks them with a real broker.
 var Quirks = []Quirk{
-	{"gzip with padding", codecGzip, func(c []byte) [][]byte { return with(plain(codecGzip, c), "\x00\x00\x00\x00") }},
+	{"gzip with padding", codecGzip, func(c []byte) [][]byte {
+		return with(plain(codecGzip, c), "\x00\x00\x00\x00")
+	}},
 	{"gzip with text after it", codecGzip, func(c []byte) [][]byte {
 		return with(plain(codecGzip, c), "this is not the header of another member")
 	}},
-	{"gzip with reserved flags", codecGzip, func(c []byte) [][]byte { return withGzipHeader(c, 0x20, "") }},
+	{"gzip with reserved flags", codecGzip, func(c []byte) [][]byte {
+		return withGzipHeader(c, 0x20, "")
+	}},
 	{"gzip with a long name", codecGzip, func(c []byte) [][]byte {
 		return withGzipHeader(c, 0x1c, "\x02\x00ex"+string(bytes.Repeat([]byte("n"), 600))+"\x00comment\x00")
 	}},
@@ -38,7 +42,9 @@ var Quirks = []Quirk{
 	{"two snappy streams", codecSnappy, func(c []byte) [][]byte {
 		return slices.Concat(snappyStream(c[:9]), snappyStream(c[9:]))
 	}},
-	{"snappy with padding", codecSnappy, func(c []byte) [][]byte { return with(snappyStream(c), "\x00\x00") }},
+	{"snappy with padding", codecSnappy, func(c []byte) [][]byte {
+		return with(snappyStream(c), "\x00\x00")
+	}},
 	{"snappy with invalid headers", codecSnappy, func(c []byte) [][]byte {
 		const invalid = "\x82SNAKE but long."
 		return with(snappyStream(c), invalid, invalid, "abcd")
@@ -62,13 +68,16 @@ var Quirks = []Quirk{
 		return with(lz4Blocks(c[:len(c)-9]), "\x09\x00\x00\x00", block, "\x00\x00\x00\x00")
 	}},
 
-	{"zstd with part of another header", codecZstd, func(c []byte) [][]byte { return with(plain(codecZstd, c), "\x28\xb5\x2f") }},
+	{"zstd with part of another header", codecZstd, func(c []byte) [][]byte {
+		return with(plain(codecZstd, c), "\x28\xb5\x2f")
+	}},
 	{"zstd with a truncated second frame", codecZstd, func(c []byte) [][]byte {
 		const claimsMore = "\x51\x00\x00" // the last block, raw, of 10 bytes
 		return with(plain(codecZstd, c[:len(c)-4]), zstdMagic, "\x00\x00", claimsMore, string(c[len(c)-4:]))
 	}},
 	{"zstd with a window of 1 GiB", codecZstd, func(c []byte) [][]byte {
-		return with(plain(codecZstd, c[:len(c)-4]), zstdMagic, "\x80\xa0\x04\x00\x00\x00", "\x21\x00\x00", string(c[len(c)-4:]))
+		return with(plain(codecZstd, c[:len(c)-4]), zstdMagic, "\x80\xa0\x04\x00\x00\x00",
+			"\x21\x00\x00", string(c[len(c)-4:]))
 	}},
 	{"zstd with an empty compressed block", codecZstd, func(c []byte) [][]byte {
 		return with(plain(codecZstd, c), zstdMagic, "\x00\x00", "\x05\x00\x00")

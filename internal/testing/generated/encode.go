@@ -16,6 +16,7 @@ type BufferEncoder interface {
 // other than want, and wrong sizes.
 func CheckEncode(m kwire.Message, version int16, want []byte) (wrong []string) {
 	problem := func(format string, args ...any) { wrong = append(wrong, fmt.Sprintf(format, args...)) }
+
 	b, err := m.Encode(nil, version)
 	if err != nil {
 		problem("encoding: %v", err)
@@ -24,13 +25,16 @@ func CheckEncode(m kwire.Message, version int16, want []byte) (wrong []string) {
 	if !bytes.Equal(b, want) {
 		problem("encoding returns %s", FirstDifference(b, want))
 	}
+
 	if n, err := m.EncodedSize(version); err != nil || n != len(want) {
 		problem("EncodedSize returns %d, %v, want %d", n, err, len(want))
 	}
+
 	b, err = m.Encode([]byte("before"), version)
 	if err != nil || string(b) != "before"+string(want) {
 		problem("appending to a buffer returns %x, %v", b, err)
 	}
+
 	if e, hasBytes := m.(BufferEncoder); hasBytes {
 		buffers, err := e.EncodeBuffers(new(kwire.Vector), version)
 		if joined := bytes.Join(buffers, nil); err != nil || !bytes.Equal(joined, want) {

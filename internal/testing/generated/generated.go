@@ -45,6 +45,7 @@ func Load(source string, opts model.Options) ([]*schema.File, *model.Set, error)
 	if err != nil {
 		return nil, nil, err
 	}
+
 	set, more := model.Build(files, opts)
 	diagnostics = append(diagnostics, more...)
 	if schema.HasErrors(diagnostics) {

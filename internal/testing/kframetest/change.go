@@ -19,6 +19,7 @@ func (c *Checker) change(b Body, f field, frame kframe.Frame, problem func(strin
 		return nil
 	}
 	c.remove(b, f, frame, problem)
+
 	toDefault := func(v any) any {
 		if f.facts.Kind == kreflect.String && f.facts.Array {
 			return kwire.StringOf("")
@@ -28,9 +29,11 @@ func (c *Checker) change(b Body, f field, frame kframe.Frame, problem func(strin
 		}
 		return plain(reflect.ValueOf(f.facts.Default()))
 	}
+
 	for i, change := range []func(any) any{other, toDefault, func(v any) any { return v }} {
 		c.Changes++
 		got, err := f.replace(frame, change)
+
 		want, wantErr := b.encode(func(m kwire.Message) {
 			structs(reflect.ValueOf(m).Elem(), f.path, b.Version, func(v reflect.Value) {
 				value := v.FieldByName(f.facts.GoName)
@@ -46,6 +49,7 @@ func (c *Checker) change(b Body, f field, frame kframe.Frame, problem func(strin
 		if wantErr == nil && !f.facts.Versions.Contains(b.Version) {
 			want = frame.Content // Encode drops the change, but may spell out a tagged struct around it
 		}
+
 		if (err == nil) != (wantErr == nil) || (err == nil && !bytes.Equal(got, want)) {
 			problem("change %d: got %x, %v, want %x, %v", i, got, err, want, wantErr)
 		}
@@ -90,6 +94,7 @@ func (c *Checker) remove(b Body, f field, frame kframe.Frame, problem func(strin
 	}
 	keep := func(i int) bool { return i%2 == 1 }
 	got, err := f.filter(frame, keep)
+
 	last := len(path) - 1
 	if last < 0 || !path[last].Array {
 		if err == nil {
@@ -97,6 +102,7 @@ func (c *Checker) remove(b Body, f field, frame kframe.Frame, problem func(strin
 		}
 		return
 	}
+
 	c.Changes++
 	i := 0
 	want, wantErr := b.encode(func(m kwire.Message) {
@@ -114,6 +120,7 @@ func (c *Checker) remove(b Body, f field, frame kframe.Frame, problem func(strin
 			}
 		})
 	})
+
 	if err != nil || wantErr != nil || !bytes.Equal(got, want) {
 		problem("removed every second element: got %x, %v, want %x, %v", got, err, want, wantErr)
 	}

@@ -48,15 +48,19 @@ func (c *Checker) Check(b Body, withCuts bool) (problems []string) {
 		return []string{err.Error()}
 	}
 	frame := kframe.Frame{Message: m, Version: b.Version, Content: append(header(m.Info(), b.Version), b.Bytes...)}
+
 	fields, err := c.fieldsOf(m)
 	if err != nil {
 		return []string{err.Error()}
 	}
+
 	for _, f := range fields {
 		problem := func(format string, args ...any) {
 			text := fmt.Sprintf(format, args...)
-			problems = append(problems, fmt.Sprintf("%s v%d: %s: %s\n\t%x", m.Info().Name, b.Version, f.name, text, frame.Content))
+			problems = append(problems, fmt.Sprintf("%s v%d: %s: %s\n\t%x",
+				m.Info().Name, b.Version, f.name, text, frame.Content))
 		}
+
 		want := f.decoded(m, b.Version)
 		got, err := f.read(frame)
 		if err != nil || !equal(got, want) {
@@ -67,6 +71,7 @@ func (c *Checker) Check(b Body, withCuts bool) (problems []string) {
 		if len(got) == 0 {
 			continue
 		}
+
 		changed := c.change(b, f, frame, problem)
 		if withCuts && !f.isAmbiguous(b.Version) {
 			c.copy(b, f, frame, problem)
@@ -87,6 +92,7 @@ func (c *Checker) Check(b Body, withCuts bool) (problems []string) {
 func (c *Checker) checkPrefixes(f field, frame kframe.Frame, want []any, changed []byte, problem func(string, ...any)) {
 	all := frame.Content
 	last, isComplete := 0, false
+
 	for n := range len(all) + 1 {
 		c.Cuts++
 		frame.Content = all[:n:n]
@@ -100,6 +106,7 @@ func (c *Checker) checkPrefixes(f field, frame kframe.Frame, want []any, changed
 			problem("the first %d bytes: got %d of %d values and error %v", n, len(got), len(want), err)
 		}
 		last, isComplete = len(got), err == nil
+
 		if changed == nil {
 			continue
 		}
@@ -110,6 +117,7 @@ func (c *Checker) checkPrefixes(f field, frame kframe.Frame, want []any, changed
 			problem("the first %d bytes: changed to %x, %v, want %x", n, start, err, changed)
 		}
 	}
+
 	if !isComplete {
 		problem("the whole frame is too short")
 	}
@@ -124,6 +132,7 @@ func header(info kwire.Info, version int16) []byte {
 	if info.Kind == kwire.KindResponse {
 		return append([]byte{0, 0, 0, 1}, make([]byte, h)...) // version 1 has tagged fields
 	}
+
 	b := []byte{byte(info.APIKey >> 8), byte(info.APIKey), byte(version >> 8), byte(version), 0, 0, 0, 1}
 	if h >= 1 {
 		b = append(b, 0, 2, 'm', 'e')
@@ -139,10 +148,12 @@ func (c *Checker) fieldsOf(m kwire.Message) ([]field, error) {
 	if known := c.fields[t]; known != nil {
 		return known, nil
 	}
+
 	facts, err := kreflect.Of(m)
 	if err != nil {
 		return nil, err
 	}
+
 	var fields []field
 	var visit func(s *kreflect.Struct, path []*kreflect.Field, prefix string) error
 	visit = func(s *kreflect.Struct, path []*kreflect.Field, prefix string) error {
@@ -161,9 +172,11 @@ func (c *Checker) fieldsOf(m kwire.Message) ([]field, error) {
 		}
 		return nil
 	}
+
 	if err := visit(facts.Body, nil, ""); err != nil {
 		return nil, err
 	}
+
 	if c.fields == nil {
 		c.fields = map[reflect.Type][]field{}
 	}
@@ -197,6 +210,7 @@ func structs(v reflect.Value, path []*kreflect.Field, version int16, visit func(
 	if !f.Versions.Contains(version) {
 		return
 	}
+
 	inner := v.FieldByName(f.GoName)
 	if f.Array {
 		for i := range inner.Len() {
@@ -204,11 +218,13 @@ func structs(v reflect.Value, path []*kreflect.Field, version int16, visit func(
 		}
 		return
 	}
+
 	byDefault := defaults(v.Type()).FieldByName(f.GoName)
 	isImplied := byDefault.Kind() != reflect.Pointer || !byDefault.IsNil()
 	if f.Tagged.Contains(version) && !isImplied && isDefault(v, f, inner) {
 		return // encoders omit it
 	}
+
 	if inner.Kind() == reflect.Pointer {
 		if inner.IsNil() {
 			return
@@ -260,9 +276,18 @@ func (s selectionOf[T]) read(f kframe.Frame) (list []any, err error) {
 
 // selectors create a selection of one field.
 var selectors = [...]func(m kwire.Message, path string) (selection, error){
-	kreflect.Bool: selector[bool], kreflect.Int8: selector[int8], kreflect.Int16: selector[int16], kreflect.Uint16: selector[uint16],
-	kreflect.Int32: selector[int32], kreflect.Uint32: selector[uint32], kreflect.Int64: selector[int64], kreflect.Float64: selector[float64],
-	kreflect.UUID: selector[kwire.UUID], kreflect.String: selector[kwire.NullString], kreflect.Bytes: selector[[]byte], kreflect.Records: selector[[]byte],
+	kreflect.Bool:    selector[bool],
+	kreflect.Int8:    selector[int8],
+	kreflect.Int16:   selector[int16],
+	kreflect.Uint16:  selector[uint16],
+	kreflect.Int32:   selector[int32],
+	kreflect.Uint32:  selector[uint32],
+	kreflect.Int64:   selector[int64],
+	kreflect.Float64: selector[float64],
+	kreflect.UUID:    selector[kwire.UUID],
+	kreflect.String:  selector[kwire.NullString],
+	kreflect.Bytes:   selector[[]byte],
+	kreflect.Records: selector[[]byte],
 }
 
 func selector[T any](m kwire.Message, path string) (selection, error) {

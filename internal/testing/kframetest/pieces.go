@@ -21,6 +21,7 @@ func (c *Checker) copy(b Body, f field, frame kframe.Frame, problem func(string,
 		if err != nil {
 			continue
 		}
+
 		for _, size := range []int{16, 40, 4096} {
 			c.Copies++
 			got, err := f.copy(frame, size, change)
@@ -28,6 +29,7 @@ func (c *Checker) copy(b Body, f field, frame kframe.Frame, problem func(string,
 				c.Refused++
 				continue
 			}
+
 			if err == nil && !bytes.Equal(got, want) {
 				// Once the size has been sent, Copy cannot omit a tagged field that now has
 				// the default.
@@ -55,13 +57,16 @@ func (s selectionOf[T]) copy(f kframe.Frame, size int, change func(any) any) ([]
 		return nil, err
 	}
 	in.WriteString("next")
+
 	r := bufio.NewReaderSize(&in, size)
 	if err := s.Copy(&out, r, f.Message, f.Version, func(v *T) { *v = change(*v).(T) }); err != nil {
 		return nil, err
 	}
+
 	if next, err := io.ReadAll(r); string(next) != "next" {
 		return nil, fmt.Errorf("%q follows the frame, %w", next, err)
 	}
+
 	content, rest, err := kwire.SplitFrame(out.Bytes())
 	if len(rest) > 0 {
 		return nil, fmt.Errorf("%d bytes after the frame", len(rest))
@@ -75,6 +80,7 @@ func (s selectionOf[T]) stream(f kframe.Frame, size int) (list []any, err error)
 	if err != nil {
 		return nil, err
 	}
+
 	pieces := slices.Collect(slices.Chunk(f.Content, size))
 	for _, piece := range append(pieces, nil) { // a message can be empty
 		piece = bytes.Clone(piece)
@@ -90,6 +96,7 @@ func (s selectionOf[T]) stream(f kframe.Frame, size int) (list []any, err error)
 		}
 		clear(piece) // the stream must not retain it
 	}
+
 	if !stream.Done() {
 		return list, io.ErrUnexpectedEOF
 	}

@@ -27,12 +27,17 @@ import (
 var Packages = []generated.Package{
 	{Name: "groupcoordinator", New: groupcoordinator.NewMessage},
 	{
-		Name: "kafka", New: kafka.NewMessage,
+		Name:       "kafka",
+		New:        kafka.NewMessage,
 		NewRequest: func(key int16) (kwire.Message, error) { return kafka.NewRequest(kafka.Key(key)) },
 		Frames: &generated.Frames{
-			AppendRequest: kafka.AppendRequest, AppendResponse: kafka.AppendResponse,
-			RequestBuffers: kafka.RequestBuffers, ResponseBuffers: kafka.ResponseBuffers,
-			DecodeRequest: func(frame []byte) (kwire.Message, kwire.Message, error) { return kafka.DecodeRequest(frame) },
+			AppendRequest:   kafka.AppendRequest,
+			AppendResponse:  kafka.AppendResponse,
+			RequestBuffers:  kafka.RequestBuffers,
+			ResponseBuffers: kafka.ResponseBuffers,
+			DecodeRequest: func(frame []byte) (kwire.Message, kwire.Message, error) {
+				return kafka.DecodeRequest(frame)
+			},
 			DecodeResponse: func(frame []byte, body kwire.Message, version int16) (kwire.Message, error) {
 				return kafka.DecodeResponse(frame, body, version)
 			},
@@ -53,7 +58,7 @@ func init() {
 }
 
 // Package returns the committed package with the given name. It panics if there
-// is no such message.
+// is no such package.
 func Package(name string) generated.Package {
 	for _, p := range Packages {
 		if p.Name == name {
@@ -81,6 +86,7 @@ var Schemas = sync.OnceValues(func() ([]*model.Message, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var all []*model.Message
 	for _, set := range sets {
 		_, built, err := generated.Load(schema.EmbeddedPrefix+set.Name(), model.Options{})
@@ -101,6 +107,7 @@ var byName = sync.OnceValue(func() map[string]*model.Message {
 	if err != nil {
 		panic(fmt.Sprintf("committed schemas: %v", err))
 	}
+
 	found := map[string]*model.Message{}
 	for _, m := range all {
 		found[m.Name] = m

@@ -17,6 +17,7 @@ func ReserveAt(want string) (addr string, release func(), err error) {
 	}
 	defer l.Close()
 	addr = l.Addr().String()
+
 	client, err := net.Dial("tcp", addr)
 	if err != nil {
 		return "", nil, err
@@ -26,6 +27,7 @@ func ReserveAt(want string) (addr string, release func(), err error) {
 		client.Close()
 		return "", nil, err
 	}
+
 	return addr, func() {
 		client.Close()
 		server.Close()

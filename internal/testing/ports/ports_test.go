@@ -26,6 +26,7 @@ func TestReservedPortIsAvailableByNumber(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer release()
+
 	l, err := net.Listen("tcp", addr)
 	if err != nil {
 		t.Fatal(err)

@@ -19,10 +19,12 @@ func (m *Module) AddHistory() error {
 		return err
 	}
 	history.Restore(files)
+
 	dir := filepath.Join(m.Dir, "schemas", "history")
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}
+
 	for _, file := range files {
 		api := strings.TrimSuffix(strings.TrimSuffix(file.Name, "Request.json"), "Response.json")
 		if !history.Has(api, 0) && !strings.HasSuffix(file.Name, "Header.json") {

@@ -45,11 +45,13 @@ func New(dir string) (*Module, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	// The module needs the same dependencies as the checkout, so nothing is downloaded.
 	sums, err := os.ReadFile(filepath.Join(checkout, "go.sum"))
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return nil, err
 	}
+
 	mod := fmt.Sprintf("module %s\n\ngo 1.24.0\n\nrequire github.com/kgen-go/kgen v0.0.0\n\nreplace github.com/kgen-go/kgen => %s\n",
 		Path, checkout)
 	return &Module{Dir: dir}, errors.Join(
@@ -74,6 +76,7 @@ func (m *Module) Add(name, schemas string, opts model.Options) error {
 	if err != nil {
 		return err
 	}
+
 	sources, diagnostics, err := gogen.Generate(set, gogen.Options{Package: name})
 	if err != nil {
 		return err
@@ -81,6 +84,7 @@ func (m *Module) Add(name, schemas string, opts model.Options) error {
 	if len(diagnostics) > 0 {
 		return fmt.Errorf("Go names of %s: %v", schemas, diagnostics)
 	}
+
 	dir := filepath.Join(m.Dir, name)
 	if err := os.Mkdir(dir, 0o755); err != nil {
 		return err
@@ -90,9 +94,11 @@ func (m *Module) Add(name, schemas string, opts model.Options) error {
 			return err
 		}
 	}
+
 	has := func(match func(*model.Message) bool) bool { return slices.ContainsFunc(set.Messages, match) }
 	m.packages = append(m.packages, pkg{
-		Name: name, Schemas: schemas,
+		Name:     name,
+		Schemas:  schemas,
 		Requests: has(func(m *model.Message) bool { return m.Type == model.Request }),
 		Frames: has(func(m *model.Message) bool { return m.Name == "RequestHeader" }) &&
 			has(func(m *model.Message) bool { return m.Name == "ResponseHeader" }),
@@ -138,12 +144,15 @@ func main() {
 func (m *Module) Build(driver, function string) (string, error) {
 	var main bytes.Buffer
 	err := mainTemplate.Execute(&main, map[string]any{
-		"Driver": driver, "Func": driver[strings.LastIndexByte(driver, '/')+1:] + "." + function,
-		"Path": Path, "Packages": m.packages,
+		"Driver":   driver,
+		"Func":     driver[strings.LastIndexByte(driver, '/')+1:] + "." + function,
+		"Path":     Path,
+		"Packages": m.packages,
 	})
 	if err != nil {
 		return "", err
 	}
+
 	source, err := format.Source(main.Bytes())
 	if err != nil {
 		return "", err
@@ -151,6 +160,7 @@ func (m *Module) Build(driver, function string) (string, error) {
 	if err := os.WriteFile(filepath.Join(m.Dir, "main.go"), source, 0o644); err != nil {
 		return "", err
 	}
+
 	// Compiler flags such as -trimpath would rebuild the standard library. Linking without
 	// symbols is faster.
 	return filepath.Join(m.Dir, "program"), m.Go("build", "-ldflags=-s -w", "-o", "program", ".")

@@ -11,10 +11,12 @@ import (
 type limits struct{ low, high int64 }
 
 var integers = map[string]limits{
-	"int8":  {math.MinInt8, math.MaxInt8},
-	"int16": {math.MinInt16, math.MaxInt16}, "uint16": {0, math.MaxUint16},
-	"int32": {math.MinInt32, math.MaxInt32}, "uint32": {0, math.MaxUint32},
-	"int64": {math.MinInt64, math.MaxInt64},
+	"int8":   {math.MinInt8, math.MaxInt8},
+	"int16":  {math.MinInt16, math.MaxInt16},
+	"uint16": {0, math.MaxUint16},
+	"int32":  {math.MinInt32, math.MaxInt32},
+	"uint32": {0, math.MaxUint32},
+	"int64":  {math.MinInt64, math.MaxInt64},
 }
 
 // chooseDefault sometimes sets a default that is valid for the type and
@@ -31,6 +33,7 @@ func (g *generator) chooseDefault(f *field, top bool) {
 	if !g.one(3) {
 		return
 	}
+
 	switch limit, integer := integers[f.typ]; {
 	case !f.isScalar() || f.typ == "bytes":
 		f.deflt = pick(g, `""`, "null") // null in JSON means that there is no default
@@ -60,6 +63,7 @@ func (g *generator) chooseDefault(f *field, top bool) {
 func (g *generator) integer(limit limits) string {
 	n := pick(g, -1, 1, 0, limit.low, limit.high, 100, g.Int64()>>g.IntN(63))
 	n = max(limit.low, min(limit.high, n))
+
 	// Kafka parses hexadecimal uint32 values as int32, so large ones become negative.
 	overflows := n > math.MaxInt32 && limit.low >= 0
 	switch {

@@ -25,9 +25,11 @@ func (g *generator) fields(s scope) []*field {
 			tagged = append(tagged, f)
 		}
 	}
+
 	for i, n := range g.Perm(len(tagged)) {
 		tagged[i].tag = n
 	}
+
 	if s.element && g.one(2) {
 		g.mapKey(list)
 	}
@@ -46,7 +48,10 @@ func (g *generator) mapKey(list []*field) {
 	}
 }
 
-var scalars = []string{"bool", "int8", "int16", "uint16", "int32", "uint32", "int64", "float64", "uuid", "string", "bytes"}
+var scalars = []string{
+	"bool", "int8", "int16", "uint16", "int32", "uint32", "int64", "float64",
+	"uuid", "string", "bytes",
+}
 
 func (g *generator) field(s scope) *field {
 	f := &field{}
@@ -56,6 +61,7 @@ func (g *generator) field(s scope) *field {
 	}
 	f.versions = &v
 	g.choose(f, s)
+
 	// For a field that declares a struct, choose has already decided about a tag.
 	canTag := f.inline == nil && f.typ != "records" && !g.m.flexible.empty()
 	if canTag && g.one(3) {
@@ -67,6 +73,7 @@ func (g *generator) field(s scope) *field {
 	if f.isStringOrBytes() && g.one(8) {
 		g.ownFlexible(f)
 	}
+
 	g.details(f)
 	g.chooseDefault(f, s.canDeclare && s.depth == 0)
 	return f
@@ -75,6 +82,7 @@ func (g *generator) field(s scope) *field {
 // choose chooses the type of the field.
 func (g *generator) choose(f *field, s scope) {
 	f.array = g.one(4)
+
 	// Structs are more frequent than any single scalar type. The field must be able to
 	// appear in a version of its struct.
 	current := f.versions.intersect(s.current)
@@ -90,27 +98,37 @@ func (g *generator) choose(f *field, s scope) {
 			f.typ, f.common = c.name, c
 			return
 		}
+
 	case n < 4 && roomForStruct && !current.empty():
 		g.structs--
 		f.typ = g.structName()
 		f.array = g.one(2)
+
 		// Decide about a tag first, because it can extend the versions.
 		if !g.m.flexible.empty() && g.one(3) {
 			g.tag(f, s)
 		}
+
 		count := g.IntN(5)
 		if count == 0 && !g.one(4) {
 			count = 1
 		}
 		f.inline = &structure{name: f.typ, versions: *f.versions}
 		f.inline.fields = g.fields(scope{
-			current: f.versions.intersect(s.current), count: count, common: s.common, canDeclare: true, element: f.array, depth: s.depth + 1,
+			current:    f.versions.intersect(s.current),
+			count:      count,
+			common:     s.common,
+			canDeclare: true,
+			element:    f.array,
+			depth:      s.depth + 1,
 		})
 		return
+
 	case n == 4 && g.one(3):
 		f.typ, f.array = "records", false
 		return
 	}
+
 	f.typ = pick(g, scalars...)
 	// Kafka's generator creates invalid Java for arrays of bytes.
 	if f.array && f.typ == "bytes" && !g.one(10) {
@@ -128,9 +146,11 @@ func (g *generator) tag(f *field, s scope) {
 	if v.intersect(s.current).empty() {
 		v.low = s.current.low
 	}
+
 	if f.common != nil && !f.common.versions.containsAll(v.intersect(s.current)) {
 		return
 	}
+
 	t := versions{max(v.low, g.m.flexible.low), open}
 	if g.one(4) {
 		t.low += g.IntN(3)
@@ -180,7 +200,9 @@ func (g *generator) ownFlexible(f *field) {
 }
 
 var entities = map[string][]string{
-	"string": {"transactionalId", "groupId", "topicName", "unknown"}, "int64": {"producerId"}, "int32": {"brokerId"},
+	"string": {"transactionalId", "groupId", "topicName", "unknown"},
+	"int64":  {"producerId"},
+	"int32":  {"brokerId"},
 }
 
 // details sets properties that do not affect the encoding.
@@ -190,15 +212,18 @@ func (g *generator) details(f *field) {
 	if f.zeroCopy && f.tagged != nil && !g.one(10) {
 		f.zeroCopy = false // Kafka's generator creates invalid Java for these
 	}
+
 	if list := entities[f.typ]; list != nil && g.one(6) {
 		f.entity = pick(g, list...)
 	}
+
 	switch g.IntN(4) {
 	case 0:
 		f.about = "The " + pick(g, fieldWords...) + ", or -1."
 	case 1:
 		f.about = g.text()
 	}
+
 	// Some schemas omit versions that are the same as taggedVersions.
 	canOmitVersions := f.tagged != nil && f.inline == nil && *f.tagged == *f.versions
 	if canOmitVersions && g.one(2) {

@@ -144,6 +144,7 @@ func (m *message) each(visit func(f *field, siblings []*field)) {
 			}
 		}
 	}
+
 	walk(m.fields)
 	for _, s := range m.common {
 		walk(s.fields)
@@ -155,6 +156,7 @@ var kinds = []string{"data", "data", "header", "request", "response", "metadata"
 func (g *generator) message(number int) *message {
 	m := &message{number: number, kind: pick(g, kinds...), key: -1}
 	g.m, g.names = m, 0
+
 	m.name = fmt.Sprintf("%s%04d", pick(g, messageWords...), number)
 	switch m.kind {
 	case "request":
@@ -167,6 +169,7 @@ func (g *generator) message(number int) *message {
 	if m.kind == "request" || m.kind == "response" || m.kind == "metadata" {
 		m.key = number
 	}
+
 	m.valid.low = pick(g, 0, 0, 0, 1, 3)
 	m.valid.high = m.valid.low + g.IntN(5)
 	m.flexible = none
@@ -177,10 +180,12 @@ func (g *generator) message(number int) *message {
 	if m.valid.low < m.valid.high && g.one(8) {
 		m.deprecated = versions{m.valid.low, m.valid.high - 1}
 	}
+
 	if m.kind == "request" {
 		m.listeners = pick(g, nil, []string{"broker"}, []string{"broker", "controller"}, []string{"zkBroker"})
 		m.unstable = g.one(6)
 	}
+
 	g.commonStructs()
 	g.structs = 3
 	m.fields = g.fields(scope{current: m.valid, count: g.IntN(7), common: m.common, canDeclare: true})
@@ -197,7 +202,10 @@ func (g *generator) commonStructs() {
 	for range 1 + g.IntN(3) {
 		s := &structure{name: g.structName(), versions: g.randomOverlapping(g.m.valid)}
 		s.fields = g.fields(scope{
-			current: s.versions.intersect(g.m.valid), count: 1 + g.IntN(3), common: g.m.common, element: g.one(2),
+			current: s.versions.intersect(g.m.valid),
+			count:   1 + g.IntN(3),
+			common:  g.m.common,
+			element: g.one(2),
 		})
 		g.m.common = append([]*structure{s}, g.m.common...)
 	}
@@ -219,6 +227,7 @@ func used(m *message) []*structure {
 		}
 	}
 	walk(m.fields)
+
 	var list []*structure
 	for _, s := range m.common {
 		if seen[s] {

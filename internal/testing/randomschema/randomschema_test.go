@@ -16,6 +16,7 @@ func build(t *testing.T, s Schema) (*model.Message, []schema.Diagnostic) {
 	if file == nil {
 		return nil, diagnostics
 	}
+
 	set, more := model.Build([]*schema.File{file}, model.Options{})
 	if set == nil {
 		return nil, append(diagnostics, more...)
@@ -76,12 +77,24 @@ func TestAllFeatures(t *testing.T) {
 		"flexible in other versions than the message": func(m *model.Message, f *model.Field) bool {
 			return !f.Versions.Empty() && f.Flexible.Intersect(f.Versions) != m.Flexible.Intersect(f.Versions)
 		},
-		"default of null":             func(_ *model.Message, f *model.Field) bool { return f.Default.Explicit && f.Default.Null },
-		"default of null, struct":     func(_ *model.Message, f *model.Field) bool { return f.Type.Kind == model.StructKind && f.Default.Null },
-		"default of a string":         func(_ *model.Message, f *model.Field) bool { return f.Default.String != "" },
-		"default of a tagged float":   func(_ *model.Message, f *model.Field) bool { return f.Default.Float != 0 && !f.Tagged.Empty() },
-		"default of a tagged uuid":    func(_ *model.Message, f *model.Field) bool { return f.Default.UUID != [16]byte{} && !f.Tagged.Empty() },
-		"default of a tagged boolean": func(_ *model.Message, f *model.Field) bool { return f.Default.Bool && !f.Tagged.Empty() },
+		"default of null": func(_ *model.Message, f *model.Field) bool {
+			return f.Default.Explicit && f.Default.Null
+		},
+		"default of null, struct": func(_ *model.Message, f *model.Field) bool {
+			return f.Type.Kind == model.StructKind && f.Default.Null
+		},
+		"default of a string": func(_ *model.Message, f *model.Field) bool {
+			return f.Default.String != ""
+		},
+		"default of a tagged float": func(_ *model.Message, f *model.Field) bool {
+			return f.Default.Float != 0 && !f.Tagged.Empty()
+		},
+		"default of a tagged uuid": func(_ *model.Message, f *model.Field) bool {
+			return f.Default.UUID != [16]byte{} && !f.Tagged.Empty()
+		},
+		"default of a tagged boolean": func(_ *model.Message, f *model.Field) bool {
+			return f.Default.Bool && !f.Tagged.Empty()
+		},
 		"tagged field with err in its name": func(_ *model.Message, f *model.Field) bool {
 			return strings.Contains(f.Name, "err") && !f.Tagged.Empty() && f.Type.Kind <= model.UUID
 		},
@@ -93,6 +106,7 @@ func TestAllFeatures(t *testing.T) {
 		"zero copy":   func(_ *model.Message, f *model.Field) bool { return f.ZeroCopy },
 		"entity type": func(_ *model.Message, f *model.Field) bool { return f.EntityType != "" },
 	}
+
 	for kind := model.Bool; kind <= model.Array; kind++ {
 		want["kind "+kind.String()] = func(_ *model.Message, f *model.Field) bool { return f.Type.Kind == kind }
 		if kind != model.Records && kind != model.Array {
@@ -106,6 +120,7 @@ func TestAllFeatures(t *testing.T) {
 			}
 		}
 	}
+
 	types := map[model.MessageType]bool{}
 	fields := 0
 	for number := range 300 {
@@ -125,6 +140,7 @@ func TestAllFeatures(t *testing.T) {
 			}
 		}
 	}
+
 	for what := range want {
 		t.Errorf("no schema has a field with this feature: %s", what)
 	}
@@ -144,6 +160,7 @@ func TestBroken(t *testing.T) {
 		if again := Broken(DefaultSeed, number); !bytes.Equal(s.Text, again.Text) {
 			t.Fatalf("two schemas for one seed:\n%s\n%s", s.Text, again.Text)
 		}
+
 		taken[s.Breaks] = true
 		if m, diagnostics := build(t, s); m == nil {
 			invalid++
@@ -151,6 +168,7 @@ func TestBroken(t *testing.T) {
 			t.Errorf("%v\n%s", diagnostics, s.Text)
 		}
 	}
+
 	for _, b := range breaks {
 		if !taken[b.name] {
 			t.Errorf("no schema has this change: %s", b.name)

@@ -24,8 +24,15 @@ type renderer struct {
 }
 
 var comments = []string{
-	"Version 1 adds a field.", "Starting in version 2, it is nullable.", "n := len(err)", "*no* {{template}} \"quoted\" \\",
-	"ä€😀", "", "Version 3 is the same as version 2.", "if err != nil { return }", "about: \"x\", 5,",
+	"Version 1 adds a field.",
+	"Starting in version 2, it is nullable.",
+	"n := len(err)",
+	"*no* {{template}} \"quoted\" \\",
+	"ä€😀",
+	"",
+	"Version 3 is the same as version 2.",
+	"if err != nil { return }",
+	"about: \"x\", 5,",
 }
 
 // comment sometimes writes a comment.
@@ -62,7 +69,12 @@ func (r *renderer) ranged(key string, v versions) string {
 }
 
 func (r *renderer) message(m *message) {
-	list := []string{member("type", quote(m.kind)), member("name", quote(m.name)), r.ranged("validVersions", m.valid), r.ranged("flexibleVersions", m.flexible)}
+	list := []string{
+		member("type", quote(m.kind)),
+		member("name", quote(m.name)),
+		r.ranged("validVersions", m.valid),
+		r.ranged("flexibleVersions", m.flexible),
+	}
 	if m.key >= 0 {
 		list = append(list, member("apiKey", strconv.Itoa(m.key)))
 	}
@@ -76,11 +88,13 @@ func (r *renderer) message(m *message) {
 		list = append(list, member("listeners", `["`+strings.Join(m.listeners, `", "`)+`"]`))
 	}
 	list = append(list, m.extra...)
+
 	r.b.WriteString("{\n")
 	for _, l := range list {
 		r.comment("  ")
 		r.b.WriteString("  " + l + ",\n")
 	}
+
 	if len(m.common) > 0 {
 		r.b.WriteString("  \"commonStructs\": [\n")
 		for i, s := range m.common {
@@ -91,6 +105,7 @@ func (r *renderer) message(m *message) {
 		}
 		r.b.WriteString("  ],\n")
 	}
+
 	r.b.WriteString("  ")
 	r.fields("  ", m.fields)
 	r.b.WriteString("\n}\n")
@@ -123,6 +138,7 @@ func (r *renderer) field(indent string, f *field) {
 		typ = " " + typ + " "
 	}
 	list := []string{member("name", quote(f.name)), member("type", quote(typ))}
+
 	if f.versions != nil {
 		list = append(list, r.ranged("versions", *f.versions))
 	}
@@ -139,6 +155,7 @@ func (r *renderer) field(indent string, f *field) {
 	if f.flexible != nil {
 		list = append(list, r.ranged("flexibleVersions", *f.flexible))
 	}
+
 	if f.deflt != "" {
 		list = append(list, member("default", f.deflt))
 	}
@@ -157,6 +174,7 @@ func (r *renderer) field(indent string, f *field) {
 		list = append(list, member("about", quote(f.about)))
 	}
 	list = append(list, f.extra...)
+
 	if f.inline == nil {
 		r.b.WriteString(r.members(list))
 		return

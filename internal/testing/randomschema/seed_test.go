@@ -16,6 +16,7 @@ func TestSeed(t *testing.T) {
 			t.Errorf("KGEN_SEED=%q: %d, %v, want %d", text, got, err, want)
 		}
 	}
+
 	t.Setenv("KGEN_SEED", "-1")
 	if got, err := Seed(); err == nil {
 		t.Errorf("KGEN_SEED=-1: %d", got)
@@ -35,6 +36,7 @@ func TestAnotherSeedRuns(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
+
 	run := func(seed string) (cached bool) {
 		cmd := exec.Command("go", "test", "-run", "^TestReadSeed$", ".")
 		cmd.Env = append(os.Environ(), "KGEN_SEED="+seed, "GOFLAGS=") // flags may turn caching off
@@ -44,10 +46,12 @@ func TestAnotherSeedRuns(t *testing.T) {
 		}
 		return strings.Contains(string(out), "(cached)")
 	}
+
 	run("1")
 	if !run("1") {
 		t.Error("the result for the same seed is not cached")
 	}
+
 	// Use a seed that no earlier run has used, because results stay in the cache.
 	if seed := strconv.FormatUint(rand.Uint64(), 10); run(seed) {
 		t.Errorf("seed %s prints the cached result of another seed", seed)

@@ -36,14 +36,25 @@ var codeTexts = []string{"let n = 3", "see math.Pi and binary.x", "err != nil"}
 // end of a string or comment.
 var oddTexts = []string{
 	"kwire.NullString", "return i, nil", "%d %s %!", "{{.Name}}",
-	" ", " both ends ", "a  b", "*/ /* //", "// not a comment", "ä€😀試験", "e\u0301 combining", "100% `true`", "-1", "0x10", "null ", "it's", "<b>&amp;</b>",
+	" ", " both ends ", "a  b", "*/ /* //", "// not a comment",
+	"ä€😀試験", "e\u0301 combining", "100% `true`",
+	"-1", "0x10", "null ", "it's", "<b>&amp;</b>",
 	"a very long text, " + strings.Repeat("which continues for a while, ", 20) + "and ends",
 }
 
 // rareTexts contains characters that Kafka's generator does not escape, so that
 // its Java does not compile, and some that are invalid in Go source.
 var rareTexts = []string{
-	`say "hello"`, `back\slash \n`, "two\nlines", "tab\there", "a\u0000b", "\ufeffmark", "right \u202e to left", "\u001b[31mred", "line\u2028separator", "bell\u0007",
+	`say "hello"`,
+	`back\slash \n`,
+	"two\nlines",
+	"tab\there",
+	"a\u0000b",
+	"\ufeffmark",
+	"right \u202e to left",
+	"\u001b[31mred",
+	"line\u2028separator",
+	"bell\u0007",
 }
 
 // text returns one of the texts above.

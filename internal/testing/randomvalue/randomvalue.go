@@ -53,12 +53,14 @@ func (g generator) structure(t *model.Struct) *value.Struct {
 		if !f.Versions.Contains(g.version) || (tagged && g.IntN(3) == 0) {
 			continue
 		}
+
 		if f.Nullable.Contains(g.version) && g.IntN(4) == 0 {
 			s.Fields[i] = nil
 		} else if v := g.value(f.Type); !tagged || !value.IsDefault(f, v) {
 			s.Fields[i] = v
 		}
 	}
+
 	if g.flexible && g.IntN(4) == 0 {
 		s.Unknown = g.tags(firstUnknown)
 	}
@@ -83,6 +85,7 @@ func (g generator) value(t model.Type) any {
 	if t.Kind.IsInteger() {
 		return g.integer(t.Kind.Range())
 	}
+
 	switch t.Kind {
 	case model.Bool:
 		return g.IntN(2) == 1
@@ -119,6 +122,7 @@ func (g generator) array(t model.Type) []any {
 	case t.Kind != model.StructKind && g.IntN(20) == 0:
 		list = make([]any, g.longLength())
 	}
+
 	for i := range list {
 		list[i] = g.value(t)
 	}
@@ -144,6 +148,7 @@ func (g generator) integer(low, high int64) int64 {
 	case 2:
 		return g.Int64N(256) & high
 	}
+
 	// The size of the full int64 range does not fit into an int64.
 	if size := high - low + 1; size > 0 {
 		return low + g.Int64N(size)

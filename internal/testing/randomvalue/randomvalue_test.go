@@ -34,6 +34,7 @@ func TestMessage(t *testing.T) {
 		t.Fatal(diagnostics)
 	}
 	m := set.Messages[0]
+
 	seen := map[string]bool{}
 	for seed := range uint64(200) {
 		for version := range int16(3) {
@@ -42,10 +43,14 @@ func TestMessage(t *testing.T) {
 			if d := cmp.Diff(v, again, cmp.Comparer(func(a, b *model.Struct) bool { return a == b })); d != "" {
 				t.Fatalf("the same seed produces two values (-first +second):\n%s", d)
 			}
+
 			since1, tagged, parts := v.Fields[1], v.Fields[2].(value.UUID), v.Fields[3].([]any)
-			if (version < 1 && since1 != "none") || (version < 2 && (since1 == nil || tagged != value.UUID{} || v.Unknown != nil)) || (version < 1 && len(parts) > 0) {
+			if (version < 1 && since1 != "none") ||
+				(version < 2 && (since1 == nil || tagged != value.UUID{} || v.Unknown != nil)) ||
+				(version < 1 && len(parts) > 0) {
 				t.Fatalf("version %d: got %v, which has fields of other versions", version, v)
 			}
+
 			seen["null"] = seen["null"] || since1 == nil
 			seen["tagged"] = seen["tagged"] || tagged != value.UUID{}
 			seen["omitted"] = seen["omitted"] || (version == 2 && tagged == value.UUID{})
@@ -53,6 +58,7 @@ func TestMessage(t *testing.T) {
 			seen["parts"] = seen["parts"] || len(parts) > 0
 		}
 	}
+
 	for _, what := range []string{"null", "tagged", "omitted", "unknown tags", "parts"} {
 		if !seen[what] {
 			t.Errorf("no value has: %s", what)
@@ -67,6 +73,7 @@ func TestFill(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	r := rand.New(rand.NewPCG(1, 2))
 	for _, s := range schemas {
 		m := messages.New(s.Name)
@@ -74,6 +81,7 @@ func TestFill(t *testing.T) {
 			m.SetDefaults()
 			before, err := m.Encode(nil, v)
 			varies := err != nil || len(before) == 0
+
 			for range 20 {
 				randomvalue.Fill(r, m, s, v)
 				body, err := m.Encode(nil, v)
@@ -82,6 +90,7 @@ func TestFill(t *testing.T) {
 				}
 				varies = varies || !bytes.Equal(body, before)
 			}
+
 			if !varies {
 				t.Errorf("%s v%d: all values are the same: %x", s.Name, v, before)
 			}

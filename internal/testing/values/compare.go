@@ -48,20 +48,24 @@ func (c *comparer) structure(got reflect.Value, want *value.Struct, path string)
 			continue
 		}
 		inGo++
+
 		isNil := (field.Kind() == reflect.Slice || field.Kind() == reflect.Pointer) && field.IsNil()
 		if isNil && mayBeNil(f, want.Fields[i], asDefault.FieldByName(name)) {
 			continue
 		}
 		c.value(field, want.Fields[i], below)
 	}
+
 	var tags kwire.Tags
 	if field := got.FieldByName("UnknownTags"); field.IsValid() {
 		tags = field.Interface().(kwire.Tags)
 		inGo++
 	}
 	if inGo != got.NumField() {
-		c.differ(join(path, "struct"), "%s has %d fields, but only %d are in the schema", got.Type(), got.NumField(), inGo)
+		c.differ(join(path, "struct"), "%s has %d fields, but only %d are in the schema",
+			got.Type(), got.NumField(), inGo)
 	}
+
 	if !c.tags {
 		return
 	}
@@ -76,6 +80,7 @@ func (c *comparer) value(got reflect.Value, want any, path string) {
 		c.nullString(got.Interface().(kwire.NullString), want, path)
 		return
 	}
+
 	isNil := (got.Kind() == reflect.Pointer || got.Kind() == reflect.Slice) && got.IsNil()
 	if isNil || want == nil {
 		if !isNil {
@@ -85,6 +90,7 @@ func (c *comparer) value(got reflect.Value, want any, path string) {
 		}
 		return
 	}
+
 	switch want := want.(type) {
 	case *value.Struct:
 		if got.Kind() == reflect.Pointer {

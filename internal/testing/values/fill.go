@@ -25,6 +25,7 @@ func fillStruct(target reflect.Value, s *value.Struct, path string) error {
 			}
 			continue
 		}
+
 		if mayBeNil(f, s.Fields[i], field) {
 			continue
 		}
@@ -32,6 +33,7 @@ func fillStruct(target reflect.Value, s *value.Struct, path string) error {
 			return err
 		}
 	}
+
 	if len(s.Unknown) > 0 {
 		tags, err := tagsOf(s.Unknown)
 		if err != nil {
@@ -51,6 +53,7 @@ func fill(target reflect.Value, v any, path string) error {
 		target.Set(reflect.ValueOf(kwire.StringOf(text)))
 		return nil
 	}
+
 	switch v := v.(type) {
 	case nil:
 		if k := target.Kind(); k != reflect.Pointer && k != reflect.Slice && target.Type() != nullStringType {
@@ -91,6 +94,7 @@ func scalarOf(v any, t reflect.Type) reflect.Value {
 		fitsUnsigned := to.CanUint() && n >= 0 && !to.OverflowUint(uint64(n))
 		sameKind = fitsSigned || fitsUnsigned
 	}
+
 	if !sameKind || !from.CanConvert(t) {
 		return reflect.Value{}
 	}

@@ -65,6 +65,7 @@ func goField(s reflect.Value, name string) (goName string, field reflect.Value) 
 	if field.IsValid() {
 		return goName + "_", field
 	}
+
 	field = s.FieldByName(goName)
 	if field.IsValid() && field.Type() == tagsType {
 		return goName, reflect.Value{} // the schema field has no valid version, so Go does not have it

@@ -48,68 +48,88 @@ func TestFill(t *testing.T) {
 			difference: `Topics[0].Name: got null, want ""`,
 		},
 		{
-			value: `{"topics": null, "_unknownTaggedFields": [{"tag": 9, "data": "hex:00ff"}]}`, // the default is true
-			m:     kafka.NewMetadataRequest(),
-			want:  &kafka.MetadataRequest{AllowAutoTopicCreation: true, UnknownTags: tags},
-			tags:  1, unequal: `{"topics": [], "_unknownTaggedFields": [{"tag": 9, "data": "AP8="}]}`, difference: `Topics: got nil, want []`,
+			value:      `{"topics": null, "_unknownTaggedFields": [{"tag": 9, "data": "hex:00ff"}]}`, // the default is true
+			m:          kafka.NewMetadataRequest(),
+			want:       &kafka.MetadataRequest{AllowAutoTopicCreation: true, UnknownTags: tags},
+			tags:       1,
+			unequal:    `{"topics": [], "_unknownTaggedFields": [{"tag": 9, "data": "AP8="}]}`,
+			difference: `Topics: got nil, want []`,
 		},
 		{
-			value: `{"topics": null}`, m: kafka.NewMetadataRequest(),
-			want:    &kafka.MetadataRequest{AllowAutoTopicCreation: true},
-			unequal: `{"topics": null, "_unknownTaggedFields": [{"tag": 9, "data": ""}]}`, difference: "UnknownTags: got ",
+			value:      `{"topics": null}`,
+			m:          kafka.NewMetadataRequest(),
+			want:       &kafka.MetadataRequest{AllowAutoTopicCreation: true},
+			unequal:    `{"topics": null, "_unknownTaggedFields": [{"tag": 9, "data": ""}]}`,
+			difference: "UnknownTags: got ",
 		},
 		{
 			value: `{"replicaState": {"replicaId": 5, "_unknownTaggedFields": [{"tag": 9, "data": "AP8="}]}, "maxBytes": -1}`,
 			m:     kafka.NewFetchRequest(),
 			want: &kafka.FetchRequest{
-				ReplicaId: -1, SessionEpoch: -1, MaxBytes: -1,
+				ReplicaId:    -1,
+				SessionEpoch: -1,
+				MaxBytes:     -1,
 				ReplicaState: &kafka.FetchRequestReplicaState{ReplicaId: 5, ReplicaEpoch: -1, UnknownTags: tags},
 			},
-			tags: 1, unequal: `{"maxBytes": -1}`, difference: `ReplicaState.ReplicaId: got 5, want -1`,
+			tags:       1,
+			unequal:    `{"maxBytes": -1}`,
+			difference: `ReplicaState.ReplicaId: got 5, want -1`,
 		},
 		{
-			value:   `{"authBytes": "hex:0a0b"}`,
-			m:       kafka.NewSaslAuthenticateRequest(),
-			want:    &kafka.SaslAuthenticateRequest{AuthBytes: []byte{10, 11}},
-			unequal: `{"authBytes": "Cgw="}`, difference: "AuthBytes: got 0a0b, want 0a0c",
+			value:      `{"authBytes": "hex:0a0b"}`,
+			m:          kafka.NewSaslAuthenticateRequest(),
+			want:       &kafka.SaslAuthenticateRequest{AuthBytes: []byte{10, 11}},
+			unequal:    `{"authBytes": "Cgw="}`,
+			difference: "AuthBytes: got 0a0b, want 0a0c",
 		},
 		{
 			value:   `{"topicData": [{"name": "a", "partitionData": [{"records": "hex:01"}, {"index": 1, "records": null}, {"index": 2, "records": ""}]}]}`,
 			m:       kafka.NewProduceRequest(),
 			unequal: `{"topicData": [{"name": "a", "partitionData": [{"records": "hex:01"}, {"index": 1, "records": ""}, {"index": 2, "records": ""}]}]}`,
-			want: &kafka.ProduceRequest{TopicData: []kafka.ProduceRequestTopicProduceData{{Name: "a", PartitionData: []kafka.ProduceRequestPartitionProduceData{
-				{Records: []byte{1}}, {Index: 1}, {Index: 2, Records: []byte{}},
-			}}}},
+			want: &kafka.ProduceRequest{TopicData: []kafka.ProduceRequestTopicProduceData{{
+				Name: "a",
+				PartitionData: []kafka.ProduceRequestPartitionProduceData{
+					{Records: []byte{1}}, {Index: 1}, {Index: 2, Records: []byte{}},
+				},
+			}}},
 			difference: "TopicData[0].PartitionData[1].Records: got nil, want []",
 		},
 		{
-			value:   `{"topics": [{"partitions": [{"offset": 9223372036854775807}]}]}`,
-			m:       kafka.NewDeleteRecordsRequest(),
-			want:    &kafka.DeleteRecordsRequest{Topics: []kafka.DeleteRecordsRequestTopic{{Partitions: []kafka.DeleteRecordsRequestPartition{{Offset: 9223372036854775807}}}}},
-			unequal: `{"topics": [{"partitions": [{"offset": 9223372036854775806}]}]}`, difference: "Topics[0].Partitions[0].Offset: got 9223372036854775807, want 9223372036854775806",
+			value: `{"topics": [{"partitions": [{"offset": 9223372036854775807}]}]}`,
+			m:     kafka.NewDeleteRecordsRequest(),
+			want: &kafka.DeleteRecordsRequest{Topics: []kafka.DeleteRecordsRequestTopic{{
+				Partitions: []kafka.DeleteRecordsRequestPartition{{Offset: 9223372036854775807}},
+			}}},
+			unequal:    `{"topics": [{"partitions": [{"offset": 9223372036854775806}]}]}`,
+			difference: "Topics[0].Partitions[0].Offset: got 9223372036854775807, want 9223372036854775806",
 		},
 		{
-			value:   `{"topics": [{"name": "a"}]}`,
-			m:       kafka.NewDeleteRecordsRequest(),
-			want:    &kafka.DeleteRecordsRequest{Topics: []kafka.DeleteRecordsRequestTopic{{Name: "a"}}},
-			unequal: `{"topics": [{"name": "a"}, {}]}`, difference: "Topics: got 1 elements, want 2",
+			value:      `{"topics": [{"name": "a"}]}`,
+			m:          kafka.NewDeleteRecordsRequest(),
+			want:       &kafka.DeleteRecordsRequest{Topics: []kafka.DeleteRecordsRequestTopic{{Name: "a"}}},
+			unequal:    `{"topics": [{"name": "a"}, {}]}`,
+			difference: "Topics: got 1 elements, want 2",
 		},
 	}
+
 	for _, test := range tests {
 		s := parse(t, test.m, test.value)
 		if err := values.Fill(test.m, s); err != nil {
 			t.Errorf("%s: %v", test.value, err)
 			continue
 		}
+
 		if diff := cmp.Diff(test.want, test.m, cmp.Comparer(kwire.Tags.Equal)); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", test.value, diff)
 		}
 		if got := values.UnknownTags(test.m); got != test.tags {
 			t.Errorf("%s: %d unknown tagged fields, want %d", test.value, got, test.tags)
 		}
+
 		if differences := values.Compare(test.m, s); len(differences) > 0 {
 			t.Errorf("%s: %v", test.value, differences)
 		}
+
 		differences := values.Compare(test.m, parse(t, test.m, test.unequal))
 		if len(differences) == 0 || !strings.HasPrefix(differences[0], test.difference) {
 			t.Errorf("%s: compared with %s: got %v, want %q", test.value, test.unequal, differences, test.difference)
@@ -123,6 +143,7 @@ func TestCompareKnown(t *testing.T) {
 	if err := values.Fill(m, parse(t, m, `{"groupId": "g", "_unknownTaggedFields": [{"tag": 9, "data": ""}]}`)); err != nil {
 		t.Fatal(err)
 	}
+
 	if differences := values.CompareKnown(m, parse(t, m, `{"groupId": "g"}`)); len(differences) > 0 {
 		t.Error(differences)
 	}
@@ -145,12 +166,14 @@ func TestDoesNotFit(t *testing.T) {
 		if err := values.Fill(m, s); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%s: got error %v, want %q", text, err, want)
 		}
+
 		m.SetDefaults()
 		want, _, _ := strings.Cut(want, " ")
 		if differences := values.Compare(m, s); !strings.Contains(strings.Join(differences, "\n"), want) {
 			t.Errorf("%s: got differences %v, want %q", text, differences, want)
 		}
 	}
+
 	// The schema has neither GroupId nor GroupInstanceId.
 	if differences := values.Compare(m, parseMisfit(t, `{}`)); !strings.Contains(strings.Join(differences, "\n"), "but only 3 are in the schema") {
 		t.Errorf("%v", differences)
@@ -167,10 +190,12 @@ func TestNoFieldInGo(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	m := kafka.NewHeartbeatRequest()
 	if err := values.Fill(m, s); err != nil || m.GroupId != "g" {
 		t.Errorf("%+v, %v", m, err)
 	}
+
 	for _, difference := range values.Compare(m, s) {
 		if strings.Contains(difference, "missing in Go") {
 			t.Error(difference)
@@ -203,6 +228,7 @@ func build(t *testing.T, text string) *model.Message {
 	if len(diagnostics) > 0 {
 		t.Fatal(diagnostics)
 	}
+
 	set, diagnostics := model.Build([]*schema.File{file}, model.Options{})
 	if schema.HasErrors(diagnostics) {
 		t.Fatal(diagnostics)

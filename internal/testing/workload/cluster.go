@@ -40,6 +40,7 @@ func metadata(topics int) *kafka.MetadataResponse {
 	}
 	m.ClusterId = kwire.StringOf("abcdefghijklmnopqrstuv")
 	m.ControllerId = 1
+
 	for i := range topics {
 		topic := kafka.MetadataResponseTopic{
 			Name:                      kwire.StringOf(topicName(i)),
@@ -100,6 +101,7 @@ func describeConfigs() *kafka.DescribeConfigsResponse {
 		ResourceType: 2, // topic
 		ResourceName: topicName(1),
 	}
+
 	for i := range 300 {
 		value := kwire.StringOf(fmt.Sprintf("value-%04d", i))
 		entry := kafka.DescribeConfigsResponseResourceResult{
@@ -120,6 +122,7 @@ func describeConfigs() *kafka.DescribeConfigsResponse {
 		}
 		result.Configs = append(result.Configs, entry)
 	}
+
 	m := kafka.NewDescribeConfigsResponse()
 	m.Results = append(m.Results, result)
 	return m

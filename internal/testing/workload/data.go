@@ -53,6 +53,7 @@ func fetchRedirect() *kafka.FetchResponse {
 		}
 		m.Responses = append(m.Responses, topic)
 	}
+
 	for i := range 3 {
 		m.NodeEndpoints = append(m.NodeEndpoints, kafka.FetchResponseNodeEndpoint{
 			NodeId: int32(i),
@@ -91,10 +92,12 @@ func batch(size int) []byte {
 	)
 	count := size >> 10
 	share := (size - header) / count
+
 	builder, err := records.NewBuilder(make([]byte, 0, size), nil)
 	if err != nil {
 		panic(err) // the defaults are valid
 	}
+
 	source := random(3)
 	for i := range count {
 		value := make([]byte, share-overhead)
@@ -106,6 +109,7 @@ func batch(size int) []byte {
 			panic(err) // all records are below the limits
 		}
 	}
+
 	b, err := builder.Finish()
 	if err != nil {
 		panic(err) // not empty and not compressed

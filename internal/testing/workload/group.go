@@ -40,6 +40,7 @@ func joinGroup() *kafka.JoinGroupResponse {
 	m.ProtocolType, m.ProtocolName = kwire.StringOf("consumer"), kwire.StringOf("range")
 	m.Leader = memberID(0)
 	m.MemberId = m.Leader
+
 	source := random(2)
 	for i := range 100 {
 		metadata := make([]byte, 200)

@@ -35,11 +35,13 @@ func Samples() ([]Sample, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var samples []Sample
 	for _, m := range set.Messages {
 		if m.Valid.Empty() || (m.Type != model.Request && m.Type != model.Response) {
 			continue
 		}
+
 		info := kafka.NewMessage(m.Name).Info()
 		for version := info.Lowest; version <= info.Highest; version++ {
 			var previous []byte

@@ -49,6 +49,7 @@ func TestSizes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	checked := 0
 	for _, c := range cases {
 		want, ok := sizes[c.String()]
@@ -60,6 +61,7 @@ func TestSizes(t *testing.T) {
 			t.Errorf("%v: %d bytes, want %d", c, len(c.Wire), want)
 		}
 	}
+
 	if checked != len(sizes) {
 		t.Errorf("found %d cases, want %d", checked, len(sizes))
 	}
@@ -74,11 +76,13 @@ func TestFirstVersionHoldsEverything(t *testing.T) {
 			t.Errorf("%s: %v", w.Name, err)
 			continue
 		}
+
 		got := w.New()
 		if err := got.Decode(wire, w.Versions[0]); err != nil {
 			t.Errorf("%s: %v", w.Name, err)
 			continue
 		}
+
 		if diff := cmp.Diff(w.Message, got, cmp.Comparer(equalBytes)); diff != "" {
 			t.Errorf("%s (-built +decoded):\n%.2000s", w.Name, diff)
 		}
@@ -96,6 +100,7 @@ func TestBatch(t *testing.T) {
 		if len(b) != size {
 			t.Errorf("%d bytes, want %d", len(b), size)
 		}
+
 		n := 0
 		for _, err := range records.Iterate(b, nil) {
 			if err != nil {
@@ -128,11 +133,13 @@ func TestFootprint(t *testing.T) {
 		Text:     5,
 		Data:     1000,
 	}
+
 	got := FootprintOf(m)
 	sameType := cmp.Comparer(func(a, b reflect.Type) bool { return a == b })
 	if diff := cmp.Diff(want, got, sameType); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
+
 	wantBytes := 2*int(unsafe.Sizeof(m.Responses[0])) + 3*int(unsafe.Sizeof(m.Responses[0].Partitions[0])) +
 		int(unsafe.Sizeof(*m.Responses[0].Partitions[0].CurrentLeader))
 	if got.Structs() != wantBytes {
@@ -145,11 +152,13 @@ func TestVariants(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for topics, variant := range map[int]func() ([]byte, error){2: c.OtherValues, 1: c.OtherShape} {
 		wire, err := variant()
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		var m kafka.DeleteRecordsRequest
 		if err := m.Decode(wire, 1); err != nil || len(m.Topics) != topics {
 			t.Fatalf("got %d topics, %v; want %d", len(m.Topics), err, topics)

@@ -58,6 +58,7 @@ func show(r io.Reader, w io.Writer) (failed bool, err error) {
 		} else if err != nil {
 			return true, err
 		}
+
 		t := test{e.Package, e.Test}
 		switch {
 		case e.Action == "output" && e.Test == "":
@@ -95,6 +96,7 @@ func show(r io.Reader, w io.Writer) (failed bool, err error) {
 			delete(running, t)
 		}
 	}
+
 	s.print(w)
 	return failed, nil
 }

@@ -16,14 +16,19 @@ import (
 func run(t *testing.T, source string) (shown string, failed bool) {
 	t.Helper()
 	dir := t.TempDir()
-	for name, text := range map[string]string{"go.mod": "module m\n\ngo 1.24.0\n", "a_test.go": "package a\n\nimport (\n\t\"os\"\n\t\"testing\"\n)\n\nvar _ = os.Exit\n\n" + source} {
+	for name, text := range map[string]string{
+		"go.mod":    "module m\n\ngo 1.24.0\n",
+		"a_test.go": "package a\n\nimport (\n\t\"os\"\n\t\"testing\"\n)\n\nvar _ = os.Exit\n\n" + source,
+	} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	cmd := exec.Command("go", "test", "-json", "./...")
 	cmd.Dir, cmd.Env = dir, append(os.Environ(), "GOFLAGS=", "GOWORK=off")
 	out, _ := cmd.Output() // its exit code is known from the events
+
 	var b strings.Builder
 	failed, err := show(strings.NewReader(string(out)), &b)
 	if err != nil {
@@ -37,6 +42,7 @@ func TestShow(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
+
 	for _, test := range []struct {
 		name, source, want string
 		failed             bool
@@ -60,6 +66,7 @@ func TestB(t *testing.T) { t.Log("unseen") }`,
 		{"exits", `func TestA(t *testing.T) { println("last words"); os.Exit(3) }`, "last words", true},
 		{"names the package that exits", `func TestA(t *testing.T) { os.Exit(3) }`, "\nFAILED m\n", true},
 	} {
+
 		t.Run(test.name, func(t *testing.T) {
 			shown, failed := run(t, test.source)
 			// Of a failure, only the part in the row is compared.

@@ -41,11 +41,13 @@ func check(name string, version int16) {
 		log.Fatal(err)
 	}
 	addElements(facts.Body, reflect.ValueOf(m).Elem(), version)
+
 	body, err := m.Encode(nil, version)
 	if err != nil {
 		fmt.Println(err)
 		return
 	}
+
 	decoded := kafka.NewMessage(name)
 	if err := decoded.Decode(body, version); err != nil || !kreflect.Equal(m, decoded, version) {
 		fmt.Printf("%s v%d: decoded %+v, %v, want %+v\n", name, version, decoded, err, m)
