@@ -43,11 +43,13 @@ func TestAppendRequestHeader(t *testing.T) {
 	}
 
 	back, body, err := kafka.DecodeRequestWith(got[4:], kwire.AliasStrings)
-	if err != nil || back.ClientId.Valid || back.UnknownTags.String() != "1=aa" || body.Info().Name != "ListGroupsRequest" {
+	if err != nil || back.ClientId.Valid || back.UnknownTags.String() != "1=aa" ||
+		body.Info().Name != "ListGroupsRequest" {
 		t.Errorf("comes back as %+v, %v, %v", back, body, err)
 	}
 
-	if got, err := kafka.AppendRequestHeader([]byte("x"), header, &kafka.ListGroupsResponse{}, 3); err == nil || string(got) != "x" {
+	got, err = kafka.AppendRequestHeader([]byte("x"), header, &kafka.ListGroupsResponse{}, 3)
+	if err == nil || string(got) != "x" {
 		t.Errorf("a response was written as a request: %q", got)
 	}
 }

@@ -39,41 +39,69 @@ func TestMetadataRecords(t *testing.T) {
 		append  func([]byte, kwire.Message, int16) ([]byte, error)
 		decode  func([]byte) (kwire.Message, int16, error)
 	}{
-		{"TopicRecord", hextest.Bytes(t,
-			"01",         // frame version
-			"02",         // type: TopicRecord
-			"00",         // version
-			"04 666f6f",  // Name: length + 1, "foo"
-			topicIDBytes, // TopicId
-			"00",         // no tagged fields
-		), &metadata.TopicRecord{Name: "foo", TopicId: topicID}, 0, metadata.AppendRecord, metadata.DecodeRecord},
-		{"FenceBrokerRecord", hextest.Bytes(t,
-			"01",               // frame version
-			"07",               // type: FenceBrokerRecord
-			"00",               // version
-			"00000003",         // Id
-			"0000000000000009", // Epoch
-			"00",               // no tagged fields
-		), &metadata.FenceBrokerRecord{Id: 3, Epoch: 9}, 0, metadata.AppendRecord, metadata.DecodeRecord},
-		{"NoOpRecord", hextest.Bytes(t,
-			"01", // frame version
-			"14", // type: NoOpRecord
-			"00", // version
-			"00", // no tagged fields
-		), &metadata.NoOpRecord{}, 0, metadata.AppendRecord, metadata.DecodeRecord},
-		{"RemotePartitionDeleteMetadataRecord", hextest.Bytes(t,
-			"01",               // frame version
-			"02",               // type: RemotePartitionDeleteMetadataRecord
-			"00",               // version
-			"04 666f6f",        // TopicIdPartition.Name: length + 1, "foo"
-			topicIDBytes,       // TopicIdPartition.Id
-			"00000005",         // TopicIdPartition.Partition
-			"00",               // no tagged fields in TopicIdPartition
-			"00000001",         // BrokerId
-			"0000000000000002", // EventTimestampMs
-			"03",               // RemotePartitionDeleteState
-			"00",               // no tagged fields
-		), partitionDelete, 0, storage.AppendRecord, storage.DecodeRecord},
+		{
+			name: "TopicRecord",
+			bytes: hextest.Bytes(t,
+				"01",         // frame version
+				"02",         // type: TopicRecord
+				"00",         // version
+				"04 666f6f",  // Name: length + 1, "foo"
+				topicIDBytes, // TopicId
+				"00",         // no tagged fields
+			),
+			record:  &metadata.TopicRecord{Name: "foo", TopicId: topicID},
+			version: 0,
+			append:  metadata.AppendRecord,
+			decode:  metadata.DecodeRecord,
+		},
+		{
+			name: "FenceBrokerRecord",
+			bytes: hextest.Bytes(t,
+				"01",               // frame version
+				"07",               // type: FenceBrokerRecord
+				"00",               // version
+				"00000003",         // Id
+				"0000000000000009", // Epoch
+				"00",               // no tagged fields
+			),
+			record:  &metadata.FenceBrokerRecord{Id: 3, Epoch: 9},
+			version: 0,
+			append:  metadata.AppendRecord,
+			decode:  metadata.DecodeRecord,
+		},
+		{
+			name: "NoOpRecord",
+			bytes: hextest.Bytes(t,
+				"01", // frame version
+				"14", // type: NoOpRecord
+				"00", // version
+				"00", // no tagged fields
+			),
+			record:  &metadata.NoOpRecord{},
+			version: 0,
+			append:  metadata.AppendRecord,
+			decode:  metadata.DecodeRecord,
+		},
+		{
+			name: "RemotePartitionDeleteMetadataRecord",
+			bytes: hextest.Bytes(t,
+				"01",               // frame version
+				"02",               // type: RemotePartitionDeleteMetadataRecord
+				"00",               // version
+				"04 666f6f",        // TopicIdPartition.Name: length + 1, "foo"
+				topicIDBytes,       // TopicIdPartition.Id
+				"00000005",         // TopicIdPartition.Partition
+				"00",               // no tagged fields in TopicIdPartition
+				"00000001",         // BrokerId
+				"0000000000000002", // EventTimestampMs
+				"03",               // RemotePartitionDeleteState
+				"00",               // no tagged fields
+			),
+			record:  partitionDelete,
+			version: 0,
+			append:  storage.AppendRecord,
+			decode:  storage.DecodeRecord,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			got, err := c.append([]byte("before"), c.record, c.version)
@@ -167,45 +195,75 @@ func TestCoordinatorRecords(t *testing.T) {
 		decodeKey            func([]byte) (kwire.Message, error)
 		decodeValue          func(kwire.Message, []byte) (kwire.Message, int16, error)
 	}{
-		{"OffsetCommit", hextest.Bytes(t,
-			"0001",     // type: OffsetCommit
-			"0001 67",  // group "g"
-			"0001 74",  // topic "t"
-			"00000007", // partition
-		), hextest.Bytes(t,
-			"0003",             // version
-			"000000000000002a", // offset
-			"00000006",         // leaderEpoch
-			"0001 6d",          // metadata "m"
-			"0000000000000003", // commitTimestamp
-		), &groupcoordinator.OffsetCommitKey{Group: "g", Topic: "t", Partition: 7}, offset, 3,
-			groupcoordinator.AppendKey, groupcoordinator.AppendValue, groupcoordinator.DecodeKey, groupcoordinator.DecodeValue},
-		{"OffsetCommit tombstone", hextest.Bytes(t,
-			"0001",     // type: OffsetCommit
-			"0001 67",  // group "g"
-			"0001 74",  // topic "t"
-			"00000007", // partition
-		), nil, &groupcoordinator.OffsetCommitKey{Group: "g", Topic: "t", Partition: 7}, nil, -1,
-			groupcoordinator.AppendKey, nil, groupcoordinator.DecodeKey, groupcoordinator.DecodeValue},
-		{"ShareUpdate", hextest.Bytes(t,
-			"0001",       // type: ShareUpdate
-			"0001 73",    // GroupId "s"
-			topicIDBytes, // TopicId
-			"00000002",   // Partition
-		), hextest.Bytes(t,
-			"0000",             // version
-			"00000001",         // SnapshotEpoch
-			"00000002",         // LeaderEpoch
-			"0000000000000003", // StartOffset
-			"02",               // StateBatches: count + 1
-			"0000000000000004", // FirstOffset
-			"0000000000000005", // LastOffset
-			"02",               // DeliveryState
-			"0001",             // DeliveryCount
-			"00",               // no tagged fields in the batch
-			"00",               // no tagged fields
-		), &sharecoordinator.ShareUpdateKey{GroupId: "s", TopicId: topicID, Partition: 2}, update, 0,
-			sharecoordinator.AppendKey, sharecoordinator.AppendValue, sharecoordinator.DecodeKey, sharecoordinator.DecodeValue},
+		{
+			name: "OffsetCommit",
+			keyBytes: hextest.Bytes(t,
+				"0001",     // type: OffsetCommit
+				"0001 67",  // group "g"
+				"0001 74",  // topic "t"
+				"00000007", // partition
+			),
+			valueBytes: hextest.Bytes(t,
+				"0003",             // version
+				"000000000000002a", // offset
+				"00000006",         // leaderEpoch
+				"0001 6d",          // metadata "m"
+				"0000000000000003", // commitTimestamp
+			),
+			key:         &groupcoordinator.OffsetCommitKey{Group: "g", Topic: "t", Partition: 7},
+			value:       offset,
+			version:     3,
+			appendKey:   groupcoordinator.AppendKey,
+			appendValue: groupcoordinator.AppendValue,
+			decodeKey:   groupcoordinator.DecodeKey,
+			decodeValue: groupcoordinator.DecodeValue,
+		},
+		{
+			name: "OffsetCommit tombstone",
+			keyBytes: hextest.Bytes(t,
+				"0001",     // type: OffsetCommit
+				"0001 67",  // group "g"
+				"0001 74",  // topic "t"
+				"00000007", // partition
+			),
+			valueBytes:  nil,
+			key:         &groupcoordinator.OffsetCommitKey{Group: "g", Topic: "t", Partition: 7},
+			value:       nil,
+			version:     -1,
+			appendKey:   groupcoordinator.AppendKey,
+			appendValue: nil,
+			decodeKey:   groupcoordinator.DecodeKey,
+			decodeValue: groupcoordinator.DecodeValue,
+		},
+		{
+			name: "ShareUpdate",
+			keyBytes: hextest.Bytes(t,
+				"0001",       // type: ShareUpdate
+				"0001 73",    // GroupId "s"
+				topicIDBytes, // TopicId
+				"00000002",   // Partition
+			),
+			valueBytes: hextest.Bytes(t,
+				"0000",             // version
+				"00000001",         // SnapshotEpoch
+				"00000002",         // LeaderEpoch
+				"0000000000000003", // StartOffset
+				"02",               // StateBatches: count + 1
+				"0000000000000004", // FirstOffset
+				"0000000000000005", // LastOffset
+				"02",               // DeliveryState
+				"0001",             // DeliveryCount
+				"00",               // no tagged fields in the batch
+				"00",               // no tagged fields
+			),
+			key:         &sharecoordinator.ShareUpdateKey{GroupId: "s", TopicId: topicID, Partition: 2},
+			value:       update,
+			version:     0,
+			appendKey:   sharecoordinator.AppendKey,
+			appendValue: sharecoordinator.AppendValue,
+			decodeKey:   sharecoordinator.DecodeKey,
+			decodeValue: sharecoordinator.DecodeValue,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			got, err := c.appendKey(nil, c.key)

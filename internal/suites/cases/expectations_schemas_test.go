@@ -45,7 +45,8 @@ func holder(t testing.TB, field any) Schemas {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Schemas{"Holder.json": fmt.Sprintf(`{"type": "data", "name": "Holder", "validVersions": "0-2", "flexibleVersions": "none", "fields": [%s]}`,
+	return Schemas{"Holder.json": fmt.Sprintf(`{"type": "data", "name": "Holder", "validVersions": "0-2", `+
+		`"flexibleVersions": "none", "fields": [%s]}`,
 		text)}
 }
 
@@ -88,7 +89,8 @@ func (f *caseChecker) invalidFiles() {
 		f.checks++
 		// The name of the file differs from the message, which causes another
 		// diagnostic.
-		found := diagnose(Schemas{"Bad.json": f.schema(name)}, model.Options{Accept: model.Accept{Level: model.AcceptNone}})
+		opts := model.Options{Accept: model.Accept{Level: model.AcceptNone}}
+		found := diagnose(Schemas{"Bad.json": f.schema(name)}, opts)
 
 		place := "Bad.json:"
 		if want.Line > 0 {
@@ -174,7 +176,8 @@ func (f *caseChecker) reservedKeys() {
 		}
 
 		changed := maps.Clone(f.c.Schemas)
-		changed["SecondRequest.json"] = fmt.Sprintf(`{"apiKey": %d, "type": "request", "listeners": ["broker"], "name": "SecondRequest", "validVersions": "0", "flexibleVersions": "none"}`,
+		changed["SecondRequest.json"] = fmt.Sprintf(`{"apiKey": %d, "type": "request", "listeners": ["broker"], `+
+			`"name": "SecondRequest", "validVersions": "0", "flexibleVersions": "none"}`,
 			key)
 		if found := diagnose(changed, model.Options{}); !mentions(found, false, fmt.Sprint(key)) {
 			f.Errorf("a second message with key %d: found %v", key, found)

@@ -42,10 +42,12 @@ func failuresOf(t *testing.T, c Case) string {
 
 // Every kind of expectation must cause a failure if it is wrong.
 func TestWrongExpectations(t *testing.T) {
-	const frame = `"hex": "0000001b001200030000000700056c61622d37000670726f626504302e3100", "message": "ApiVersionsRequest", "version": 3`
+	const frame = `"hex": "0000001b001200030000000700056c61622d37000670726f626504302e3100", ` +
+		`"message": "ApiVersionsRequest", "version": 3`
 	for _, test := range []struct{ expectations, failure string }{
 		{
-			`{"frames": [{` + frame + `, "header_version": 2, "correlation_id": 7, "value": {"clientSoftwareName": "probe", "clientSoftwareVersion": "0.1"}}]}`,
+			`{"frames": [{` + frame + `, "header_version": 2, "correlation_id": 7, ` +
+				`"value": {"clientSoftwareName": "probe", "clientSoftwareVersion": "0.1"}}]}`,
 			"",
 		},
 		{`{"frames": [{` + frame + `, "header_version": 1, "correlation_id": 7}]}`, "header version 2"},

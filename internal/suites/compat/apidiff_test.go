@@ -96,7 +96,8 @@ func incompatible(t *testing.T, args ...string) []problem {
 	t.Helper()
 	var problems []problem
 	for line := range strings.Lines(runAPIDiff(t, ".", append([]string{"-incompatible"}, args...))) {
-		problems = append(problems, problem{strings.TrimSpace(strings.TrimPrefix(line, "- ")), "incompatible, according to apidiff"})
+		item := strings.TrimSpace(strings.TrimPrefix(line, "- "))
+		problems = append(problems, problem{item, "incompatible, according to apidiff"})
 	}
 	return problems
 }

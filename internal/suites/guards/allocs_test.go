@@ -157,7 +157,8 @@ func TestSmallDecodeAllocations(t *testing.T) {
 
 // The client ID is the only string of a header, so the body behind it must not affect its allocation.
 func TestHeaderAllocatesOnlyItsClientID(t *testing.T) {
-	frame, err := kafka.AppendRequest(nil, 1, "client", &kafka.SaslAuthenticateRequest{AuthBytes: make([]byte, 1000)}, 1)
+	req := &kafka.SaslAuthenticateRequest{AuthBytes: make([]byte, 1000)}
+	frame, err := kafka.AppendRequest(nil, 1, "client", req, 1)
 	if err != nil {
 		t.Fatal(err)
 	}

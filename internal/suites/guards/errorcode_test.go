@@ -46,7 +46,8 @@ func TestErrorCodesAreSmall(t *testing.T) {
 		t.Logf("error codes add %d bytes", added)
 	}
 
-	if name := kerror.RebootstrapRequired.String(); !bytes.Contains(with, []byte(name)) || bytes.Contains(without, []byte(name)) {
+	name := kerror.RebootstrapRequired.String()
+	if !bytes.Contains(with, []byte(name)) || bytes.Contains(without, []byte(name)) {
 		t.Error("only the program with typed error codes must contain their names")
 	}
 	if bytes.Contains(with, []byte(kerror.RebootstrapRequired.Meaning())) {

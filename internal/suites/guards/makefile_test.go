@@ -38,7 +38,8 @@ func TestMakeTargetsFailWithTheirCommands(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			run := func(failing string) ([]byte, error) {
-				cmd := exec.Command("make", "-C", dir, ".SHELLFLAGS=-c", "GO="+filepath.Join(dir, "go"), "SEEDS=1", c.target)
+				cmd := exec.Command("make", "-C", dir,
+					".SHELLFLAGS=-c", "GO="+filepath.Join(dir, "go"), "SEEDS=1", c.target)
 				cmd.Env = append(cmd.Environ(), "MAKEFLAGS=", "FAIL="+failing)
 				return cmd.CombinedOutput()
 			}

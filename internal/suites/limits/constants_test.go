@@ -109,7 +109,8 @@ func (mathOnly) Import(path string) (*types.Package, error) {
 		"MaxUint16": math.MaxUint16,
 		"MaxUint32": math.MaxUint32,
 	} {
-		pkg.Scope().Insert(types.NewConst(token.NoPos, pkg, name, types.Typ[types.UntypedInt], constant.MakeInt64(value)))
+		c := types.NewConst(token.NoPos, pkg, name, types.Typ[types.UntypedInt], constant.MakeInt64(value))
+		pkg.Scope().Insert(c)
 	}
 	pkg.MarkComplete()
 	return pkg, nil

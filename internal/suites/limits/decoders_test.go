@@ -41,17 +41,19 @@ type decoder struct {
 
 var decoders = []decoder{
 	{
-		"`Decode`", "small structs, each with an unknown tagged field",
-		func(testing.TB) []byte {
+		name:  "`Decode`",
+		worst: "small structs, each with an unknown tagged field",
+		input: func(testing.TB) []byte {
 			const n = megabyte / 4
 			structs := strings.Repeat("\x01\x01\x64\x00", n) // an empty name, and one tagged field: 100, of no bytes
 			return fmt.Appendf(nil, "%s%s%s\x00", make([]byte, 6), binary.AppendUvarint(nil, n+1), structs)
 		},
-		func(b []byte) error { return kafka.NewListConfigResourcesResponse().Decode(b, 0) }, 0,
+		decode: func(b []byte) error { return kafka.NewListConfigResourcesResponse().Decode(b, 0) },
 	},
 	{
-		"`DecodeWith`, `kwire.Lenient`", "unknown tagged fields in descending order",
-		func(testing.TB) []byte {
+		name:  "`DecodeWith`, `kwire.Lenient`",
+		worst: "unknown tagged fields in descending order",
+		input: func(testing.TB) []byte {
 			const n = megabyte / 4
 			b := binary.AppendUvarint([]byte{1, 1}, n) // two empty strings before them
 			for tag := uint64(n + 1<<14); tag > 1<<14; tag-- {
@@ -59,11 +61,12 @@ var decoders = []decoder{
 			}
 			return b
 		},
-		func(b []byte) error { return kafka.NewApiVersionsRequest().DecodeWith(b, 3, kwire.Lenient) }, 0,
+		decode: func(b []byte) error { return kafka.NewApiVersionsRequest().DecodeWith(b, 3, kwire.Lenient) },
 	},
 	{
-		"`kapi.Server`", "a request for small items, each of which gets a result",
-		func(t testing.TB) []byte {
+		name:  "`kapi.Server`",
+		worst: "a request for small items, each of which gets a result",
+		input: func(t testing.TB) []byte {
 			req := &kafka.StreamsGroupDescribeRequest{GroupIds: make([]string, megabyte/16)}
 			frame, err := kafka.AppendRequest(nil, 0, "", req, 0)
 			if err != nil {
@@ -71,72 +74,80 @@ var decoders = []decoder{
 			}
 			return frame[4:]
 		},
-		func(b []byte) error {
+		decode: func(b []byte) error {
 			_, err := new(kapi.Server).Answer(b)
 			return err
-		}, 0,
+		},
 	},
 	{
-		"`kwire.ReadFrame`", "a large frame that ends after 64 KiB",
-		func(testing.TB) []byte {
+		name:  "`kwire.ReadFrame`",
+		worst: "a large frame that ends after 64 KiB",
+		input: func(testing.TB) []byte {
 			return append(binary.BigEndian.AppendUint32(nil, math.MaxInt32), make([]byte, 64<<10)...)
 		},
-		func(b []byte) error {
+		decode: func(b []byte) error {
 			_, err := kwire.ReadFrame(bytes.NewReader(b), nil, math.MaxInt32)
 			return unless(errors.Is(err, io.ErrUnexpectedEOF), err)
-		}, 0,
+		},
 	},
 	{
-		"`kframe.Stream`", "a subscription to empty topic names",
-		func(t testing.TB) []byte { return emptySubscribed(t, megabyte/4) },
-		func(b []byte) error { return stream(kapi.TopicNames(), b, 1460) }, 0,
+		name:   "`kframe.Stream`",
+		worst:  "a subscription to empty topic names",
+		input:  func(t testing.TB) []byte { return emptySubscribed(t, megabyte/4) },
+		decode: func(b []byte) error { return stream(kapi.TopicNames(), b, 1460) },
 	},
 	{
-		"`kframe`, `Replace` and `Copy`", "a subscription to empty topic names, all rewritten",
-		func(t testing.TB) []byte { return emptySubscribed(t, megabyte/4) },
-		func(b []byte) error { return copying(kapi.TopicNames(), rename)(b, 1460) }, 0,
+		name:   "`kframe`, `Replace` and `Copy`",
+		worst:  "a subscription to empty topic names, all rewritten",
+		input:  func(t testing.TB) []byte { return emptySubscribed(t, megabyte/4) },
+		decode: func(b []byte) error { return copying(kapi.TopicNames(), rename)(b, 1460) },
 	},
 	{
-		"`records.Iterate`", "a record of empty headers",
-		func(t testing.TB) []byte {
+		name:  "`records.Iterate`",
+		worst: "a record of empty headers",
+		input: func(t testing.TB) []byte {
 			return batch(t, records.None, records.Record{Headers: make([]records.Header, megabyte/2)})
 		},
-		iterate, 0,
+		decode: iterate,
 	},
 	{"`records.Iterate`, gzip", "zeros", zeros(records.Gzip), iterate, 16 * megabyte},
 	{"`records.Iterate`, snappy", "zeros", zeros(records.Snappy), iterate, 16 * megabyte},
 	{"`records.Iterate`, lz4", "zeros", zeros(records.LZ4), iterate, 16 * megabyte},
 	{"`records.Iterate`, zstd", "zeros", zeros(records.Zstd), iterate, 16 * megabyte},
 	{
-		"`kreflect.ParseJSON`", "empty structs, in a version that lacks their fields",
-		text(`{"errorCode":0,"nodeId":0,"host":"","port":0,"coordinators":[`, "{},", `{}]}`),
-		func(b []byte) error { return kreflect.ParseJSON(kafka.NewFindCoordinatorResponse(), b, 0) }, 0,
+		name:   "`kreflect.ParseJSON`",
+		worst:  "empty structs, in a version that lacks their fields",
+		input:  text(`{"errorCode":0,"nodeId":0,"host":"","port":0,"coordinators":[`, "{},", `{}]}`),
+		decode: func(b []byte) error { return kreflect.ParseJSON(kafka.NewFindCoordinatorResponse(), b, 0) },
 	},
 	{
-		"`kgen decode`, text input", "a dump with one byte per line",
-		func(testing.TB) []byte {
+		name:  "`kgen decode`, text input",
+		worst: "a dump with one byte per line",
+		input: func(testing.TB) []byte {
 			var dump []byte
 			for at := range 1 << 16 {
 				dump = fmt.Appendf(dump, "%04x 00\n", at)
 			}
 			return dump
 		},
-		func(b []byte) error {
+		decode: func(b []byte) error {
 			_, err := input.Read(b, input.Auto)
 			return err
-		}, 0,
+		},
 	},
 	{
-		"`kgen`, schemas", "an error in every field",
-		text(`{"name": "A", "type": "data", "validVersions": "0", "flexibleVersions": "0+", "fields": [`, "{},", "{}]}"),
-		func(b []byte) error {
+		name:  "`kgen`, schemas",
+		worst: "an error in every field",
+		input: text(`{"name": "A", "type": "data", "validVersions": "0", "flexibleVersions": "0+", "fields": [`,
+			"{},", "{}]}"),
+		decode: func(b []byte) error {
 			file, diagnostics := schema.Parse("A.json", "A.json", b)
 			if file == nil {
 				return errors.New(diagnostics[0].Message)
 			}
 			_, diagnostics = model.Build([]*schema.File{file}, model.Options{})
 			return unless(len(diagnostics) > 1<<16, fmt.Errorf("there are only %d diagnostics", len(diagnostics)))
-		}, 0,
+		},
 	},
 }
 

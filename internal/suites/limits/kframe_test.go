@@ -147,7 +147,8 @@ func TestKframeUnknownVersions(t *testing.T) {
 	got := alloc.Bytes(func() {
 		s := kframe.Join(produced)
 		for version := range int16(versions) {
-			if _, _, err := s.First(kframe.Frame{Message: (*kafka.HeartbeatRequest)(nil), Version: version}); err != nil {
+			_, _, err := s.First(kframe.Frame{Message: (*kafka.HeartbeatRequest)(nil), Version: version})
+			if err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -117,7 +117,8 @@ func TestReadNotices(t *testing.T) {
 		`{"groupId": "g", "generationId": 1, "member": "m"}`:   "does not have this field",
 	} {
 		file := filepath.Join(t.TempDir(), "readings")
-		if err := os.WriteFile(file, []byte(`{"message": "HeartbeatRequest", "version": 0, "sent": "0001670000000100016d", "value": `+value+"}\n"), 0o644); err != nil {
+		reading := `{"message": "HeartbeatRequest", "version": 0, "sent": "0001670000000100016d", "value": ` + value + "}\n"
+		if err := os.WriteFile(file, []byte(reading), 0o644); err != nil {
 			t.Fatal(err)
 		}
 

@@ -259,7 +259,8 @@ var annotatedValues = []annotated{
 		name:    "unknown tagged fields where none are known",
 		message: "HeartbeatRequest",
 		version: 4,
-		value:   `{"groupId": "g", "generationId": 1, "memberId": "m", "_unknownTaggedFields": [{"tag": 5, "data": "hex:aabb"}, {"tag": 9, "data": "hex:"}]}`,
+		value: `{"groupId": "g", "generationId": 1, "memberId": "m",
+			"_unknownTaggedFields": [{"tag": 5, "data": "hex:aabb"}, {"tag": 9, "data": "hex:"}]}`,
 		pieces: []string{
 			"0267", "00000001", "026d", "00",
 			"02",       // two tagged fields
@@ -271,7 +272,8 @@ var annotatedValues = []annotated{
 		name:    "the highest unknown tag",
 		message: "HeartbeatRequest",
 		version: 4,
-		value:   `{"groupId": "g", "generationId": 1, "memberId": "m", "_unknownTaggedFields": [{"tag": 2147483646, "data": "hex:aa"}]}`,
+		value: `{"groupId": "g", "generationId": 1, "memberId": "m",
+			"_unknownTaggedFields": [{"tag": 2147483646, "data": "hex:aa"}]}`,
 		pieces: []string{
 			"0267", "00000001", "026d", "00",
 			"01",
@@ -322,7 +324,8 @@ var annotatedValues = []annotated{
 		name:    "id and null name",
 		message: "MetadataRequest",
 		version: 12,
-		value:   `{"topics": [{"topicId": "01020304-0506-0708-090a-0b0c0d0e0f10", "name": null}], "allowAutoTopicCreation": false}`,
+		value: `{"topics": [{"topicId": "01020304-0506-0708-090a-0b0c0d0e0f10", "name": null}],
+			"allowAutoTopicCreation": false}`,
 		pieces: []string{
 			"02",
 			"0102030405060708090a0b0c0d0e0f10", // TopicId, most significant byte first

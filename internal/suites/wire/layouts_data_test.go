@@ -56,7 +56,8 @@ var layouts = []frameLayout{
 		version:       2,
 		size:          33,
 		headerVersion: 1,
-		smallest:      `{"throttleTimeMs": 0, "topics": [{"name": "", "partitions": [{"partitionIndex": 0, "lowWatermark": 0, "errorCode": 0}]}]}`,
+		smallest: `{"throttleTimeMs": 0,
+			"topics": [{"name": "", "partitions": [{"partitionIndex": 0, "lowWatermark": 0, "errorCode": 0}]}]}`,
 		leaves: []leaf{
 			{0x0000, 4, "frame.size", "int32", `29`, "0000001d"},
 			{0x0004, 4, "header.correlation_id", "int32", `0`, "00000000"},
@@ -99,7 +100,8 @@ var layouts = []frameLayout{
 		version:       0,
 		size:          30,
 		headerVersion: 0,
-		smallest:      `{"errorCode": 0, "throttleTimeMs": 0, "topics": [{"name": "", "partitions": [{"partitionIndex": 0, "errorCode": 0}]}]}`,
+		smallest: `{"errorCode": 0, "throttleTimeMs": 0,
+			"topics": [{"name": "", "partitions": [{"partitionIndex": 0, "errorCode": 0}]}]}`,
 		leaves: []leaf{
 			{0x0000, 4, "frame.size", "int32", `26`, "0000001a"},
 			{0x0004, 4, "header.correlation_id", "int32", `0`, "00000000"},

@@ -54,7 +54,9 @@ func TestEveryStringLength(t *testing.T) {
 func brokers(t *testing.T) *kafka.MetadataResponse {
 	t.Helper()
 	m, _ := fill(t, "MetadataResponse", `{
-		"brokers": [{"nodeId": 1, "host": "a.example", "port": 9092, "rack": "r1"}, {"nodeId": 2, "host": "b.example", "port": 9092}],
+		"brokers": [
+			{"nodeId": 1, "host": "a.example", "port": 9092, "rack": "r1"},
+			{"nodeId": 2, "host": "b.example", "port": 9092}],
 		"clusterId": "cluster", "controllerId": 1,
 		"topics": [
 			{"name": "first", "partitions": [
@@ -102,7 +104,8 @@ func TestStringsAreCopies(t *testing.T) {
 // overwrite it.
 func TestBytesReferToInput(t *testing.T) {
 	for _, version := range []int16{3, 9} {
-		m, _ := fill(t, "ProduceRequest", `{"topicData": [{"name": "t", "partitionData": [{"records": "hex:0102"}, {"index": 1, "records": "hex:0304"}]}]}`)
+		m, _ := fill(t, "ProduceRequest", `{"topicData": [{"name": "t", "partitionData": [
+			{"records": "hex:0102"}, {"index": 1, "records": "hex:0304"}]}]}`)
 		b, err := m.Encode(nil, version)
 		if err != nil {
 			t.Fatal(err)

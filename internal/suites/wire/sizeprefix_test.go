@@ -17,7 +17,8 @@ func TestRequestWithSizePrefixGetsAHint(t *testing.T) {
 	// client ID. These values fail in the header, at the key and in the body.
 	for _, size := range []int{0, 100, 1 << 16, 4 << 16, 200 << 16} {
 		for _, id := range []int32{1, -1 << 20} {
-			frame, err := kafka.AppendRequest(nil, id, "c", &kafka.SaslAuthenticateRequest{AuthBytes: make([]byte, size)}, 1)
+			req := &kafka.SaslAuthenticateRequest{AuthBytes: make([]byte, size)}
+			frame, err := kafka.AppendRequest(nil, id, "c", req, 1)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -46,7 +47,8 @@ func TestResponseWithSizePrefixGetsAHint(t *testing.T) {
 			t.Errorf("v%d: got error %#v, want ErrBadLength with a hint", version, err)
 		}
 
-		if _, with := kafka.DecodeResponseWith(frame, new(kafka.DescribeGroupsResponse), version, 0); fmt.Sprint(with) != fmt.Sprint(err) {
+		_, with := kafka.DecodeResponseWith(frame, new(kafka.DescribeGroupsResponse), version, 0)
+		if fmt.Sprint(with) != fmt.Sprint(err) {
 			t.Errorf("v%d: DecodeResponseWith returns %v, but DecodeResponse %v", version, with, err)
 		}
 	}

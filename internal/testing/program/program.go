@@ -52,8 +52,8 @@ func New(dir string) (*Module, error) {
 		return nil, err
 	}
 
-	mod := fmt.Sprintf("module %s\n\ngo 1.24.0\n\nrequire github.com/kgen-go/kgen v0.0.0\n\nreplace github.com/kgen-go/kgen => %s\n",
-		Path, checkout)
+	const goMod = "module %s\n\ngo 1.24.0\n\nrequire %s v0.0.0\n\nreplace %[2]s => %s\n"
+	mod := fmt.Sprintf(goMod, Path, kgen, checkout)
 	return &Module{Dir: dir}, errors.Join(
 		os.WriteFile(filepath.Join(dir, "go.mod"), []byte(mod), 0o644),
 		os.WriteFile(filepath.Join(dir, "go.sum"), sums, 0o644),

@@ -42,12 +42,13 @@ func whole(name string, change func(g *generator, m *message)) ruleBreak {
 	}}
 }
 
-func anyField(*field) bool    { return true }
-func isStruct(f *field) bool  { return f.inline != nil || f.common != nil }
-func isTagged(f *field) bool  { return f.tagged != nil }
-func isInline(f *field) bool  { return f.inline != nil }
-func isScalar(f *field) bool  { return !f.array && !nullableType(f) }
-func isInteger(f *field) bool { return !f.array && integers[f.typ] != limits{} }
+func anyField(*field) bool       { return true }
+func isStruct(f *field) bool     { return f.inline != nil || f.common != nil }
+func isTagged(f *field) bool     { return f.tagged != nil }
+func isUntagged(f *field) bool   { return f.tagged == nil }
+func isInline(f *field) bool     { return f.inline != nil }
+func hasFixedSize(f *field) bool { return !f.array && !nullableType(f) }
+func isInteger(f *field) bool    { return !f.array && integers[f.typ] != limits{} }
 
 func single(typ string) func(f *field) bool {
 	return func(f *field) bool { return !f.array && f.typ == typ }
@@ -123,8 +124,8 @@ var structBreaks = []ruleBreak{
 		func(_ *generator, _ *message, f *field) { f.inline = f.common }),
 	on("empty fields in a use of a common struct", func(f *field) bool { return f.common != nil },
 		func(_ *generator, _ *message, f *field) { f.inline = &structure{} }),
-	on("fields of a scalar", isScalar, func(_ *generator, _ *message, f *field) { addFields(f) }),
-	on("fields of an array of scalars", isScalar, func(_ *generator, _ *message, f *field) {
+	on("fields of a scalar", hasFixedSize, func(_ *generator, _ *message, f *field) { addFields(f) }),
+	on("fields of an array of scalars", hasFixedSize, func(_ *generator, _ *message, f *field) {
 		addFields(f)
 		f.array, f.deflt, f.mapKey = true, "", false
 	}),
@@ -201,7 +202,7 @@ var fieldBreaks = []ruleBreak{
 		})
 		return done
 	}},
-	on("nullable scalar", isScalar, func(_ *generator, _ *message, f *field) { f.nullable = &versions{0, open} }),
+	on("nullable scalar", hasFixedSize, func(_ *generator, _ *message, f *field) { f.nullable = &versions{0, open} }),
 	on("nullable in no version", anyField, func(_ *generator, _ *message, f *field) {
 		f.nullable, f.deflt = &none, ""
 	}),
@@ -211,14 +212,14 @@ var fieldBreaks = []ruleBreak{
 	on("array of records", single("records"), func(_ *generator, _ *message, f *field) {
 		f.array, f.deflt = true, ""
 	}),
-	on("unknown type", isScalar, func(g *generator, _ *message, f *field) {
+	on("unknown type", hasFixedSize, func(g *generator, _ *message, f *field) {
 		f.typ, f.deflt = pick(g, "varint", "INT8", "uint64", "char"), ""
 	}),
-	on("versions in the wrong order", func(f *field) bool { return !isTagged(f) }, func(_ *generator, _ *message, f *field) {
+	on("versions in the wrong order", isUntagged, func(_ *generator, _ *message, f *field) {
 		f.versions = nil
 		f.extra = append(f.extra, `"versions": "5-3"`)
 	}),
-	on("invalid versions", func(f *field) bool { return !isTagged(f) }, func(g *generator, _ *message, f *field) {
+	on("invalid versions", isUntagged, func(g *generator, _ *message, f *field) {
 		f.versions = nil
 		f.extra = append(f.extra, member("versions",
 			quote(pick(g, "", "1 +", "-1", "0+-", "40000", "a", "1-", "none"))))
@@ -243,8 +244,10 @@ var tagBreaks = []ruleBreak{
 	on("tag", isTagged, func(g *generator, _ *message, f *field) {
 		f.tag = pick(g, 0, f.tag+1, f.tag+7, -1, int(tagOf32Bits))
 	}),
-	on("tag without tagged versions", func(f *field) bool { return !isTagged(f) }, func(_ *generator, _ *message, f *field) { f.extra = append(f.extra, `"tag": 0`) }),
-	on("tagged versions without a tag", func(f *field) bool { return !isTagged(f) }, func(_ *generator, _ *message, f *field) {
+	on("tag without tagged versions", isUntagged, func(_ *generator, _ *message, f *field) {
+		f.extra = append(f.extra, `"tag": 0`)
+	}),
+	on("tagged versions without a tag", isUntagged, func(_ *generator, _ *message, f *field) {
 		f.extra = append(f.extra, member("taggedVersions", quote(f.versions.String())))
 	}),
 	on("tagged versions with an end", isTagged, func(_ *generator, m *message, f *field) {

@@ -27,7 +27,9 @@ var fieldWords = strings.Fields(`
 
 // rareFieldWords contains keywords of Java and names in Kafka's generated
 // classes. They cause conflicts in Kafka's generator.
-var rareFieldWords = strings.Fields("Default Class Package Switch Int HashCode ApiKey Duplicate ToString UnknownTaggedFields")
+var rareFieldWords = strings.Fields(`
+	Default Class Package Switch Int
+	HashCode ApiKey Duplicate ToString UnknownTaggedFields`)
 
 // codeTexts contains names that generated code declares or imports.
 var codeTexts = []string{"let n = 3", "see math.Pi and binary.x", "err != nil"}

@@ -140,7 +140,8 @@ func TestFill(t *testing.T) {
 // CompareKnown must ignore unknown tagged fields and nothing else.
 func TestCompareKnown(t *testing.T) {
 	m := kafka.NewHeartbeatRequest()
-	if err := values.Fill(m, parse(t, m, `{"groupId": "g", "_unknownTaggedFields": [{"tag": 9, "data": ""}]}`)); err != nil {
+	s := parse(t, m, `{"groupId": "g", "_unknownTaggedFields": [{"tag": 9, "data": ""}]}`)
+	if err := values.Fill(m, s); err != nil {
 		t.Fatal(err)
 	}
 
@@ -175,7 +176,8 @@ func TestDoesNotFit(t *testing.T) {
 	}
 
 	// The schema has neither GroupId nor GroupInstanceId.
-	if differences := values.Compare(m, parseMisfit(t, `{}`)); !strings.Contains(strings.Join(differences, "\n"), "but only 3 are in the schema") {
+	differences := values.Compare(m, parseMisfit(t, `{}`))
+	if !strings.Contains(strings.Join(differences, "\n"), "but only 3 are in the schema") {
 		t.Errorf("%v", differences)
 	}
 }

@@ -46,7 +46,8 @@ func Samples() ([]Sample, error) {
 		for version := info.Lowest; version <= info.Highest; version++ {
 			var previous []byte
 			for _, n := range []int{1, 10} {
-				wire, err := value.Append(nil, m, reshape(value.Example(m, version), version, n).(*value.Struct), version)
+				example := reshape(value.Example(m, version), version, n).(*value.Struct)
+				wire, err := value.Append(nil, m, example, version)
 				if err != nil {
 					return nil, err
 				}

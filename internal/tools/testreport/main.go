@@ -124,7 +124,8 @@ func (s *summary) print(w io.Writer) {
 		fmt.Fprint(w, line)
 	}
 	if s.slow > 0 {
-		fmt.Fprintf(w, "make check also runs %d slow tests, most of which start the go command, and the tests of the test tools\n",
+		fmt.Fprintf(w, "make check also runs %d slow tests, most of which start the go command, "+
+			"and the tests of the test tools\n",
 			s.slow)
 	}
 	for _, t := range s.failed {

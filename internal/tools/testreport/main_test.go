@@ -49,18 +49,25 @@ func TestShow(t *testing.T) {
 	}{
 		{"passes", `func TestA(t *testing.T) { t.Log("unseen") }`, "ok  \tm\t0.00s\n", false},
 		{
-			"skips", `func TestA(t *testing.T) { t.Log("first"); t.Skip("NO GIT: b was not tried") }
+			name: "skips",
+			source: `func TestA(t *testing.T) { t.Log("first"); t.Skip("NO GIT: b was not tried") }
 func TestB(t *testing.T) { t.Run("sub", func(t *testing.T) { t.SkipNow() }) }`,
-			"ok  \tm\t0.00s\nSKIP m TestA: NO GIT: b was not tried\nSKIP m TestB/sub: no reason given\n", false,
+			want: "ok  \tm\t0.00s\nSKIP m TestA: NO GIT: b was not tried\nSKIP m TestB/sub: no reason given\n",
 		},
 		{
-			"fails", `func TestA(t *testing.T) { t.Run("sub", func(t *testing.T) { t.Error("wrong") }); t.Log("seen") }
+			name: "fails",
+			source: `func TestA(t *testing.T) { t.Run("sub", func(t *testing.T) { t.Error("wrong") }); t.Log("seen") }
 func TestB(t *testing.T) { t.Log("unseen") }`,
-			"    a_test.go:10: wrong\n--- FAIL: TestA/sub (0.00s)\n    a_test.go:10: seen\n--- FAIL: TestA (0.00s)\nFAIL\nFAIL\tm\t0.00s\nFAILED m TestA/sub\n", true,
+			want: "    a_test.go:10: wrong\n--- FAIL: TestA/sub (0.00s)\n" +
+				"    a_test.go:10: seen\n--- FAIL: TestA (0.00s)\n" +
+				"FAIL\nFAIL\tm\t0.00s\nFAILED m TestA/sub\n",
+			failed: true,
 		},
 		{
-			"is slow", `func TestA(t *testing.T) { t.Skip("starts the go command") }`,
-			"ok  \tm\t0.00s\nmake check also runs 1 slow tests, most of which start the go command, and the tests of the test tools\n", false,
+			name:   "is slow",
+			source: `func TestA(t *testing.T) { t.Skip("starts the go command") }`,
+			want: "ok  \tm\t0.00s\n" +
+				"make check also runs 1 slow tests, most of which start the go command, and the tests of the test tools\n",
 		},
 		{"does not compile", `func TestA(t *testing.T) { x }`, "undefined: x", true},
 		{"exits", `func TestA(t *testing.T) { println("last words"); os.Exit(3) }`, "last words", true},
@@ -88,7 +95,8 @@ func TestReasonOfScript(t *testing.T) {
 
 // TestNotJSON: input that is not a list of events is an error.
 func TestNotJSON(t *testing.T) {
-	if failed, err := show(strings.NewReader("go: cannot find main module"), &strings.Builder{}); !failed || err == nil {
+	failed, err := show(strings.NewReader("go: cannot find main module"), &strings.Builder{})
+	if !failed || err == nil {
 		t.Errorf("failed: %v, %v", failed, err)
 	}
 }
