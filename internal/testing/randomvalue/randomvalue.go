@@ -12,6 +12,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
+	"strings"
 
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/value"
@@ -165,7 +166,10 @@ func (g generator) length() int {
 	return g.IntN(12)
 }
 
-func (g generator) longLength() int { return 124 + g.IntN(8) }
+// minLongLength is a little below 127, the first length whose compact form takes two bytes.
+const minLongLength = 124
+
+func (g generator) longLength() int { return minLongLength + g.IntN(8) }
 
 func (g generator) bytes() []byte {
 	b := make([]byte, g.length())
@@ -180,9 +184,15 @@ func (g generator) bytes() []byte {
 var letters = []rune("abcxyz019._- \"\\\näß€試\u2028\U0001F600")
 
 func (g generator) text() string {
-	text := make([]rune, g.length())
+	n := g.length()
+	text := make([]rune, n)
 	for i := range text {
 		text[i] = letters[g.IntN(len(letters))]
 	}
-	return string(text)
+	if n < minLongLength {
+		return string(text)
+	}
+
+	// A long length counts bytes, as the encoding does. Drop a letter that the cut splits.
+	return strings.ToValidUTF8(string(text)[:n], "")
 }

@@ -1,9 +1,9 @@
 package randomvalue_test
 
 import (
-	"bytes"
 	"math/rand/v2"
 	"testing"
+	"unicode/utf8"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -66,6 +66,27 @@ func TestMessage(t *testing.T) {
 	}
 }
 
+// The compact length of a string takes one byte up to 126 bytes, and two from 127.
+func TestStringsSurroundTheLongestShortLength(t *testing.T) {
+	r := rand.New(rand.NewPCG(1, 2))
+	heartbeat := messages.Schema("HeartbeatRequest")
+
+	lengths := map[int]bool{}
+	for range 2000 {
+		groupID := randomvalue.Message(r, heartbeat, 4).Fields[0].(string)
+		if !utf8.ValidString(groupID) {
+			t.Fatalf("%q is not valid UTF-8", groupID)
+		}
+		lengths[len(groupID)] = true
+	}
+
+	for _, n := range []int{126, 127, 128} {
+		if !lengths[n] {
+			t.Errorf("no string has %d bytes", n)
+		}
+	}
+}
+
 // Every version of every message must accept its generated values, and the
 // values must vary.
 func TestFill(t *testing.T) {
@@ -78,21 +99,18 @@ func TestFill(t *testing.T) {
 	for _, s := range schemas {
 		m := messages.New(s.Name)
 		for v := s.Valid.Low; v <= s.Valid.High; v++ {
-			m.SetDefaults()
-			before, err := m.Encode(nil, v)
-			varies := err != nil || len(before) == 0
-
+			bodies := map[string]bool{}
 			for range 20 {
 				randomvalue.Fill(r, m, s, v)
 				body, err := m.Encode(nil, v)
 				if err != nil {
 					t.Fatal(err)
 				}
-				varies = varies || !bytes.Equal(body, before)
+				bodies[string(body)] = true
 			}
 
-			if !varies {
-				t.Errorf("%s v%d: all values are the same: %x", s.Name, v, before)
+			if hasFields := !bodies[""]; hasFields && len(bodies) == 1 {
+				t.Errorf("%s v%d: all values are the same", s.Name, v)
 			}
 		}
 	}
