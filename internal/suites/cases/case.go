@@ -11,6 +11,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -84,7 +85,13 @@ func Parse(id string, archive []byte) (Case, error) {
 		return c, errors.New("missing comment that describes the correct behavior")
 	}
 
+	seen := map[string]bool{}
 	for _, f := range a.Files {
+		if seen[f.Name] {
+			return c, fmt.Errorf("%s: duplicate file", f.Name)
+		}
+		seen[f.Name] = true
+
 		var err error
 		switch {
 		case f.Name == "vectors.jsonl":
@@ -109,10 +116,17 @@ func Parse(id string, archive []byte) (Case, error) {
 	return c, nil
 }
 
-// strict decodes JSON and rejects unknown keys.
+// strict decodes one JSON value. It rejects unknown keys, and any text after the value.
 func strict(d *json.Decoder, into any) error {
 	d.DisallowUnknownFields()
-	return d.Decode(into)
+	if err := d.Decode(into); err != nil {
+		return err
+	}
+
+	if _, err := d.Token(); !errors.Is(err, io.EOF) {
+		return errors.New("text after the JSON value")
+	}
+	return nil
 }
 
 // Package returns the name of the package that is generated for the case.

@@ -184,6 +184,8 @@ func TestParse(t *testing.T) {
 		{"-- expected.json --", "-- other.txt --", "other.txt: want NAME.json"},
 		{`"uuid_text"`, `"uuid_texts"`, `expected.json: json: unknown field "uuid_texts"`},
 		{`"hex"`, `"bytes"`, `vectors.jsonl: vector 1: json: unknown field "bytes"`},
+		{"-- expected.json --", "-- vectors.jsonl --\n-- expected.json --", "vectors.jsonl: duplicate file"},
+		{`"b"}}`, `"b"}}, "same_output_runs": 2}`, "expected.json: text after the JSON value"},
 		{"04787878", "0", "odd length hex string"},
 		{`"version"`, `"message": "Lid", "version"`, `missing schema for message "Lid"`},
 	} {
