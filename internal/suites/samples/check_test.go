@@ -1,6 +1,7 @@
 package samples
 
 import (
+	"bytes"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -27,8 +28,11 @@ func (m *heartbeat) SchemaFacts() string              { return m.correct().Schem
 func (m *heartbeat) SetDefaults()                     { m.correct().SetDefaults() }
 
 func (m *heartbeat) Encode(dst []byte, version int16) ([]byte, error) {
+	stale := bytes.Clone(dst[:cap(dst)])
 	b, err := m.correct().Encode(dst, version)
 	switch {
+	case fault == "expects zeros in the buffer" && len(b) <= len(stale):
+		b[len(b)-1] |= stale[len(b)-1]
 	case fault == "a wrong byte":
 		b[len(b)-1] ^= 1
 	case fault == "forgets the buffer":
@@ -87,6 +91,7 @@ func TestNotices(t *testing.T) {
 		{"", ""},
 		{"a wrong byte", "encoding returns"},
 		{"forgets the buffer", "appending to a buffer returns"},
+		{"expects zeros in the buffer", "encoding into a used buffer returns"},
 		{"a wrong size", "EncodedSize returns"},
 		{"a wrong number", "GenerationId: got "},
 		{"a field that stays", "decoded into a used value (flags 0): GroupInstanceId: got "},

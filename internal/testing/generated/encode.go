@@ -12,6 +12,9 @@ type BufferEncoder interface {
 	EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error)
 }
 
+// spareBytes is the extra capacity of a buffer that Encode should have no reason to grow.
+const spareBytes = 256
+
 // CheckEncode encodes m in every way and returns the problems: errors, bytes
 // other than want, and wrong sizes.
 func CheckEncode(m kwire.Message, version int16, want []byte) (wrong []string) {
@@ -33,6 +36,13 @@ func CheckEncode(m kwire.Message, version int16, want []byte) (wrong []string) {
 	b, err = m.Encode([]byte("before"), version)
 	if err != nil || string(b) != "before"+string(want) {
 		problem("appending to a buffer returns %x, %v", b, err)
+	}
+
+	// New memory is zero, which would hide a zero byte that Encode fails to write.
+	used := bytes.Repeat([]byte{0xff}, len(want)+spareBytes)
+	b, err = m.Encode(used[:0], version)
+	if err != nil || !bytes.Equal(b, want) {
+		problem("encoding into a used buffer returns %s, %v", FirstDifference(b, want), err)
 	}
 
 	if e, hasBytes := m.(BufferEncoder); hasBytes {
