@@ -87,7 +87,7 @@ var decoders = []decoder{
 		},
 		decode: func(b []byte) error {
 			_, err := kwire.ReadFrame(bytes.NewReader(b), nil, math.MaxInt32)
-			return unless(errors.Is(err, io.ErrUnexpectedEOF), err)
+			return unless(errors.Is(err, io.ErrUnexpectedEOF), fmt.Errorf("got error %v, want unexpected EOF", err))
 		},
 	},
 	{

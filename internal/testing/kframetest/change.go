@@ -2,6 +2,7 @@ package kframetest
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"reflect"
 	"slices"
@@ -128,7 +129,11 @@ func (c *Checker) remove(b Body, f field, frame kframe.Frame, problem func(strin
 
 func (s selectionOf[T]) replace(f kframe.Frame, change func(any) any) ([]byte, error) {
 	front, rest, err := s.Replace([]byte("before"), f, func(v *T) { *v = change(*v).(T) })
-	return bytes.TrimPrefix(append(front, rest...), []byte("before")), err
+	front, keepsDst := bytes.CutPrefix(front, []byte("before"))
+	if err == nil && !keepsDst {
+		return nil, errors.New("the result of Replace does not start with dst")
+	}
+	return append(front, rest...), err
 }
 
 func (s selectionOf[T]) filter(f kframe.Frame, keep func(i int) bool) ([]byte, error) {
