@@ -59,11 +59,14 @@ func Verdicts(diffs []Difference) []Verdict {
 		verdicts[i].Class = worse(verdicts[i].Class, d.Class)
 		verdicts[i].Differences = append(verdicts[i].Differences, d)
 	}
+
 	slices.SortStableFunc(verdicts, func(a, b Verdict) int {
 		return cmp.Or(cmp.Compare(a.Class.rank(), b.Class.rank()), cmp.Compare(a.Name, b.Name))
 	})
 	for _, v := range verdicts {
-		slices.SortStableFunc(v.Differences, func(a, b Difference) int { return cmp.Compare(a.Class.rank(), b.Class.rank()) })
+		slices.SortStableFunc(v.Differences, func(a, b Difference) int {
+			return cmp.Compare(a.Class.rank(), b.Class.rank())
+		})
 	}
 	return verdicts
 }

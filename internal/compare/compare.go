@@ -1,6 +1,11 @@
 // Package compare finds the differences between two sets of messages. It
 // compares how messages are encoded and what programs can do with them, but not
 // descriptions, comments and the layout of the schema files.
+//
+// "Version" always means a version of the protocol; the two sets are "old" and "new". A version
+// is shared if both sets have it. It is unstable if it is the latest one of a request with
+// latestVersionUnstable, which allows its encoding to change. A field is inline in the versions
+// in which it is encoded in order, and not as a tagged field.
 package compare
 
 import (
@@ -17,6 +22,7 @@ import (
 // Fields are matched in a similar way; see pairFields.
 func Sets(from, to *model.Set) []Difference {
 	oldVersions, newVersions := versionsOf(from), versionsOf(to)
+
 	var diffs []Difference
 	for _, p := range pairMessages(from.Messages, to.Messages) {
 		c := comparer{old: p.old, new: p.new, visits: map[visit]int{}}
@@ -24,6 +30,7 @@ func Sets(from, to *model.Set) []Difference {
 			c.oldStable, c.newStable = oldVersions.stable(p.old), newVersions.stable(p.new)
 			c.oldUsed, c.newUsed = oldVersions.used(p.old), newVersions.used(p.new)
 		}
+
 		c.message()
 		diffs = append(diffs, c.diffs...)
 	}
@@ -76,6 +83,7 @@ func pairMessages(from, to []*model.Message) []messagePair {
 		rest = slices.Delete(rest, i, i+1)
 		return taken
 	}
+
 	for _, m := range to {
 		if old := take(func(o *model.Message) bool { return o.Name == m.Name }); old != nil {
 			pairs = append(pairs, messagePair{old, m})
@@ -83,6 +91,7 @@ func pairMessages(from, to []*model.Message) []messagePair {
 			added = append(added, m)
 		}
 	}
+
 	for _, m := range added {
 		// A message with the same type and key was renamed.
 		old := take(func(o *model.Message) bool {
@@ -91,9 +100,11 @@ func pairMessages(from, to []*model.Message) []messagePair {
 		})
 		pairs = append(pairs, messagePair{old, m})
 	}
+
 	for _, m := range rest {
 		pairs = append(pairs, messagePair{m, nil})
 	}
+
 	slices.SortFunc(pairs, func(a, b messagePair) int { return cmp.Compare(a.name(), b.name()) })
 	return pairs
 }

@@ -21,6 +21,7 @@ func TestSets(t *testing.T) {
 	if err != nil || len(cases) == 0 {
 		t.Fatalf("no cases: %v", err)
 	}
+
 	for _, name := range cases {
 		t.Run(strings.TrimSuffix(filepath.Base(name), ".txtar"), func(t *testing.T) {
 			archive, err := txtar.ParseFile(name)
@@ -33,9 +34,11 @@ func TestSets(t *testing.T) {
 					want = string(f.Data)
 				}
 			}
+
 			if d := cmp.Diff(strings.Split(want, "\n"), strings.Split(lines(Sets(old, current)), "\n")); d != "" {
 				t.Errorf("differences (-want +got):\n%s", d)
 			}
+
 			for _, set := range []*model.Set{old, current} {
 				if got := lines(Sets(set, set)); got != "" {
 					t.Errorf("the set differs from itself:\n%s", got)
@@ -65,6 +68,7 @@ func buildSet(t *testing.T, archive *txtar.Archive, dir string) *model.Set {
 			files = append(files, file)
 		}
 	}
+
 	set, diagnostics := model.Build(files, model.Options{})
 	if schema.HasErrors(diagnostics) {
 		t.Fatal(diagnostics)
@@ -112,6 +116,7 @@ func TestSizeOf(t *testing.T) {
 {"type": "data", "name": "C", "validVersions": "none"}
 `))
 	want := Size{Messages: 2, Versions: 3, Fields: 3}
+
 	if got := SizeOf(buildSet(t, archive, "s/")); got != want {
 		t.Errorf("got %+v, want %+v", got, want)
 	}

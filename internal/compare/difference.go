@@ -55,24 +55,28 @@ type Difference struct {
 	// Unstable is set if only the latest version changed, and the old set
 	// declares it as unstable. The class is then Source instead of Wire.
 	Unstable bool
-	API      string // "Fetch" for FetchRequest; for other messages their name
-	Message  string // name in the new set, or in the old one if it was removed
+
+	API     string // "Fetch" for FetchRequest; for other messages their name
+	Message string // name in the new set, or in the old one if it was removed
 	// OldMessage is the name of the message in the old set, if it has the message.
 	OldMessage string
 	// Partner is a second message with the same difference: the response of an
 	// API that was removed.
 	Partner string
+
 	// Field is the path to the field, such as "Topics.Partitions.Offset". It is
 	// empty if the difference is about the message itself.
 	Field string
 	// Struct is the name of the struct that contains the field. For fields of
-	// the message itself, it is the name of the message.
+	// the message itself, it is the name of the message. It is empty for
+	// the kind Order, which does not affect Go code.
 	Struct string
-	// OldStruct is the name of that struct in the old set. It is empty if the
-	// old set does not have the field.
+	// OldStruct is the name of that struct in the old set. It is empty if Struct
+	// is, or if the old set does not have the field.
 	OldStruct string
 	// Others has more paths to the same field, if it is in a common struct.
 	Others []string
+
 	// Lost is set if the latest stable version of the new set does not have the
 	// field, but that of the old set does. Programs that always use the latest
 	// version then lose the value of the field.
@@ -87,6 +91,7 @@ type Difference struct {
 	// GoDefault is a Go expression for the default of NewField, unless that is the zero
 	// value. Package upgrade sets it.
 	GoDefault string
+
 	// Old and New are the positions and values in both sets. Old is nil if
 	// something was added, and New is nil if it was removed.
 	Old, New *Location
@@ -125,12 +130,14 @@ func (d Difference) Subject() string {
 func (d Difference) Text() string {
 	kind := strings.ReplaceAll(string(d.Kind), "-", " ")
 	kind = strings.ReplaceAll(kind, "go ", "Go ") // for the kinds of package upgrade
+
 	switch {
 	case d.Old == nil:
 		return fmt.Sprintf("%s: %s", kind, d.New.Value)
 	case d.New == nil:
 		return fmt.Sprintf("%s: %s", kind, d.Old.Value)
 	}
+
 	text := kind + " " + d.New.Value
 	if d.New.Value != d.Old.Value {
 		text += ", was " + d.Old.Value
@@ -173,6 +180,7 @@ func (d Difference) String() string {
 	if d.Partner != "" {
 		fmt.Fprintf(&b, " and %s", d.Partner)
 	}
+
 	fmt.Fprintf(&b, ": %s", d.Text())
 	if where := d.Where(); where != "" {
 		fmt.Fprintf(&b, ", changes the encoding of %s", where)
@@ -180,6 +188,7 @@ func (d Difference) String() string {
 	if len(d.Others) > 0 {
 		fmt.Fprintf(&b, "; also %s", strings.Join(d.Others, ", "))
 	}
+
 	fmt.Fprintf(&b, " (%s) [%s]", d.Location(), d.Kind)
 	return b.String()
 }

@@ -116,8 +116,13 @@ func appendIfValid(all []revision, m *draft) []revision {
 
 func (e *editor) message() *draft {
 	m := &draft{
-		Name: "LampRequest", Type: "request", APIKey: 900, Listeners: []string{"broker"}, Unstable: e.IntN(4) == 0,
-		Valid: oneOf(e.Rand, "0-2", "0-3"), Flexible: oneOf(e.Rand, "0+", "0+", "1+", "2+", "none"),
+		Name:      "LampRequest",
+		Type:      "request",
+		APIKey:    900,
+		Listeners: []string{"broker"},
+		Unstable:  e.IntN(4) == 0,
+		Valid:     oneOf(e.Rand, "0-2", "0-3"),
+		Flexible:  oneOf(e.Rand, "0+", "0+", "1+", "2+", "none"),
 	}
 	for range 1 + e.IntN(5) {
 		m.Fields = append(m.Fields, e.field())
@@ -164,7 +169,13 @@ func (e *editor) edit(m *draft) {
 }
 
 // similarTypes exchanges types that have the same encoding in some or all versions.
-var similarTypes = strings.NewReplacer("string", "bytes", "bytes", "string", "records", "bytes", "uint16", "int16", "int16", "uint16")
+var similarTypes = strings.NewReplacer(
+	"string", "bytes",
+	"bytes", "string",
+	"records", "bytes",
+	"uint16", "int16",
+	"int16", "uint16",
+)
 
 // tagged gives f new tagged versions, and the last tag if it has none.
 func (e *editor) tagged(f *draft) *draft {
@@ -189,7 +200,9 @@ func (e *editor) field() *draft {
 }
 
 func (e *editor) plainField() *draft {
-	kind := oneOf(e.Rand, "bool", "int8", "int16", "int16", "int64", "float64", "uuid", "string", "string", "bytes", "records", "[]int16", "[]string")
+	kind := oneOf(e.Rand,
+		"bool", "int8", "int16", "int16", "int64", "float64", "uuid",
+		"string", "string", "bytes", "records", "[]int16", "[]string")
 	return &draft{Name: e.name(), Type: kind, Versions: e.anyRange()}
 }
 

@@ -44,6 +44,7 @@ func TestEdits(t *testing.T) {
 		{`"0-3"`, `"none"`, "drops valid-versions "},
 		{`"flexibleVersions": "2+",`, `"flexibleVersions": "1+",`, "wire flexible-versions "},
 		{`"0-3", "flex`, `"0-3", "deprecatedVersions": "0", "flex`, "words deprecated-versions "},
+
 		// Types.
 		{`"Id", "type": "int32"`, `"Id", "type": "int64"`, "wire type Id"},
 		{`"Id", "type": "int32"`, `"Id", "type": "int16"`, "wire type Id"},
@@ -62,6 +63,7 @@ func TestEdits(t *testing.T) {
 		{`"Main", "type": "Bulb"`, `"Main", "type": "[]Bulb"`, "wire type Main"},
 		{`"Main", "type": "Bulb"`, `"Main", "type": "int8"`, "wire type Main"},
 		{`"Id", "type": "int32"`, `"Id", "type": "Bulb"`, "wire type Id"},
+
 		// Names.
 		{`"name": "Id"`, `"name": "Number"`, "source name Number"},
 		{`"name": "Id"`, `"name": "id"`, "words name id"}, // Go has an upper-case letter in both cases
@@ -73,8 +75,11 @@ func TestEdits(t *testing.T) {
 		{`"name": "Dim"`, `"name": "Dimmed"`, "source name Dimmed"},
 		{`"name": "Note"`, `"name": "Remark"`, "source name Remark"},
 		{`[]Shade"`, `[]Tone"`, "source struct-name Shades"},
-		{`"name": "Shades", "type": "[]Shade"`, `"name": "Tones", "type": "[]Tone"`, "source name Tones; source struct-name Tones"},
-		{`"name": "Id", "type": "int32"`, `"name": "Number", "type": "uint32"`, "source name Number; source type Number"},
+		{`"name": "Shades", "type": "[]Shade"`, `"name": "Tones", "type": "[]Tone"`,
+			"source name Tones; source struct-name Tones"},
+		{`"name": "Id", "type": "int32"`, `"name": "Number", "type": "uint32"`,
+			"source name Number; source type Number"},
+
 		// Versions of fields.
 		{`"Id", "type": "int32", "versions": "0+"`, `"Id", "type": "int32", "versions": "1+"`, "wire versions Id"},
 		{`"Id", "type": "int32", "versions": "0+"`, `"Id", "type": "int32", "versions": "0-2"`, "wire versions Id"},
@@ -83,43 +88,118 @@ func TestEdits(t *testing.T) {
 		{`"Early", "type": "int8", "versions": "0"`, `"Early", "type": "int8", "versions": "0-1"`, "wire versions Early"},
 		{`"[]Shade", "versions": "1+"`, `"[]Shade", "versions": "2+"`, "wire versions Shades"},
 		{`"[]Shade", "versions": "1+"`, `"[]Shade", "versions": "1-2"`, "wire versions Shades"},
-		{`"Hue", "type": "int16", "versions": "1+"`, `"Hue", "type": "int16", "versions": "2+"`, "wire versions Shades.Hue"},
+		{`"Hue", "type": "int16", "versions": "1+"`, `"Hue", "type": "int16", "versions": "2+"`,
+			"wire versions Shades.Hue"},
 		{`"Hue", "type": "int16", "versions": "1+"`, `"Hue", "type": "int16", "versions": "0+"`, ""},
-		{`"Warm", "type": "bool", "versions": "1+"`, `"Warm", "type": "bool", "versions": "0+"`, "wire versions Main.Warm"},
-		{`"int16", "versions": "2+", "taggedVersions": "2+"`, `"int16", "versions": "3+", "taggedVersions": "3+"`, "wire versions Dim"},
+		{`"Warm", "type": "bool", "versions": "1+"`, `"Warm", "type": "bool", "versions": "0+"`,
+			"wire versions Main.Warm"},
+		{`"int16", "versions": "2+", "taggedVersions": "2+"`, `"int16", "versions": "3+", "taggedVersions": "3+"`,
+			"wire versions Dim"},
+
 		// Null.
-		{`"Room", "type": "string", "versions": "0+"`, `"Room", "type": "string", "versions": "0+", "nullableVersions": "0+"`, "wire nullable-versions Room"},
+		{
+			`"Room", "type": "string", "versions": "0+"`,
+			`"Room", "type": "string", "versions": "0+", "nullableVersions": "0+"`,
+			"wire nullable-versions Room",
+		},
 		{`"nullableVersions": "1+"`, `"nullableVersions": "2+"`, "wire nullable-versions Data"},
 		{`"nullableVersions": "1+"`, `"nullableVersions": "none"`, "wire nullable-versions Data"},
 		{`"nullableVersions": "1+"`, `"nullableVersions": "1-3"`, ""},
-		{`"Main", "type": "Bulb", "versions": "0+"`, `"Main", "type": "Bulb", "versions": "0+", "nullableVersions": "3+"`, "wire nullable-versions Main"},
+		{
+			`"Main", "type": "Bulb", "versions": "0+"`,
+			`"Main", "type": "Bulb", "versions": "0+", "nullableVersions": "3+"`,
+			"wire nullable-versions Main",
+		},
 		{`"tag": 1, "nullableVersions": "2+"`, `"tag": 1`, "wire nullable-versions Note"},
+
 		// Tags.
 		{`"taggedVersions": "2+", "tag": 0`, `"taggedVersions": "3+", "tag": 0`, "wire tagged-versions Dim"},
 		{`, "taggedVersions": "2+", "tag": 1`, ``, "wire tagged-versions Note; added tag Note"},
-		{`"Late", "type": "int8", "versions": "1+"`, `"Late", "type": "int8", "versions": "1+", "taggedVersions": "2+", "tag": 2`, "wire tagged-versions Late; added tag Late"},
-		{`"Late", "type": "int8", "versions": "1+"`, `"Late", "type": "int8", "versions": "1+", "taggedVersions": "4+", "tag": 2`, "added tag Late"},
+		{
+			`"Late", "type": "int8", "versions": "1+"`,
+			`"Late", "type": "int8", "versions": "1+", "taggedVersions": "2+", "tag": 2`,
+			"wire tagged-versions Late; added tag Late",
+		},
+		{
+			`"Late", "type": "int8", "versions": "1+"`,
+			`"Late", "type": "int8", "versions": "1+", "taggedVersions": "4+", "tag": 2`,
+			"added tag Late",
+		},
+
 		// Defaults.
 		{`"default": "-1"`, `"default": "0"`, "wire default Dim"},
 		{`, "default": "-1"`, ``, "wire default Dim"},
 		{`"default": "-1"`, `"default": -1`, ""},
-		{`"Id", "type": "int32", "versions": "0+"`, `"Id", "type": "int32", "versions": "0+", "default": "7"`, "source default Id"},
+		{`"Id", "type": "int32", "versions": "0+"`, `"Id", "type": "int32", "versions": "0+", "default": "7"`,
+			"source default Id"},
 		{`"Id", "type": "int32", "versions": "0+"`, `"Id", "type": "int32", "versions": "0+", "default": "0x0"`, ""},
-		{`"tag": 1, "nullableVersions": "2+"`, `"tag": 1, "nullableVersions": "2+", "default": "null"`, "wire default Note"},
+		{`"tag": 1, "nullableVersions": "2+"`, `"tag": 1, "nullableVersions": "2+", "default": "null"`,
+			"wire default Note"},
+
 		// Flexible versions of single fields.
-		{`"Room", "type": "string", "versions": "0+"`, `"Room", "type": "string", "versions": "0+", "flexibleVersions": "none"`, "wire flexible-versions Room"},
-		{`"Room", "type": "string", "versions": "0+"`, `"Room", "type": "string", "versions": "0+", "flexibleVersions": "3+"`, "wire flexible-versions Room"},
-		{`"Room", "type": "string", "versions": "0+"`, `"Room", "type": "string", "versions": "0+", "flexibleVersions": "2+"`, ""},
+		{
+			`"Room", "type": "string", "versions": "0+"`,
+			`"Room", "type": "string", "versions": "0+", "flexibleVersions": "none"`,
+			"wire flexible-versions Room",
+		},
+		{
+			`"Room", "type": "string", "versions": "0+"`,
+			`"Room", "type": "string", "versions": "0+", "flexibleVersions": "3+"`,
+			"wire flexible-versions Room",
+		},
+		{
+			`"Room", "type": "string", "versions": "0+"`,
+			`"Room", "type": "string", "versions": "0+", "flexibleVersions": "2+"`,
+			"",
+		},
+
 		// Other properties.
-		{`"Id", "type": "int32", "versions": "0+"`, `"Id", "type": "int32", "versions": "0+", "ignorable": true`, "words ignorable Id"},
-		{`"Late", "type": "int8", "versions": "1+"`, `"Late", "type": "int8", "versions": "1+", "ignorable": true`, "source ignorable Late"},
-		{`"Late", "type": "int8", "versions": "1+"`, `"Late", "type": "int8", "versions": "0+", "ignorable": true`, "wire versions Late; words ignorable Late"},
-		{`"Id", "type": "int32", "versions": "0+"`, `"Id", "type": "int32", "versions": "1+", "ignorable": true`, "wire versions Id; source ignorable Id"},
-		{`"Hue", "type": "int16", "versions": "1+"`, `"Hue", "type": "int16", "versions": "1+", "ignorable": true`, "words ignorable Shades.Hue"},
-		{`"Id", "type": "int32", "versions": "0+"`, `"Id", "type": "int32", "versions": "0+", "entityType": "brokerId"`, "words entity-type Id"},
-		{`"Hue", "type": "int16", "versions": "1+"`, `"Hue", "type": "int16", "versions": "1+", "mapKey": true`, "added map-key Shades.Hue"},
-		{`"Data", "type": "bytes", "versions": "0+"`, `"Data", "type": "bytes", "versions": "0+", "zeroCopy": true`, "words zero-copy Data"},
-		{`"Id", "type": "int32", "versions": "0+"`, `"Id", "type": "int32", "versions": "0+", "about": "Its number."`, ""},
+		{
+			`"Id", "type": "int32", "versions": "0+"`,
+			`"Id", "type": "int32", "versions": "0+", "ignorable": true`,
+			"words ignorable Id",
+		},
+		{
+			`"Late", "type": "int8", "versions": "1+"`,
+			`"Late", "type": "int8", "versions": "1+", "ignorable": true`,
+			"source ignorable Late",
+		},
+		{
+			`"Late", "type": "int8", "versions": "1+"`,
+			`"Late", "type": "int8", "versions": "0+", "ignorable": true`,
+			"wire versions Late; words ignorable Late",
+		},
+		{
+			`"Id", "type": "int32", "versions": "0+"`,
+			`"Id", "type": "int32", "versions": "1+", "ignorable": true`,
+			"wire versions Id; source ignorable Id",
+		},
+		{
+			`"Hue", "type": "int16", "versions": "1+"`,
+			`"Hue", "type": "int16", "versions": "1+", "ignorable": true`,
+			"words ignorable Shades.Hue",
+		},
+		{
+			`"Id", "type": "int32", "versions": "0+"`,
+			`"Id", "type": "int32", "versions": "0+", "entityType": "brokerId"`,
+			"words entity-type Id",
+		},
+		{
+			`"Hue", "type": "int16", "versions": "1+"`,
+			`"Hue", "type": "int16", "versions": "1+", "mapKey": true`,
+			"added map-key Shades.Hue",
+		},
+		{
+			`"Data", "type": "bytes", "versions": "0+"`,
+			`"Data", "type": "bytes", "versions": "0+", "zeroCopy": true`,
+			"words zero-copy Data",
+		},
+		{
+			`"Id", "type": "int32", "versions": "0+"`,
+			`"Id", "type": "int32", "versions": "0+", "about": "Its number."`,
+			"",
+		},
+
 		// Added fields.
 		{`  "fields": [
     {`, `  "fields": [
@@ -132,12 +212,14 @@ func TestEdits(t *testing.T) {
     { "name": "New", "type": "int8", "versions": "2+", "taggedVersions": "2+", "tag": 2 }, {`, "added field-added New"},
 		{`{ "name": "Hue"`, `{ "name": "New", "type": "int8", "versions": "1+" }, { "name": "Hue"`, "wire field-added Shades.New"},
 		{`{ "name": "Watts"`, `{ "name": "New", "type": "int8", "versions": "0+" }, { "name": "Watts"`, "wire field-added Main.New"},
+
 		// Removed fields.
 		{`    { "name": "Id", "type": "int32", "versions": "0+" },`, ``, "wire field-removed Id"},
 		{`    { "name": "Early", "type": "int8", "versions": "0" },`, ``, "wire field-removed Early"},
 		{`{ "name": "Hue", "type": "int16", "versions": "1+" },`, ``, "wire field-removed Shades.Hue"},
 		{`{ "name": "Watts", "type": "int16", "versions": "0+" },`, ``, "wire field-removed Main.Watts"},
 		{`    { "name": "Spare", "type": "[]Bulb", "versions": "0+" },`, ``, "wire field-removed Spare"},
+
 		// Moved fields.
 		{`"Id", "type": "int32", "versions": "0+" },
     { "name": "Room", "type": "string", "versions": "0+" }`, `"Room", "type": "string", "versions": "0+" },
@@ -148,11 +230,14 @@ func TestEdits(t *testing.T) {
 		{`"Hue", "type": "int16", "versions": "1+" },
       { "name": "Name", "type": "string", "versions": "1+" }`, `"Name", "type": "string", "versions": "1+" },
       { "name": "Hue", "type": "int16", "versions": "1+" }`, "wire order Shades.Hue"},
+
 		// Fields that no valid version has do not count.
 		{`  "fields": [
     {`, `  "fields": [
     { "name": "New", "type": "int8", "versions": "4+" }, {`, ""},
-		{`"name": "Early", "type": "int8", "versions": "0"`, `"name": "Early", "type": "int8", "versions": "4+"`, "wire field-removed Early"},
+		{`"name": "Early", "type": "int8", "versions": "0"`, `"name": "Early", "type": "int8", "versions": "4+"`,
+			"wire field-removed Early"},
+
 		// A renamed field whose old name is used for a new field.
 		{`{ "name": "Id", "type": "int32", "versions": "0+" }`,
 			`{ "name": "OldId", "type": "int32", "versions": "0-3" }, { "name": "Id", "type": "int64", "versions": "4+" }`,
@@ -160,18 +245,22 @@ func TestEdits(t *testing.T) {
 		{`{ "name": "Early", "type": "int8", "versions": "0" }`,
 			`{ "name": "Former", "type": "int8", "versions": "0" }, { "name": "Early", "type": "int8", "versions": "2+", "taggedVersions": "2+", "tag": 2 }`,
 			"source name Former; source field-added Early"},
+
 		// The Go type of both is []byte, but the default of records is null.
 		{`"Data", "type": "bytes"`, `"Data", "type": "records"`, "words type Data; source default Data"},
+
 		// Old programs keep a tagged field as an unknown tag.
 		{`,
     { "name": "Note", "type": "string", "versions": "2+", "taggedVersions": "2+", "tag": 1, "nullableVersions": "2+" }`, ``, "source field-removed Note"},
 	}
+
 	old := buildText(t, lampSchema)
 	for _, test := range tests {
 		if strings.Count(lampSchema, test.old) < 1 {
 			t.Errorf("%q is not in the schema", test.old)
 			continue
 		}
+
 		text := strings.Replace(lampSchema, test.old, test.new, 1)
 		var got []string
 		for _, f := range Sets(old, buildText(t, text)) {
@@ -180,6 +269,7 @@ func TestEdits(t *testing.T) {
 				t.Errorf("%s: the difference has no position", f)
 			}
 		}
+
 		want := strings.Split(test.want, "; ")
 		if test.want == "" {
 			want = nil
@@ -216,6 +306,7 @@ func TestManyPaths(t *testing.T) {
 		text += fmt.Sprintf(`, { "name": "Bulb%d", "type": "Bulb", "versions": "0+" }`, i+1)
 	}
 	text += "] }"
+
 	diffs := Sets(buildText(t, text), buildText(t, strings.Replace(text, "int16", "int32", 1)))
 	if len(diffs) != 1 || len(diffs[0].Others) != maxVisits-1 {
 		t.Errorf("got %v, want a single difference with %d other paths", diffs, maxVisits-1)
@@ -228,6 +319,7 @@ func buildText(t *testing.T, text string) *model.Set {
 	if schema.HasErrors(diagnostics) {
 		t.Fatalf("%v in\n%s", diagnostics, text)
 	}
+
 	set, diagnostics := model.Build([]*schema.File{file}, model.Options{})
 	if set == nil {
 		t.Fatalf("%v in\n%s", diagnostics, text)

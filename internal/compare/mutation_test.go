@@ -18,17 +18,19 @@ import (
 
 // If an edit of a schema changes the encoding of a version that both schemas
 // have, Sets must report a difference of class Wire, and otherwise not. The
-// test makes single edits in the embedded schemas. Package layout encodes
+// test makes single edits in the embedded schemas. Package value encodes
 // messages with the old and the new schema.
 func TestMutations(t *testing.T) {
 	every := 39 // test only each 39th edit
 	if testing.Short() {
 		every = 397
 	}
+
 	names, err := fs.Glob(schemas.FS(), "*/*.json")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	tested, wire, turn := 0, 0, 0
 	for _, name := range names {
 		text, err := fs.ReadFile(schemas.FS(), name)
@@ -39,11 +41,13 @@ func TestMutations(t *testing.T) {
 		if old == nil || old.Valid.Empty() {
 			continue
 		}
+
 		for i := range editsOf(parseOne(t, name, text).Root, old) {
 			turn++
 			if turn%every != 0 {
 				continue
 			}
+
 			file := parseOne(t, name, text) // parse again, because an edit cannot be undone
 			edit := editsOf(file.Root, old)[i]
 			edit.apply()
@@ -51,6 +55,7 @@ func TestMutations(t *testing.T) {
 			if changed == nil {
 				continue // the edit makes the schema invalid
 			}
+
 			tested++
 			diffs := Sets(&model.Set{Messages: []*model.Message{old}}, &model.Set{Messages: []*model.Message{changed}})
 			reportedWire := slices.ContainsFunc(diffs, func(d Difference) bool { return d.Class == Wire })
@@ -59,10 +64,12 @@ func TestMutations(t *testing.T) {
 				wire++
 			}
 			if differs != reportedWire {
-				t.Errorf("%s: %s: encoding differs: %v (version %d), differences:\n%s", path.Base(name), edit.name, differs, version, lines(diffs))
+				t.Errorf("%s: %s: encoding differs: %v (version %d), differences:\n%s",
+					path.Base(name), edit.name, differs, version, lines(diffs))
 			}
 		}
 	}
+
 	t.Logf("%d edits, %d of them change the encoding", tested, wire)
 	if tested < 80_000/every || wire < 20_000/every {
 		t.Errorf("tested only %d edits, %d of them change the encoding", tested, wire)
@@ -107,11 +114,16 @@ func editsOf(root *schema.Value, old *model.Message) []edit {
 			m.Value = &schema.Value{Kind: kind, Text: text, Pos: m.Value.Pos}
 			return
 		}
-		object.Members = append(object.Members, &schema.Member{Key: key, KeyPos: object.Pos, Value: &schema.Value{Kind: kind, Text: text, Pos: object.Pos}})
+		object.Members = append(object.Members, &schema.Member{
+			Key:    key,
+			KeyPos: object.Pos,
+			Value:  &schema.Value{Kind: kind, Text: text, Pos: object.Pos},
+		})
 	}
 	remove := func(object *schema.Value, key string) {
 		object.Members = slices.DeleteFunc(object.Members, func(m *schema.Member) bool { return m.Key == key })
 	}
+
 	mid := (old.Valid.Low + old.Valid.High + 1) / 2
 	ranges := []string{
 		"0+", fmt.Sprintf("%d+", mid), fmt.Sprintf("0-%d", mid), fmt.Sprintf("%d+", old.Valid.High),
@@ -120,9 +132,14 @@ func editsOf(root *schema.Value, old *model.Message) []edit {
 	for _, r := range ranges {
 		add("flexibleVersions "+r, func() { set(root, "flexibleVersions", r) })
 	}
-	add("validVersions one more", func() { set(root, "validVersions", fmt.Sprintf("%d-%d", old.Valid.Low, old.Valid.High+1)) })
-	add("validVersions without the first", func() { set(root, "validVersions", fmt.Sprintf("%d-%d", old.Valid.Low+1, old.Valid.High)) })
+	add("validVersions one more", func() {
+		set(root, "validVersions", fmt.Sprintf("%d-%d", old.Valid.Low, old.Valid.High+1))
+	})
+	add("validVersions without the first", func() {
+		set(root, "validVersions", fmt.Sprintf("%d-%d", old.Valid.Low+1, old.Valid.High))
+	})
 	add("deprecatedVersions", func() { set(root, "deprecatedVersions", fmt.Sprint(old.Valid.Low)) })
+
 	var list func(fields *schema.Member)
 	list = func(fields *schema.Member) {
 		if fields == nil {
@@ -131,6 +148,7 @@ func editsOf(root *schema.Value, old *model.Message) []edit {
 		for i, f := range fields.Value.Items {
 			name := f.Member("name").Value.Text
 			about := func(text string) string { return name + ": " + text }
+
 			for _, r := range ranges {
 				add(about("versions "+r), func() { set(f, "versions", r) })
 				add(about("nullableVersions "+r), func() { set(f, "nullableVersions", r) })
@@ -141,12 +159,17 @@ func editsOf(root *schema.Value, old *model.Message) []edit {
 					add(about("tagged in "+r), func() { set(f, "taggedVersions", r); set(f, "tag", "0") })
 				}
 			}
-			for _, kind := range []string{"bool", "int8", "int16", "uint16", "int32", "uint32", "int64", "float64", "uuid", "string", "bytes", "records", "[]int32"} {
+
+			for _, kind := range []string{
+				"bool", "int8", "int16", "uint16", "int32", "uint32", "int64", "float64", "uuid",
+				"string", "bytes", "records", "[]int32",
+			} {
 				add(about("type "+kind), func() { set(f, "type", kind); remove(f, "default") })
 			}
 			for _, d := range []string{"7", "-1", "true", "null", "x", ""} {
 				add(about("default "+d), func() { set(f, "default", d) })
 			}
+
 			add(about("no tag"), func() { remove(f, "tag"); remove(f, "taggedVersions") })
 			add(about("never null"), func() { remove(f, "nullableVersions") })
 			add(about("ignorable"), func() { set(f, "ignorable", "true") })
@@ -154,26 +177,33 @@ func editsOf(root *schema.Value, old *model.Message) []edit {
 			add(about("entityType"), func() { set(f, "entityType", "topicName") })
 			add(about("removed"), func() { fields.Value.Items = slices.Delete(fields.Value.Items, i, i+1) })
 			edits = append(edits, edit{
-				name: about("renamed"), from: name, to: name + "Renamed",
+				name:  about("renamed"),
+				from:  name,
+				to:    name + "Renamed",
 				apply: func() { set(f, "name", name+"Renamed") },
 			})
+
 			if i > 0 {
 				add(about("moved up"), func() {
 					items := fields.Value.Items
 					items[i-1], items[i] = items[i], items[i-1]
 				})
 			}
+
 			for _, r := range ranges {
 				add(about("a field before it in "+r), func() {
 					fields.Value.Items = slices.Insert(fields.Value.Items, i, newField(f.Pos, "Inserted", r, ""))
 				})
 			}
 			add(about("a tagged field before it"), func() {
-				fields.Value.Items = slices.Insert(fields.Value.Items, i, newField(f.Pos, "Inserted", fmt.Sprintf("%d+", old.Flexible.Low), fmt.Sprint(tags(fields.Value))))
+				fields.Value.Items = slices.Insert(fields.Value.Items, i,
+					newField(f.Pos, "Inserted", fmt.Sprintf("%d+", old.Flexible.Low), fmt.Sprint(tags(fields.Value))))
 			})
+
 			list(f.Member("fields"))
 		}
 	}
+
 	list(root.Member("fields"))
 	if common := root.Member("commonStructs"); common != nil {
 		for _, s := range common.Value.Items {
@@ -196,8 +226,13 @@ func tags(fields *schema.Value) int {
 func newField(pos schema.Pos, name, versions, tag string) *schema.Value {
 	f := &schema.Value{Kind: schema.Object, Pos: pos}
 	add := func(key, text string) {
-		f.Members = append(f.Members, &schema.Member{Key: key, KeyPos: pos, Value: &schema.Value{Kind: schema.String, Text: text, Pos: pos}})
+		f.Members = append(f.Members, &schema.Member{
+			Key:    key,
+			KeyPos: pos,
+			Value:  &schema.Value{Kind: schema.String, Text: text, Pos: pos},
+		})
 	}
+
 	add("name", name)
 	add("type", "int8")
 	add("versions", versions)
@@ -217,6 +252,7 @@ func bytesDiffer(old, changed *model.Message, e edit) (version int16, differs bo
 		if old.Unstable && v == old.Valid.High {
 			continue
 		}
+
 		for _, sample := range allSamplers() {
 			plan := map[string]any{}
 			s := &samples{version: v, edit: e, plan: plan, of: sample, other: fieldsByPath(changed.Body, "", e)}
@@ -241,7 +277,15 @@ type sampler func(s *samples, path string, f, other *model.Field, def any) any
 //   - null at each depth, because null hides the fields below it,
 //   - and defaults.
 func allSamplers() []sampler {
-	all := []sampler{fullSample(""), fullSample("a"), fullSample("b"), fullSample("c"), fullSample("d"), defaultSample, emptySample}
+	all := []sampler{
+		fullSample(""),
+		fullSample("a"),
+		fullSample("b"),
+		fullSample("c"),
+		fullSample("d"),
+		defaultSample,
+		emptySample,
+	}
 	for depth := range 5 {
 		all = append(all,
 			nullSample(depth, func(f, _ *model.Field) *model.Field { return f }),
@@ -271,7 +315,8 @@ func fullSample(salt string) sampler {
 func nullSample(depth int, choose func(f, other *model.Field) *model.Field) sampler {
 	full := fullSample("")
 	return func(s *samples, path string, f, other *model.Field, def any) any {
-		if chosen := choose(f, other); strings.Count(path, ".") == depth && chosen != nil && chosen.Nullable.Contains(s.version) {
+		if chosen := choose(f, other); strings.Count(path, ".") == depth &&
+			chosen != nil && chosen.Nullable.Contains(s.version) {
 			return nil
 		}
 		return full(s, path, f, other, def)
@@ -285,6 +330,7 @@ func defaultSample(s *samples, path string, f, other *model.Field, def any) any 
 	case f.Type.Kind == model.Records && f.Nullable.Empty(): // its default is null, which cannot be encoded
 		return seed(path)
 	}
+
 	if other != nil && f.Type.Kind != other.Type.Kind {
 		if def == "" {
 			return empty{}
@@ -360,6 +406,7 @@ func (s *samples) fill(t *model.Struct, path string) *value.Struct {
 		if !f.Versions.Contains(s.version) {
 			continue
 		}
+
 		sample := s.of(s, at, f, s.other[at], v.Fields[i])
 		s.plan[at] = sample
 		v.Fields[i] = s.make(f.Type, sample, func(below *model.Struct) *value.Struct { return s.fill(below, at) })
@@ -394,12 +441,14 @@ func (s *samples) make(t model.Type, sample any, below func(*model.Struct) *valu
 		}
 		return []byte{}
 	}
+
 	switch t.Kind {
 	case model.Array:
 		return []any{s.make(*t.Elem, sample, below)}
 	case model.StructKind:
 		return below(t.Struct)
 	}
+
 	n, _ := sample.(int64)
 	switch t.Kind {
 	case model.Bool:

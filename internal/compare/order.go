@@ -18,10 +18,12 @@ func (c *comparer) order(pairs []fieldPair, from []*model.Field, path string, in
 			positions = append(positions, slices.Index(from, p.old))
 		}
 	}
+
 	kept := longestIncreasing(positions)
 	inOldOrder := slices.SortedFunc(slices.Values(inline), func(a, b fieldPair) int {
 		return slices.Index(from, a.old) - slices.Index(from, b.old)
 	})
+
 	for i, p := range inline {
 		if slices.Contains(kept, i) {
 			continue

@@ -23,11 +23,17 @@ type fieldPair struct {
 // field, the same name is enough. The pairs and the added fields are in the
 // order of to.
 func pairFields(from, to []*model.Field, in scope) (pairs []fieldPair, added, removed []*model.Field) {
-	p := &pairing{from: from, to: to, partner: map[*model.Field]*model.Field{}, taken: map[*model.Field]bool{}}
+	p := &pairing{
+		from:    from,
+		to:      to,
+		partner: map[*model.Field]*model.Field{},
+		taken:   map[*model.Field]bool{},
+	}
 	shareVersion := func(a, b *model.Field) bool {
 		return !in.all.Intersect(a.Versions).Intersect(b.Versions).Empty()
 	}
 	sameName := func(a, b *model.Field) bool { return a.Name == b.Name }
+
 	p.match(func(a, b *model.Field) bool { return sameName(a, b) && shareVersion(a, b) })
 	p.match(func(a, b *model.Field) bool { return a.Tag >= 0 && a.Tag == b.Tag && shareVersion(a, b) })
 	p.match(func(a, b *model.Field) bool {
@@ -39,6 +45,7 @@ func pairFields(from, to []*model.Field, in scope) (pairs []fieldPair, added, re
 		return encoding(a.Type, false) == encoding(b.Type, false) && p.samePosition(a, b, in)
 	})
 	p.match(sameName)
+
 	for _, f := range to {
 		if old := p.partner[f]; old != nil {
 			pairs = append(pairs, fieldPair{old, f})
@@ -85,6 +92,7 @@ func (p *pairing) samePosition(a, b *model.Field, in scope) bool {
 	if both.Empty() {
 		return false
 	}
+
 	before, after := previous(p.from, a, both.Low), previous(p.to, b, both.Low)
 	if before == nil {
 		return after == nil

@@ -16,12 +16,26 @@ func number(name string, versions model.Versions) *model.Field {
 }
 
 func tagged(name string, number int) *model.Field {
-	return &model.Field{Name: name, Versions: of(0, 9), Tagged: of(0, 9), Tag: number, Type: model.Type{Kind: model.Int32}}
+	return &model.Field{
+		Name:     name,
+		Versions: of(0, 9),
+		Tagged:   of(0, 9),
+		Tag:      number,
+		Type:     model.Type{Kind: model.Int32},
+	}
 }
 
 func structure(name, typeName string) *model.Field {
-	return &model.Field{Name: name, Versions: of(0, 9), Tagged: none, Tag: -1, Type: model.Type{Kind: model.StructKind,
-		Struct: &model.Struct{Name: typeName, Fields: []*model.Field{number("N", of(0, 9))}}}}
+	return &model.Field{
+		Name:     name,
+		Versions: of(0, 9),
+		Tagged:   none,
+		Tag:      -1,
+		Type: model.Type{
+			Kind:   model.StructKind,
+			Struct: &model.Struct{Name: typeName, Fields: []*model.Field{number("N", of(0, 9))}},
+		},
+	}
 }
 
 func text(name string) *model.Field {
@@ -56,32 +70,129 @@ func TestPairFields(t *testing.T) {
 		from, to []*model.Field
 		want     string // pairs, then added fields with +, then removed ones with -
 	}{
-		"the same":                            {[]*model.Field{number("A", all), text("B")}, []*model.Field{number("A", all), text("B")}, "A=A B=B"},
-		"other types":                         {[]*model.Field{number("A", all)}, []*model.Field{text("A")}, "A=A"},
-		"renamed, same position":              {[]*model.Field{number("A", all), number("B", all)}, []*model.Field{number("A", all), number("C", all)}, "A=A B=C"},
-		"renamed at the start":                {[]*model.Field{number("A", all), number("B", all)}, []*model.Field{number("C", all), number("B", all)}, "A=C B=B"},
-		"two renamed in a row":                {[]*model.Field{number("A", all), number("B", all)}, []*model.Field{number("C", all), number("D", all)}, "A=C B=D"},
-		"new field before others":             {[]*model.Field{text("A"), number("B", all)}, []*model.Field{number("X", all), text("A"), number("B", all)}, "A=A B=B +X"},
-		"replaced by another type":            {[]*model.Field{text("Z"), number("A", all)}, []*model.Field{text("Z"), text("B")}, "Z=Z +B -A"},
-		"one added, one removed":              {[]*model.Field{number("A", all), text("B")}, []*model.Field{text("B"), number("C", all)}, "B=B +C -A"},
-		"renamed with its tag":                {[]*model.Field{tagged("A", 0), tagged("B", 1)}, []*model.Field{tagged("B", 1), tagged("C", 0)}, "B=B A=C"},
-		"another tag":                         {[]*model.Field{tagged("A", 0)}, []*model.Field{tagged("C", 1)}, "+C -A"},
-		"renamed with its struct":             {[]*model.Field{text("X"), structure("A", "Box")}, []*model.Field{structure("C", "Box"), text("X")}, "A=C X=X"},
-		"another struct elsewhere":            {[]*model.Field{text("X"), structure("A", "Box")}, []*model.Field{structure("C", "Lid"), text("X")}, "X=X +C -A"},
-		"a name used again later":             {[]*model.Field{number("A", of(0, 2))}, []*model.Field{number("Old", of(0, 2)), number("A", of(5, 9))}, "A=Old +A"},
-		"a tag used again later":              {[]*model.Field{early(tagged("A", 0))}, []*model.Field{later(tagged("C", 0))}, "+C -A"},
-		"a struct used again later":           {[]*model.Field{early(structure("A", "Box"))}, []*model.Field{later(structure("C", "Box"))}, "+C -A"},
-		"a list of its struct":                {[]*model.Field{structure("A", "Box")}, []*model.Field{list(structure("C", "Box"))}, "+C -A"},
-		"a string instead of a struct":        {[]*model.Field{structure("A", "Box")}, []*model.Field{text("C")}, "+C -A"},
-		"a struct instead of a string":        {[]*model.Field{text("A")}, []*model.Field{structure("C", "Box")}, "+C -A"},
-		"renamed after a new field":           {[]*model.Field{number("A", all)}, []*model.Field{text("X"), number("C", all)}, "+X +C -A"},
-		"the name exists only later":          {[]*model.Field{number("A", of(20, 30)), number("B", all)}, []*model.Field{number("A", all)}, "B=A -A"},
-		"in no valid version":                 {[]*model.Field{number("A", of(20, 30))}, []*model.Field{number("A", of(20, 25))}, "A=A"},
-		"valid in one set only":               {[]*model.Field{number("A", of(20, 30))}, []*model.Field{number("A", all)}, "A=A"},
-		"after a field of later versions":     {[]*model.Field{text("X"), number("L", of(5, 9)), number("A", all)}, []*model.Field{text("X"), text("Y"), number("C", all)}, "X=X +Y +C -L -A"},
-		"after a new field of later versions": {[]*model.Field{text("X"), text("L"), number("A", of(0, 9))}, []*model.Field{text("X"), text("L"), later(text("K")), number("C", all)}, "X=X L=L A=C +K"},
+		"the same": {
+			[]*model.Field{number("A", all), text("B")},
+			[]*model.Field{number("A", all), text("B")},
+			"A=A B=B",
+		},
+		"other types": {
+			[]*model.Field{number("A", all)},
+			[]*model.Field{text("A")},
+			"A=A",
+		},
+		"renamed, same position": {
+			[]*model.Field{number("A", all), number("B", all)},
+			[]*model.Field{number("A", all), number("C", all)},
+			"A=A B=C",
+		},
+		"renamed at the start": {
+			[]*model.Field{number("A", all), number("B", all)},
+			[]*model.Field{number("C", all), number("B", all)},
+			"A=C B=B",
+		},
+		"two renamed in a row": {
+			[]*model.Field{number("A", all), number("B", all)},
+			[]*model.Field{number("C", all), number("D", all)},
+			"A=C B=D",
+		},
+		"new field before others": {
+			[]*model.Field{text("A"), number("B", all)},
+			[]*model.Field{number("X", all), text("A"), number("B", all)},
+			"A=A B=B +X",
+		},
+		"replaced by another type": {
+			[]*model.Field{text("Z"), number("A", all)},
+			[]*model.Field{text("Z"), text("B")},
+			"Z=Z +B -A",
+		},
+		"one added, one removed": {
+			[]*model.Field{number("A", all), text("B")},
+			[]*model.Field{text("B"), number("C", all)},
+			"B=B +C -A",
+		},
+		"renamed with its tag": {
+			[]*model.Field{tagged("A", 0), tagged("B", 1)},
+			[]*model.Field{tagged("B", 1), tagged("C", 0)},
+			"B=B A=C",
+		},
+		"another tag": {
+			[]*model.Field{tagged("A", 0)},
+			[]*model.Field{tagged("C", 1)},
+			"+C -A",
+		},
+		"renamed with its struct": {
+			[]*model.Field{text("X"), structure("A", "Box")},
+			[]*model.Field{structure("C", "Box"), text("X")},
+			"A=C X=X",
+		},
+		"another struct elsewhere": {
+			[]*model.Field{text("X"), structure("A", "Box")},
+			[]*model.Field{structure("C", "Lid"), text("X")},
+			"X=X +C -A",
+		},
+		"a name used again later": {
+			[]*model.Field{number("A", of(0, 2))},
+			[]*model.Field{number("Old", of(0, 2)), number("A", of(5, 9))},
+			"A=Old +A",
+		},
+		"a tag used again later": {
+			[]*model.Field{early(tagged("A", 0))},
+			[]*model.Field{later(tagged("C", 0))},
+			"+C -A",
+		},
+		"a struct used again later": {
+			[]*model.Field{early(structure("A", "Box"))},
+			[]*model.Field{later(structure("C", "Box"))},
+			"+C -A",
+		},
+		"a list of its struct": {
+			[]*model.Field{structure("A", "Box")},
+			[]*model.Field{list(structure("C", "Box"))},
+			"+C -A",
+		},
+		"a string instead of a struct": {
+			[]*model.Field{structure("A", "Box")},
+			[]*model.Field{text("C")},
+			"+C -A",
+		},
+		"a struct instead of a string": {
+			[]*model.Field{text("A")},
+			[]*model.Field{structure("C", "Box")},
+			"+C -A",
+		},
+		"renamed after a new field": {
+			[]*model.Field{number("A", all)},
+			[]*model.Field{text("X"), number("C", all)},
+			"+X +C -A",
+		},
+		"the name exists only later": {
+			[]*model.Field{number("A", of(20, 30)), number("B", all)},
+			[]*model.Field{number("A", all)},
+			"B=A -A",
+		},
+		"in no valid version": {
+			[]*model.Field{number("A", of(20, 30))},
+			[]*model.Field{number("A", of(20, 25))},
+			"A=A",
+		},
+		"valid in one set only": {
+			[]*model.Field{number("A", of(20, 30))},
+			[]*model.Field{number("A", all)},
+			"A=A",
+		},
+		"after a field of later versions": {
+			[]*model.Field{text("X"), number("L", of(5, 9)), number("A", all)},
+			[]*model.Field{text("X"), text("Y"), number("C", all)},
+			"X=X +Y +C -L -A",
+		},
+		"after a new field of later versions": {
+			[]*model.Field{text("X"), text("L"), number("A", of(0, 9))},
+			[]*model.Field{text("X"), text("L"), later(text("K")), number("C", all)},
+			"X=X L=L A=C +K",
+		},
 	} {
 		pairs, added, removed := pairFields(test.from, test.to, scope{all, all})
+
 		var got []string
 		for _, p := range pairs {
 			got = append(got, p.old.Name+"="+p.new.Name)
@@ -104,6 +215,7 @@ func TestPairMessages(t *testing.T) {
 	message := func(name string, kind model.MessageType, key int16) *model.Message {
 		return &model.Message{Name: name, Type: kind, APIKey: max(key, 0), HasAPIKey: key >= 0}
 	}
+
 	for _, test := range []struct {
 		old, new *model.Message
 		paired   bool
@@ -115,6 +227,7 @@ func TestPairMessages(t *testing.T) {
 		{message("A", model.Data, -1), message("B", model.Data, 0), false},
 		{message("A", model.Data, 0), message("B", model.Data, -1), false},
 	} {
+
 		pairs := pairMessages([]*model.Message{test.old}, []*model.Message{test.new})
 		if paired := len(pairs) == 1; paired != test.paired {
 			t.Errorf("%+v and %+v: matched = %v", test.old, test.new, paired)
@@ -139,16 +252,18 @@ func TestSameDifference(t *testing.T) {
 		{Kind: FieldAdded, Class: Added, Field: "Y.M", New: at(5)},
 		{Kind: FieldRemoved, Class: Added, Field: "X.M", Old: at(5)},
 		{Kind: FieldRemoved, Class: Added, Field: "Y.M", Old: at(6)},
-		{Kind: Name, Class: Descriptive, Old: at(1), New: at(2)}, // of the message as a omittable
+		{Kind: Name, Class: Descriptive, Old: at(1), New: at(2)}, // of the message as a whole
 		{Kind: Name, Class: Descriptive, Old: at(1), New: at(2)},
 	} {
 		c.add(d)
 	}
+
 	if len(c.diffs) != 9 {
 		t.Fatalf("got %d differences, want 9: %+v", len(c.diffs), c.diffs)
 	}
 	d := c.diffs[0]
-	if d.Class != Wire || d.Versions != of(2, 6) || d.Unstable || d.Field != "X.N" || !cmp.Equal(d.Others, []string{"Y.N"}) || d.Message != "A" || d.API != "A" {
+	if d.Class != Wire || d.Versions != of(2, 6) || d.Unstable ||
+		d.Field != "X.N" || !cmp.Equal(d.Others, []string{"Y.N"}) || d.Message != "A" || d.API != "A" {
 		t.Errorf("got %+v", d)
 	}
 	if d := c.diffs[4]; d.Kind != FieldAdded || !cmp.Equal(d.Others, []string{"Y.M"}) {
@@ -164,6 +279,7 @@ func TestFoldAPIs(t *testing.T) {
 	versions := func(message, is string) Difference {
 		return Difference{Kind: ValidVersions, API: "C", Message: message, New: &Location{Value: is}}
 	}
+
 	for _, test := range []struct {
 		diffs []Difference
 		want  string
@@ -186,6 +302,7 @@ func TestFoldAPIs(t *testing.T) {
 			got = append(got, name)
 		}
 		if text := strings.Join(got, " "); text != test.want {
+
 			t.Errorf("got %s, want %s", text, test.want)
 		}
 	}
@@ -203,8 +320,13 @@ func TestClasses(t *testing.T) {
 			}
 		}
 	}
+
 	verdicts := Verdicts([]Difference{
-		{API: "C", Class: Added, Message: "1"}, {API: "B", Class: Descriptive, Message: "2"}, {API: "A", Class: Added, Message: "3"}, {API: "B", Class: Wire, Message: "4"}, {API: "C", Class: Descriptive, Message: "5"},
+		{API: "C", Class: Added, Message: "1"},
+		{API: "B", Class: Descriptive, Message: "2"},
+		{API: "A", Class: Added, Message: "3"},
+		{API: "B", Class: Wire, Message: "4"},
+		{API: "C", Class: Descriptive, Message: "5"},
 	})
 	var got []string
 	for _, v := range verdicts {
@@ -214,6 +336,7 @@ func TestClasses(t *testing.T) {
 		}
 		got = append(got, text)
 	}
+
 	if diff := cmp.Diff([]string{"B wire 4 2", "A added 3", "C added 1 5"}, got); diff != "" {
 		t.Errorf("-want +got:\n%s", diff)
 	}

@@ -86,7 +86,8 @@ func (c *versionCounts) misses(random *rand.Rand, a, b peer) []string {
 		for v := shared.Low; v <= shared.High; v++ {
 			mayChange := update.old.Unstable && v == update.old.message().Valid.High
 			if broken[v] != nil && !mayChange && !changesWire(diffs, v) {
-				misses = append(misses, fmt.Sprintf("version %d: %v\nold %s\nnew %s\n%q", v, broken[v], update.old, update.new, diffs))
+				misses = append(misses, fmt.Sprintf("version %d: %v\nold %s\nnew %s\n%q",
+					v, broken[v], update.old, update.new, diffs))
 			}
 		}
 	}

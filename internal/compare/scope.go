@@ -53,6 +53,7 @@ func differing(in, was, is model.Versions) model.Versions {
 	case is.Empty():
 		return was
 	}
+
 	low, high := min(was.Low, is.Low), max(was.High, is.High)
 	if was.Low == is.Low {
 		low = min(was.High, is.High) + 1
@@ -76,6 +77,7 @@ func (known structVersions) ofStruct(s *model.Struct) model.Versions {
 	if v, found := known[s]; found {
 		return v
 	}
+
 	v := model.None
 	for _, f := range s.Fields {
 		v = v.Hull(known.ofField(f))
@@ -92,6 +94,7 @@ func (known structVersions) ofField(f *model.Field) model.Versions {
 	if v.Empty() {
 		return model.None
 	}
+
 	if f.Type.Kind == model.StructKind && f.Nullable.Empty() {
 		v = v.Intersect(f.Flexible.Hull(known.ofStruct(f.Type.Struct)))
 	}

@@ -46,8 +46,15 @@ func TestInlineVersions(t *testing.T) {
 	empty := &model.Struct{Name: "Empty"}
 	later := &model.Struct{Name: "Later", Fields: []*model.Field{{Name: "N", Versions: of(2, 5), Tagged: none}}}
 	field := func(s *model.Struct, nullable, flexible model.Versions) *model.Field {
-		return &model.Field{Versions: of(0, 5), Tagged: none, Nullable: nullable, Flexible: flexible, Type: model.Type{Kind: model.StructKind, Struct: s}}
+		return &model.Field{
+			Versions: of(0, 5),
+			Tagged:   none,
+			Nullable: nullable,
+			Flexible: flexible,
+			Type:     model.Type{Kind: model.StructKind, Struct: s},
+		}
 	}
+
 	for name, test := range map[string]struct {
 		f    *model.Field
 		want model.Versions
@@ -72,8 +79,13 @@ func TestLayoutVersions(t *testing.T) {
 		want     bool
 		versions model.Versions
 	}{
-		{of(3, 5), true, of(3, 5)}, {of(3, 5), false, of(0, 2)}, {none, true, none}, {none, false, of(0, 5)}, {of(0, 5), false, none},
-		{of(0, 2), false, of(3, 5)}, {of(2, 3), false, of(0, 5)},
+		{of(3, 5), true, of(3, 5)},
+		{of(3, 5), false, of(0, 2)},
+		{none, true, none},
+		{none, false, of(0, 5)},
+		{of(0, 5), false, none},
+		{of(0, 2), false, of(3, 5)},
+		{of(2, 3), false, of(0, 5)},
 	} {
 		if got := layoutVersions(test.flexible, test.want, of(0, 5)); got != test.versions {
 			t.Errorf("flexible %v, wantFlexible %v: got %v, want %v", test.flexible, test.want, got, test.versions)
@@ -86,6 +98,7 @@ func TestLayoutVersions(t *testing.T) {
 func TestEncoding(t *testing.T) {
 	of := func(kind model.Kind) model.Type { return model.Type{Kind: kind} }
 	array := func(elem model.Type) model.Type { return model.Type{Kind: model.Array, Elem: &elem} }
+
 	for _, test := range []struct {
 		a, b              model.Type
 		classic, flexible bool
@@ -113,6 +126,7 @@ func TestTexts(t *testing.T) {
 	ofKind := func(kind model.Kind, d model.Default) string {
 		return defaultText(&model.Field{Type: model.Type{Kind: kind}, Default: d})
 	}
+
 	for _, test := range []struct{ got, want string }{
 		{tag(&model.Field{Tag: -1}), "none"},
 		{tag(&model.Field{Tag: 0}), "0"},

@@ -24,6 +24,7 @@ func versionsOf(set *model.Set) setVersions {
 		default:
 			continue
 		}
+
 		for v := int(m.Valid.Low); v <= int(m.Valid.High); v++ {
 			used := m.HeaderVersion(int16(v))
 			versions := model.Versions{Low: used, High: used}

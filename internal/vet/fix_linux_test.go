@@ -18,9 +18,11 @@ func TestFixKeepsOwner(t *testing.T) {
 	if err := os.Chown(path, uid, gid); err != nil {
 		t.Skip("cannot give the file away:", err)
 	}
+
 	if err := rewriteFile(path, []byte("old"), []byte("new")); err != nil {
 		t.Fatal(err)
 	}
+
 	var stat syscall.Stat_t
 	if err := syscall.Stat(path, &stat); err != nil {
 		t.Fatal(err)
@@ -35,6 +37,7 @@ func TestFixKeepsOwner(t *testing.T) {
 func TestFailedFixLeavesFileUnchanged(t *testing.T) {
 	const size = 1 << 20
 	old, fixed := bytes.Repeat([]byte("o"), size), bytes.Repeat([]byte("f"), size+100)
+
 	for name, limit := range map[string]uint64{"no room for the backup": size - 1, "no room for the fix": size + 50} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
@@ -43,9 +46,11 @@ func TestFailedFixLeavesFileUnchanged(t *testing.T) {
 				t.Fatal(err)
 			}
 			limitFileSize(t, limit)
+
 			if err := rewriteFile(path, old, fixed); !errors.Is(err, syscall.EFBIG) {
 				t.Errorf("rewriteFile = %v, want %v", err, syscall.EFBIG)
 			}
+
 			if got, _ := os.ReadFile(path); !bytes.Equal(got, old) {
 				t.Errorf("the file has changed to %d bytes that start with %.10q", len(got), got)
 			}

@@ -17,6 +17,7 @@ func TestLargeFixture(t *testing.T) {
 	if _, err := exec.LookPath("go"); err != nil {
 		t.Skip("needs the go command")
 	}
+
 	const (
 		unset   = "kwire.Add(&req.Topics).Count = 3\n"
 		literal = "_ = kafka.ListOffsetsRequestPartition{Timestamp: 1}\n"
@@ -32,19 +33,23 @@ func TestLargeFixture(t *testing.T) {
 		{"checks every literal in a table", strings.Repeat(literal, many), ruleDefault, many},
 		{"checks every pointer", strings.Repeat(stale, many), ruleStale, many},
 	}
+
 	source := "package p\nimport (\n\"github.com/kgen-go/kgen/gen/kafka\"\n\"github.com/kgen-go/kgen/kwire\"\n)\n"
 	testAtLine := map[int]int{}
 	for i, test := range tests {
 		firstLine := strings.Count(source, "\n") + 1
-		source += fmt.Sprintf("func f%d(req *kafka.CreatePartitionsRequest, list []kafka.DeleteRecordsRequestTopic) {\n%s}\n", i, test.body)
+		source += fmt.Sprintf("func f%d(req *kafka.CreatePartitionsRequest, list []kafka.DeleteRecordsRequestTopic) {\n%s}\n",
+			i, test.body)
 		for line := firstLine; line <= strings.Count(source, "\n"); line++ {
 			testAtLine[line] = i
 		}
 	}
+
 	path := filepath.Join(t.TempDir(), "p.go")
 	if err := os.WriteFile(path, []byte(source), 0o666); err != nil {
 		t.Fatal(err)
 	}
+
 	diagnostics := checkFile(t, path)
 	for i, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -68,6 +73,7 @@ func checkFile(t *testing.T, path string) []Diagnostic {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	diagnostics, err := Check(dir, []string{path}, false)
 	if err != nil {
 		t.Fatalf("Check: %v", err)

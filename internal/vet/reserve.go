@@ -24,11 +24,13 @@ func (c *checker) mayReserve(list, write ast.Expr) bool {
 	if c.reserves == nil {
 		c.reserves = c.indexReserves(c.declaration(list))
 	}
+
 	for source := range c.reserves.sources[c.sliceElement(c.info.TypeOf(list))] {
 		if source != c.pathOf(list) {
 			return true
 		}
 	}
+
 	return slices.ContainsFunc(c.partsOf(list), func(part accessPath) bool {
 		end, found := c.reserves.helpers[part]
 		return found && end < write.Pos()
@@ -42,12 +44,14 @@ func (x *syntaxIndex) indexReserves(decl ast.Node) *reserveIndex {
 		if !ok {
 			continue
 		}
+
 		if s := x.sliceElement(x.info.TypeOf(e)); s != nil && x.mayHaveRoom(e) {
 			if r.sources[s] == nil {
 				r.sources[s] = map[accessPath]bool{}
 			}
 			r.sources[s][x.pathOf(x.assignedValue(e))] = true
 		}
+
 		for _, operand := range x.helperOperands(e) {
 			path := x.pathOf(withoutAddress(operand))
 			if end, found := r.helpers[path]; !found || e.End() < end {
@@ -67,6 +71,7 @@ func (x *syntaxIndex) mayHaveRoom(e ast.Expr) bool {
 	case *ast.CallExpr:
 		return x.builtin(e) != "append"
 	}
+
 	value := x.assignedValue(e)
 	if value == nil || x.isAppendedTo(e) {
 		return false

@@ -34,7 +34,9 @@ func (c *checker) checkComparison(at ast.Node, a ast.Expr, op token.Token, b ast
 	if !c.isNewError(b) || c.info.Types[a].IsNil() {
 		return
 	}
-	c.report(at, ruleEqual, nil, "comparison with %s is always %t because Err returns a new pointer; use errors.Is, or compare the codes",
+
+	c.report(at, ruleEqual, nil,
+		"comparison with %s is always %t because Err returns a new pointer; use errors.Is, or compare the codes",
 		types.ExprString(ast.Unparen(b)), op == token.NEQ)
 }
 
@@ -50,6 +52,7 @@ func (x *syntaxIndex) isNewError(e ast.Expr) bool {
 	if !ok || method.Sel.Name != "Err" {
 		return false
 	}
+
 	receiver := method.X
 	if len(call.Args) == 1 { // kerror.Code.Err(code)
 		receiver = call.Args[0]

@@ -14,7 +14,9 @@ const emptyString = `kwire.StringOf("")`
 var aclFilter = harmfulDefault{emptyString, `the default "" matches no ACL; null matches all`, nil}
 
 var nullRecords = harmfulDefault{
-	"", "Kafka never sends null records, and clients such as sarama fail on them; set an empty slice", (*checker).sendsNull,
+	"",
+	"Kafka never sends null records, and clients such as sarama fail on them; set an empty slice",
+	(*checker).sendsNull,
 }
 
 var softwareName = harmfulDefault{"", `Kafka rejects "" from version 3 on`, (*checker).sendsField}
@@ -57,6 +59,7 @@ func (c *checker) checkUnset(v *allocSite) {
 		if !startsAtDefault || v.sets(f) {
 			continue
 		}
+
 		if harmful := harmfulDefaults[f.String()]; harmful.applies == nil || harmful.applies(c, v, f) {
 			c.report(v.expr, ruleUnset, nil, "%s is never set: %s", f, harmful.advice)
 		}
@@ -68,6 +71,7 @@ func (c *checker) sendsNull(v *allocSite, f *field) bool {
 	if !f.hasMetadata || !f.nullable.ContainsAll(f.versions) {
 		return false // Encode may write nil as empty
 	}
+
 	onMessage := c.operandContains(v.typ)
 	isEncoded := v.possible.has(encoded, func(e event) bool { return onMessage(e) && !c.onlyMeasures(e) })
 	isSent := isEncoded || v.possible.has(served, onMessage)
@@ -80,6 +84,7 @@ func (c *checker) sendsField(v *allocSite, f *field) bool {
 	if !f.hasMetadata || c.mayBeChanged(v) {
 		return false
 	}
+
 	return v.direct.has(encoded, func(e event) bool {
 		if !c.mayBe(e.typ, v.typ) || c.onlyMeasures(e) {
 			return false
@@ -87,6 +92,7 @@ func (c *checker) sendsField(v *allocSite, f *field) bool {
 		if c.negotiatesVersion(e) {
 			return !c.mayLimitVersions()
 		}
+
 		version, isKnown := c.knownVersion(e.version)
 		hasField := isKnown && f.versions.Contains(int16(version))
 		return hasField && !c.testsVersion(c.declaration(e.at))

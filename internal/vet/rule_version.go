@@ -16,6 +16,7 @@ func (c *checker) checkVersion(call *ast.CallExpr) {
 	if !ok || !c.isKgenAPI(fn) {
 		return
 	}
+
 	args := c.arguments(call, fn.Signature())
 	for _, arg := range args {
 		message := c.structOf(c.info.TypeOf(arg.expr))
@@ -25,16 +26,19 @@ func (c *checker) checkVersion(call *ast.CallExpr) {
 		if message == nil || !message.isMessage {
 			continue
 		}
+
 		kind, hasEffect := effectOf(fn, arg.param)
 		encodes := hasEffect && kind == encoded
 		if !encodes && !strings.HasPrefix(fn.Name(), "Decode") {
 			continue
 		}
+
 		at := versionFor(arg, args)
 		version, isKnown := c.knownVersion(at)
 		isUnsupported := isKnown && !message.versions.Contains(int16(version))
 		if isUnsupported && !c.testsVersion(c.declaration(call)) {
-			c.report(at, ruleVersion, nil, "%s has no version %d (supported: %s)", message.Name(), version, message.versions)
+			c.report(at, ruleVersion, nil, "%s has no version %d (supported: %s)",
+				message.Name(), version, message.versions)
 		}
 	}
 }
@@ -45,6 +49,7 @@ func (c *checker) knownVersion(e ast.Expr) (version int64, isKnown bool) {
 	if version, isConstant := c.intValue(e); isConstant || e == nil {
 		return version, isConstant
 	}
+
 	message := c.highestStableOf(e)
 	if name, ok := ast.Unparen(e).(*ast.Ident); ok {
 		message = c.highestStableOf(c.initializers[c.object(name)])
@@ -52,6 +57,7 @@ func (c *checker) knownVersion(e ast.Expr) (version int64, isKnown bool) {
 			return 0, false
 		}
 	}
+
 	switch {
 	case message == nil || c.testsVersion(c.declaration(e)):
 		return 0, false
@@ -77,6 +83,7 @@ func (c *checker) methodCall(e ast.Expr, name string) (method *types.Func, opera
 	if !ok {
 		return nil, nil
 	}
+
 	selector, isSelector := ast.Unparen(call.Fun).(*ast.SelectorExpr)
 	method, ok = c.callee(call).(*types.Func)
 	if !ok || !isSelector {

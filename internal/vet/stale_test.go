@@ -33,7 +33,8 @@ var groupingIdioms = []groupingIdiom{
 	{"else breaks out of its own loop", `if !ok { ADD } else { for range 2 { break } }`, true},
 	{"else-if after add", `if !ok { ADD } else if t.Name != name { return }`, true},
 	{"else-if before add", `if name == "" { continue } else if !ok { ADD }`, true},
-	{"else-if after a lookup in another map", `if _, skip := ignored[name]; skip { continue } else if !ok { ADD }`, true},
+	{"else-if after a lookup in another map",
+		`if _, skip := ignored[name]; skip { continue } else if !ok { ADD }`, true},
 	{"one of three branches stays", `if never { return } else if ok { hits++ } else { ADD }`, true},
 	{"nested get-or-add", `if never { continue } else { if ok { hits++ } else { ADD } }`, true},
 	{"switch with default", `switch { case ok: hits++; default: ADD }`, true},
@@ -75,33 +76,48 @@ var groupingIdioms = []groupingIdiom{
 
 	// Each correct idiom is followed by a similar one that loses a write.
 	{"guard before a switch", `if ok { continue }; switch name { case "a": ADD; case "b": ADD }`, false},
-	{"unrelated guard before a switch", `if never { continue }; switch { case !ok && name == "a": ADD; case !ok && name == "b": ADD }`, true},
-	{"guard before an else-if", `if ok { return }; if name == "a" { ADD } else if name == "b" { ADD }`, false},
-	{"unrelated guard before an else-if", `if never { return }; if !ok && name == "a" { ADD } else if !ok { ADD }`, true},
+	{"unrelated guard before a switch",
+		`if never { continue }; switch { case !ok && name == "a": ADD; case !ok && name == "b": ADD }`, true},
+	{"guard before an else-if",
+		`if ok { return }; if name == "a" { ADD } else if name == "b" { ADD }`, false},
+	{"unrelated guard before an else-if",
+		`if never { return }; if !ok && name == "a" { ADD } else if !ok { ADD }`, true},
 	{"guard before a second test", `if ok { continue }; if t == nil { ADD } else { hits++ }`, false},
 	{"guard after the write", `if t == nil { ADD } else { hits++ }; WRITE; if ok { continue }`, true},
-	{"switch and write only for a new key", `if !ok { switch name { case "a": ADD; case "b": ADD }; WRITE }`, false},
+	{"switch and write only for a new key",
+		`if !ok { switch name { case "a": ADD; case "b": ADD }; WRITE }`, false},
 	{"switch and write for every key", `if !never { switch t { case nil: ADD }; WRITE }`, true},
 	{"switch in else", `if ok { continue } else { switch name { case "a": ADD; case "b": ADD } }`, false},
-	{"switch in else of a branch that stays", `if ok { hits++ } else { switch name { case "a": ADD; case "b": ADD } }`, true},
+	{"switch in else of a branch that stays",
+		`if ok { hits++ } else { switch name { case "a": ADD; case "b": ADD } }`, true},
 	{"last branch sees only new keys", `if ok { continue } else if name != "" { ADD } else { hits++ }`, false},
 	{"last branch sees found keys", `if never { continue } else if !ok { ADD } else { hits++ }`, true},
 	{"write only for a new key", `if ok { hits++ } else { ADD }; if !ok { WRITE }`, false},
 	{"write after a second test", `if ok { hits++ } else { ADD }; if !ok { t.Name = name }; WRITE`, true},
-	{"error returns", `var err error; if ok { err = errors.New(name) } else { ADD }; if err != nil { return }`, false},
-	{"error is printed", `var err error; if ok { err = errors.New(name) } else { ADD }; if err != nil { log.Print(err) }`, true},
-	{"function checks the error", `var err error; if ok { err = errors.New(name) } else { ADD }; check(err)`, false},
-	{"function checks the error too late", `var err error; if ok { err = errors.New(name) } else { ADD }; WRITE; check(err)`, true},
+	{"error returns",
+		`var err error; if ok { err = errors.New(name) } else { ADD }; if err != nil { return }`, false},
+	{"error is printed",
+		`var err error; if ok { err = errors.New(name) } else { ADD }; if err != nil { log.Print(err) }`, true},
+	{"function checks the error",
+		`var err error; if ok { err = errors.New(name) } else { ADD }; check(err)`, false},
+	{"function checks the error too late",
+		`var err error; if ok { err = errors.New(name) } else { ADD }; WRITE; check(err)`, true},
 	{"flag skips the write", `dup := false; if ok { dup = true } else { ADD }; if dup { continue }`, false},
 	{"flag is counted", `dup := false; if ok { dup = true } else { ADD }; if dup { hits++ }`, true},
-	{"nested flag skips the write", `if never { return } else { dup := false; if ok { dup = true } else { ADD }; if dup { continue } }`, false},
-	{"nested flag is counted", `if never { return } else { dup := false; if ok { dup = true } else { ADD }; if dup { hits++ } }`, true},
-	{"duplicate empties the inner loop", `n := 1; if ok { n = 0 } else { ADD }; for range n { WRITE }`, false},
-	{"duplicate empties a counting loop", `n := 1; if ok { n = 0 } else { ADD }; for i := 0; i < n; i++ { WRITE }`, false},
-	{"counting loop only for a new key", `if ok { hits++ } else { ADD }; for i := 0; i < 1 && !ok; i++ { WRITE }`, false},
+	{"nested flag skips the write",
+		`if never { return } else { dup := false; if ok { dup = true } else { ADD }; if dup { continue } }`, false},
+	{"nested flag is counted",
+		`if never { return } else { dup := false; if ok { dup = true } else { ADD }; if dup { hits++ } }`, true},
+	{"duplicate empties the inner loop",
+		`n := 1; if ok { n = 0 } else { ADD }; for range n { WRITE }`, false},
+	{"duplicate empties a counting loop",
+		`n := 1; if ok { n = 0 } else { ADD }; for i := 0; i < n; i++ { WRITE }`, false},
+	{"counting loop only for a new key",
+		`if ok { hits++ } else { ADD }; for i := 0; i < 1 && !ok; i++ { WRITE }`, false},
 	{"write in a counting loop", `n := 1; if ok { hits++ } else { ADD }; for i := 0; i < n; i++ { WRITE }`, true},
 	{"case for a full topic leaves", `switch { case ok && len(t.Partitions) >= 100: return; case !ok: ADD }`, true},
-	{"two cases share the found keys", `switch { case ok && t.Name == name: continue; case ok && t.Name != name: return; case !ok: ADD }`, false},
+	{"two cases share the found keys",
+		`switch { case ok && t.Name == name: continue; case ok && t.Name != name: return; case !ok: ADD }`, false},
 	{"else-if after a full topic", `if t != nil && len(t.Partitions) >= 100 { return } else if t == nil { ADD }`, true},
 	{"write in an inner loop", `n := 1; if ok { hits++ } else { ADD }; for range n { WRITE }`, true},
 	{"nil != t", `if nil != t { continue } else if name != "" { ADD }`, false},
@@ -116,13 +132,16 @@ var groupingIdioms = []groupingIdiom{
 	{"other condition in a variable", `skip := name == ""; if skip { continue } else if t == nil { ADD }`, true},
 	{"cases true and false", `switch t == nil { case true: ADD; case false: continue }`, false},
 	{"only case true", `switch t == nil { case true: ADD }`, true},
-	{"search refreshes the pointer", `if ok { for _, old := range req.Topics { if old.Name == name { t = find(name) } } } else { ADD }`, false},
-	{"add through another variable", `if ok { hits++ } else { added := kwire.Add(&req.Topics); topics[name] = added; t = added }`, true},
+	{"search refreshes the pointer",
+		`if ok { for _, old := range req.Topics { if old.Name == name { t = find(name) } } } else { ADD }`, false},
+	{"add through another variable",
+		`if ok { hits++ } else { added := kwire.Add(&req.Topics); topics[name] = added; t = added }`, true},
 	{"later if refreshes the pointer", `if ok { hits++ } else { ADD }; if hits > 0 { t = find(name) }`, false},
 	{"pointer is refreshed too late", `if ok { hits++ } else { ADD }; WRITE; if hits > 0 { t = find(name) }`, true},
 	{"endless loop", `if ok { for { return } } else { ADD }`, false},
 	{"loop with a condition", `if ok { for never { return } } else { ADD }`, true},
-	{"flag skips a second lookup", `dup := false; if ok { dup = true } else { ADD }; if dup { continue }; t = topics[name]`, false},
+	{"flag skips a second lookup",
+		`dup := false; if ok { dup = true } else { ADD }; if dup { continue }; t = topics[name]`, false},
 	{"second lookup", `if ok { hits++ } else { ADD }; t = topics[name]`, true},
 }
 
@@ -216,6 +235,7 @@ func TestStaleReportsIdiomsThatLoseWrites(t *testing.T) {
 	if _, err := exec.LookPath("go"); err != nil {
 		t.Skip("needs the go command")
 	}
+
 	source := groupingProgram
 	idiomAtLine := map[int]int{}
 	for i, idiom := range groupingIdioms {
@@ -225,6 +245,7 @@ func TestStaleReportsIdiomsThatLoseWrites(t *testing.T) {
 			idiomAtLine[line] = i
 		}
 	}
+
 	dir := t.TempDir()
 	path, program := filepath.Join(dir, "main.go"), filepath.Join(dir, "main.exe")
 	if err := os.WriteFile(path, []byte(source), 0o666); err != nil {
@@ -233,16 +254,19 @@ func TestStaleReportsIdiomsThatLoseWrites(t *testing.T) {
 	if out, err := exec.Command("go", "build", "-o", program, path).CombinedOutput(); err != nil {
 		t.Fatalf("go build: %v\n%s", err, out)
 	}
+
 	reported := map[int]bool{}
 	for _, d := range checkFile(t, path) {
 		if d.Rule == ruleStale {
 			reported[idiomAtLine[d.Pos.Line]] = true
 		}
 	}
+
 	for i, idiom := range groupingIdioms {
 		t.Run(idiom.name, func(t *testing.T) {
 			out, err := exec.Command(program, strconv.Itoa(i)).CombinedOutput() // some idioms exit or panic
 			result := fmt.Sprintf("%s\nended with error %v after printing:\n%s", idiom.body, err, out)
+
 			if !strings.Contains(string(out), "write 2 kept: true") {
 				t.Fatalf("the program did not reach the duplicate topic:\n%s", result)
 			}

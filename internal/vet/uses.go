@@ -57,7 +57,7 @@ type useIndex struct {
 	stores      map[accessPath]exprList   // p in "m[key] = p"
 	lookups     map[accessPath]exprList   // p in "p = m[key]"
 	elements    map[accessPath]exprList   // m[key], by m
-	addresses   map[*structType]exprList  // &list[i], by its type
+	addresses   map[*structType]exprList  // all unary expressions, such as &list[i] and &T{}, by type
 	growths     blockIndex
 	assignments blockIndex // includes the choices that count as assignments
 
@@ -91,6 +91,7 @@ func (x *syntaxIndex) indexUses(body ast.Node) *useIndex {
 		assignedIn:   map[ast.Node]map[accessPath]bool{},
 		alwaysLeaves: map[ast.Stmt]bool{},
 	}
+
 	for _, e := range expressions(body) {
 		u.addChange(e)
 		u.addUse(e)
@@ -98,6 +99,7 @@ func (x *syntaxIndex) indexUses(body ast.Node) *useIndex {
 	for _, c := range x.choicesIn(body) {
 		u.addChoice(c)
 	}
+
 	for _, index := range []blockIndex{u.growths, u.assignments} {
 		for _, nodes := range index {
 			slices.SortFunc(nodes, func(a, b ast.Node) int { return cmp.Compare(a.End(), b.End()) })
@@ -112,20 +114,24 @@ func (u *useIndex) addChange(e ast.Expr) {
 	if u.info.Defs[name] == nil && !u.isModified(e) {
 		return
 	}
+
 	path := u.pathOf(e)
 	if isName {
 		insert(u.definitions, path.root, e)
 	}
+
 	if u.isAppendedTo(e) {
 		insert(u.appends, path, e)
 		insert(u.growths, pathInBlock{path, u.block(e)}, ast.Node(e))
 		return
 	}
+
 	insert(u.changes, path, e)
 	isLookup := u.mapOf(u.assignedValue(e)) != nil
 	if isLookup {
 		insert(u.lookups, path, e)
 	}
+
 	if !u.isAssigned(e) {
 		return
 	}

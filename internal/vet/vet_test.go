@@ -20,10 +20,12 @@ func TestRules(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	diagnostics, err := Check(dir, []string{"."}, false)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	want := wantComments(t, dir)
 	for _, d := range diagnostics {
 		line := fmt.Sprintf("%s:%d", filepath.Base(d.Pos.Filename), d.Pos.Line)
@@ -38,14 +40,17 @@ func TestRules(t *testing.T) {
 		}
 		delete(want, line)
 	}
+
 	for line, text := range want {
 		t.Errorf("%s: got no diagnostic, want %q", line, text)
 	}
+
 	for _, rule := range Rules() {
 		if !slices.ContainsFunc(diagnostics, func(d Diagnostic) bool { return d.Rule == rule.ID }) {
 			t.Errorf("no test case for rule %s", rule.ID)
 		}
 	}
+
 	for name := range harmfulDefaults {
 		if name == "ShareFetchResponsePartitionData.Records" {
 			continue // only the schemas of Kafka 4.0 and before allow null there
@@ -63,6 +68,7 @@ func wantComments(t *testing.T, dir string) map[string]string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	want := map[string]string{}
 	for _, path := range paths {
 		source, err := os.ReadFile(path)

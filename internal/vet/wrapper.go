@@ -13,6 +13,7 @@ func (c *checker) checkWrapper(name *ast.Ident) {
 	if c.info.Defs[name] == nil || !c.isLocal(name) {
 		return
 	}
+
 	value := withoutAddress(c.assignedValue(name))
 	literal, _ := value.(*ast.CompositeLit)
 	elements := keyedElements(literal) // from Go 1.27 on, these can be fields of an embedded message
@@ -23,6 +24,7 @@ func (c *checker) checkWrapper(name *ast.Ident) {
 	default:
 		return // the struct is not new, or an unkeyed literal sets every field
 	}
+
 	for _, member := range fieldsOf(c.info.TypeOf(name)) {
 		s := c.structs[underlying(member.Type())]
 		isMessage := s != nil && s.isMessage
@@ -33,7 +35,13 @@ func (c *checker) checkWrapper(name *ast.Ident) {
 		if !isEncoded || c.isSharedBefore(name, encoding.at) {
 			continue
 		}
-		v := &allocSite{expr: name, node: &node{events: []event{encoding}}, typ: s, wrapper: name.Name + "." + member.Name()}
+
+		v := &allocSite{
+			expr:    name,
+			node:    &node{events: []event{encoding}},
+			typ:     s,
+			wrapper: name.Name + "." + member.Name(),
+		}
 		v.node.link(c.objectNode(member))
 		if member.Embedded() {
 			v.elements = elements
@@ -47,13 +55,16 @@ func (c *checker) checkWrapper(name *ast.Ident) {
 func (c *checker) localEncoding(name *ast.Ident, member *types.Var, s *structType) (event, bool) {
 	encode, _, _ := types.LookupFieldOrMethod(c.info.TypeOf(name), true, nil, "Encode")
 	isPromoted := member.Embedded() && encode == s.member("Encode")
+
 	for _, e := range slices.Concat(c.nodeOf(name).events, c.objectNode(member).events) {
 		if e.kind != encoded || c.onlyMeasures(e) {
 			continue
 		}
+
 		if isPromoted && c.isSame(e.operand, name) {
 			return e, true // c.Encode
 		}
+
 		selector, ok := e.operand.(*ast.SelectorExpr)
 		selectsMember := ok && c.object(selector) == member
 		if selectsMember && c.isSame(selector.X, name) {
@@ -70,6 +81,7 @@ func (c *checker) isSharedBefore(name *ast.Ident, call ast.Node) bool {
 		defersOrRepeats := isLoop(n) || is[*ast.FuncLit](n) || is[*ast.DeferStmt](n)
 		return defersOrRepeats && !contains(n, name)
 	}) != nil
+
 	for n := range ast.Preorder(c.declaration(name)) {
 		use, ok := n.(*ast.Ident)
 		if !ok || c.info.Uses[use] != c.object(name) {
@@ -79,6 +91,7 @@ func (c *checker) isSharedBefore(name *ast.Ident, call ast.Node) bool {
 		if isTooLate || contains(call, use) {
 			continue
 		}
+
 		selector, ok := c.parent(use).(*ast.SelectorExpr)
 		if !ok {
 			return true

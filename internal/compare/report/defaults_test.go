@@ -15,6 +15,7 @@ func TestNewFieldWithDefault(t *testing.T) {
 		nullable = `, "nullableVersions": "1+"`
 		wick     = `"Wick", "fields": [{"name": "Length", "type": "int8", "versions": "1+", "default": "3"}]`
 	)
+
 	// The value is empty if existing literals keep their meaning.
 	for _, test := range []struct{ typ, value string }{
 		{`"bool", "default": "true"`, "true"},
@@ -37,8 +38,10 @@ func TestNewFieldWithDefault(t *testing.T) {
 	} {
 		from := packageOf(t, fmt.Sprintf(lamp, "0", ""))
 		to := packageOf(t, fmt.Sprintf(lamp, "0-1", `{"name": "extra", "versions": "1+", "type": `+test.typ+`}`))
+
 		diffs := upgrade.Compare(from, to)
 		r := New("", from, to, diffs)
+
 		want := ""
 		if test.value != "" {
 			want = "Lamp.Extra: new, with a non-zero default; add Extra: " + test.value + " to struct literals"
@@ -46,6 +49,7 @@ func TestNewFieldWithDefault(t *testing.T) {
 		if got := strings.Join(r.meaning(), "\n"); got != want {
 			t.Errorf("type %s: got %q, want %q", test.typ, got, want)
 		}
+
 		level, why := upgrade.Advise(diffs)
 		if r.Verdicts[0].Class != compare.Added || level != upgrade.Minor || strings.Contains(why, "literals") != (want != "") {
 			t.Errorf("type %s: got class %s and advice %s (%s)", test.typ, r.Verdicts[0].Class, level, why)

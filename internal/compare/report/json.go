@@ -63,16 +63,29 @@ func newJSONLocation(p *compare.Location) *jsonLocation {
 func (r *Report) json(w io.Writer) error {
 	encoder := json.NewEncoder(w)
 	encoder.SetEscapeHTML(false)
+
 	if r.Package != "" {
 		if err := encoder.Encode(jsonAdvice{r.Package, r.Level, r.Why}); err != nil {
 			return err
 		}
 	}
+
 	for _, f := range r.diffs {
 		d := jsonDifference{
-			Package: r.Package, Class: f.Class, Kind: f.Kind, API: f.API, Message: f.Message, Partner: f.Partner, Field: f.Field, Others: f.Others,
-			Go: goName(f), Text: f.Text(), Explanation: r.Explain(f), Unstable: f.Unstable,
-			Old: newJSONLocation(f.Old), New: newJSONLocation(f.New),
+			Package:     r.Package,
+			Class:       f.Class,
+			Kind:        f.Kind,
+			API:         f.API,
+			Message:     f.Message,
+			Partner:     f.Partner,
+			Field:       f.Field,
+			Others:      f.Others,
+			Go:          goName(f),
+			Text:        f.Text(),
+			Explanation: r.Explain(f),
+			Unstable:    f.Unstable,
+			Old:         newJSONLocation(f.Old),
+			New:         newJSONLocation(f.New),
 		}
 		if was, is, differ := r.typesDiffer(f); differ {
 			d.GoTypes = &jsonGoTypes{was, is}
@@ -83,6 +96,7 @@ func (r *Report) json(w io.Writer) error {
 		if f.Where() != "" {
 			d.Versions = f.Versions.String()
 		}
+
 		if err := encoder.Encode(d); err != nil {
 			return err
 		}

@@ -7,7 +7,10 @@ import (
 )
 
 // page is the template of the HTML report.
-var page = template.Must(template.New("compare").Funcs(template.FuncMap{"classes": compare.Classes, "meaning": Meaning}).Parse(`<!DOCTYPE html>
+var page = template.Must(template.New("compare").Funcs(template.FuncMap{
+	"classes": compare.Classes,
+	"meaning": Meaning,
+}).Parse(`<!DOCTYPE html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">

@@ -30,6 +30,7 @@ func (r *Report) Sections() []Section {
 		{"What compiles, but means something else", append(r.meaning(), r.explained(rest[compare.Source])...)},
 		{"What is new", slices.Concat(r.news(), r.newFields(), byKind(otherAdditions))},
 	}
+
 	if notes := r.notes(); len(notes) > 0 {
 		sections = append(sections, Section{"What the schemas say about the new versions", notes})
 	}
@@ -39,7 +40,7 @@ func (r *Report) Sections() []Section {
 	return sections
 }
 
-// maxItems limits the items in a line of an section. The details list them all.
+// maxItems limits the items in a line of a section. The details list them all.
 const maxItems = 12
 
 // A listing groups items under labels, in the order of their first items.
@@ -53,6 +54,7 @@ func (l *listing) add(label, item string) {
 	if l.items == nil {
 		l.items = map[string][]string{}
 	}
+
 	if _, known := l.items[label]; !known {
 		l.labels = append(l.labels, label)
 	}
@@ -84,6 +86,7 @@ func (l *listing) join(label string) string {
 	if len(items) > maxItems+1 {
 		items, rest = items[:maxItems], fmt.Sprintf(" and %d more", len(items)-maxItems)
 	}
+
 	separator := ", "
 	if slices.ContainsFunc(items, func(item string) bool { return strings.Contains(item, ",") }) {
 		separator = "; "
@@ -113,7 +116,8 @@ func (r *Report) broken() []string {
 			case d.Kind == compare.Name && d.Class != compare.Descriptive:
 				all.add("Renamed", oldGoName(d)+" to "+lastName(name))
 			case d.Kind == compare.StructName && d.Class != compare.Descriptive:
-				all.add("Renamed", gogen.StructName(d.OldMessage, d.Old.Value)+" to "+gogen.StructName(d.Message, d.New.Value))
+				all.add("Renamed",
+					gogen.StructName(d.OldMessage, d.Old.Value)+" to "+gogen.StructName(d.Message, d.New.Value))
 			case d.Kind == upgrade.GoType:
 				all.add("Changed", name+" "+signatures(d.New.Value, d.Old.Value))
 			case d.Kind == upgrade.GoComparable:
@@ -141,7 +145,8 @@ func signatures(is, was string) string {
 	newParams, newResults, newFunc := strings.Cut(is, ") ")
 	oldParams, oldResults, oldFunc := strings.Cut(was, ") ")
 	if newFunc && oldFunc && newResults == oldResults {
-		return fmt.Sprintf("takes %s), was %s)", strings.TrimPrefix(newParams, "func"), strings.TrimPrefix(oldParams, "func"))
+		return fmt.Sprintf("takes %s), was %s)",
+			strings.TrimPrefix(newParams, "func"), strings.TrimPrefix(oldParams, "func"))
 	}
 	return fmt.Sprintf("is %s, was %s", is, was)
 }
@@ -174,6 +179,7 @@ func (r *Report) changesMeaning(d compare.Difference) bool {
 	if d.Class != compare.Source || d.Where() != "" {
 		return false
 	}
+
 	switch d.Kind {
 	case compare.ValidVersions:
 		return isRedescribed(r.both(d.Message))
@@ -229,16 +235,19 @@ func (r *Report) addVersions(all *listing, d compare.Difference) {
 	if isGone || isRedescribed(old, m) || r.followsRequest(newSet, m) {
 		return
 	}
+
 	if old == nil || old.Valid.Empty() {
 		all.add("Messages", m.APIName()+unstableNote(m))
 		return
 	}
+
 	if d.Kind == compare.LatestUnstable {
 		if !m.Unstable && old.Valid.High == m.Valid.High {
 			all.add("Now stable", fmt.Sprintf("%s %d", m.APIName(), m.Valid.High))
 		}
 		return
 	}
+
 	for _, added := range without(m.Valid, old.Valid) {
 		note := ""
 		if added.High == m.Valid.High {

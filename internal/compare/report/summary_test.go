@@ -35,6 +35,7 @@ func packageOf(t *testing.T, schemas ...string) *upgrade.Package {
 		}
 		files = append(files, file)
 	}
+
 	set, diagnostics := model.Build(files, model.Options{Partial: true})
 	if schema.HasErrors(diagnostics) {
 		t.Fatal(diagnostics)
@@ -49,24 +50,31 @@ func TestSummary(t *testing.T) {
 	const none = `"fields": []`
 	const keep = "Use -history to keep the old versions of: "
 	latest := releases.Names()[len(releases.Names())-1]
+
 	for name, test := range map[string]struct {
 		old, new []string
 		want     [4]string // one for each question, with lines separated by newlines
 	}{
 		"versions that nobody needs": {
-			[]string{request("Fetch", 1, "0-17", none)}, []string{request("Fetch", 1, "4-17", none)},
-			[4]string{"Removed versions: Fetch 0-3\nStill compatible with Kafka 2.3 to " + latest + " (older releases not checked): Fetch\n" + keep + "Fetch"},
+			[]string{request("Fetch", 1, "0-17", none)},
+			[]string{request("Fetch", 1, "4-17", none)},
+			[4]string{"Removed versions: Fetch 0-3\nStill compatible with Kafka 2.3 to " + latest +
+				" (older releases not checked): Fetch\n" + keep + "Fetch"},
 		},
 		"the newest version": {
-			[]string{request("Produce", 0, "3-13", none)}, []string{request("Produce", 0, "3-12", none)},
-			[4]string{"Removed versions: Produce 13\nStill compatible with Kafka 2.3 to " + latest + " (older releases not checked): Produce"},
+			[]string{request("Produce", 0, "3-13", none)},
+			[]string{request("Produce", 0, "3-12", none)},
+			[4]string{"Removed versions: Produce 13\nStill compatible with Kafka 2.3 to " + latest +
+				" (older releases not checked): Produce"},
 		},
 		"versions that new releases need": {
-			[]string{request("Fetch", 1, "0-17", none)}, []string{request("Fetch", 1, "0-3", none)},
+			[]string{request("Fetch", 1, "0-17", none)},
+			[]string{request("Fetch", 1, "0-3", none)},
 			[4]string{"Removed versions: Fetch 4-17\nNo version in common with Kafka 4.0 to " + latest + ": Fetch"},
 		},
 		"more versions than Kafka 4 dropped": {
-			[]string{request("Fetch", 1, "0-17", none)}, []string{request("Fetch", 1, "12-17", none)},
+			[]string{request("Fetch", 1, "0-17", none)},
+			[]string{request("Fetch", 1, "12-17", none)},
 			[4]string{"Removed versions: Fetch 0-11\nRequires Kafka 2.7 or later: Fetch"},
 		},
 		"versions that old releases need": {
@@ -90,33 +98,57 @@ func TestSummary(t *testing.T) {
 			[4]string{"Removed versions: Ping 1-5"},
 		},
 		"gone": {
-			[]string{request("LeaderAndIsr", 4, "0-7", none), response("LeaderAndIsr", 4, "0-7", ""), request("Ping", 901, "0-2", none), request("Pong", 902, "0", none)},
-			[]string{request("LeaderAndIsr", 4, "none", none), response("LeaderAndIsr", 4, "none", ""), request("Ping", 901, "2", none)},
+			[]string{
+				request("LeaderAndIsr", 4, "0-7", none),
+				response("LeaderAndIsr", 4, "0-7", ""),
+				request("Ping", 901, "0-2", none),
+				request("Pong", 902, "0", none),
+			},
+			[]string{
+				request("LeaderAndIsr", 4, "none", none),
+				response("LeaderAndIsr", 4, "none", ""),
+				request("Ping", 901, "2", none),
+			},
 			[4]string{
 				"Removed: Pong\nRemoved (between brokers): LeaderAndIsr\nRemoved versions: Ping 0-1",
 				"Removed with all their types: LeaderAndIsrRequest and LeaderAndIsrResponse, PongRequest",
 			},
 		},
 		"unstable": {
-			[]string{request("Ping", 901, "0", `"latestVersionUnstable": true, "fields": []`), request("Pong", 902, "0", none)},
-			[]string{request("Ping", 901, "1", none), request("Pong", 902, "0-1", `"latestVersionUnstable": true, "fields": []`)},
+			[]string{
+				request("Ping", 901, "0", `"latestVersionUnstable": true, "fields": []`),
+				request("Pong", 902, "0", none),
+			},
+			[]string{
+				request("Ping", 901, "1", none),
+				request("Pong", 902, "0-1", `"latestVersionUnstable": true, "fields": []`),
+			},
 			[4]string{0: "Removed (was unstable): Ping 0", 3: "Versions: Ping 1, Pong 1 (unstable)"},
 		},
 		"no longer stable": {
-			[]string{request("Ping", 901, "0-1", none)}, []string{request("Ping", 901, "0-1", `"latestVersionUnstable": true, "fields": []`)},
+			[]string{request("Ping", 901, "0-1", none)},
+			[]string{request("Ping", 901, "0-1", `"latestVersionUnstable": true, "fields": []`)},
 			[4]string{"No longer stable: Ping 1"},
 		},
 		"one version removed and another no longer stable": {
-			[]string{request("Ping", 901, "0-2", none)}, []string{request("Ping", 901, "1-2", `"latestVersionUnstable": true, "fields": []`)},
+			[]string{request("Ping", 901, "0-2", none)},
+			[]string{request("Ping", 901, "1-2", `"latestVersionUnstable": true, "fields": []`)},
 			[4]string{"Removed versions: Ping 0\nNo longer stable: Ping 2"},
 		},
 		"only the unstable version removed": {
-			[]string{request("Ping", 901, "0-2", `"latestVersionUnstable": true, "fields": []`)}, []string{request("Ping", 901, "0-1", none)},
+			[]string{request("Ping", 901, "0-2", `"latestVersionUnstable": true, "fields": []`)},
+			[]string{request("Ping", 901, "0-1", none)},
 			[4]string{"Removed (was unstable): Ping 2"},
 		},
 		"the unstable version removed and the previous one no longer stable": {
-			[]string{request("Ping", 901, "0-2", `"latestVersionUnstable": true, "fields": []`), response("Ping", 901, "0-2", "")},
-			[]string{request("Ping", 901, "0-1", `"latestVersionUnstable": true, "fields": []`), response("Ping", 901, "0-1", "")},
+			[]string{
+				request("Ping", 901, "0-2", `"latestVersionUnstable": true, "fields": []`),
+				response("Ping", 901, "0-2", ""),
+			},
+			[]string{
+				request("Ping", 901, "0-1", `"latestVersionUnstable": true, "fields": []`),
+				response("Ping", 901, "0-1", ""),
+			},
 			[4]string{"Removed (was unstable): Ping 2\nNo longer stable: Ping 1"},
 		},
 		"versions of only the response": {
@@ -169,6 +201,7 @@ func TestSummary(t *testing.T) {
 	} {
 		from, to := packageOf(t, test.old...), packageOf(t, test.new...)
 		r := New(name, from, to, upgrade.Compare(from, to))
+
 		for i, section := range r.Sections() {
 			if d := cmp.Diff(strings.Split(test.want[i], "\n"), strings.Split(strings.Join(section.Lines, "\n"), "\n")); d != "" {
 				t.Errorf("%s: %s (-want +got):\n%s", name, section.Heading, d)
@@ -215,7 +248,9 @@ func TestAdviceStaysOnTheOldVersion(t *testing.T) {
 func TestSummaryCoversWhatFailsTheCommand(t *testing.T) {
 	const name = `{"name": "Name", "type": "string", "versions": "0+"`
 	from := packageOf(t, response("Ping", 901, "0", name+`}`))
-	to := packageOf(t, response("Ping", 901, "0-1", name+`, "entityType": "topicName"}, {"name": "Size", "type": "int8", "versions": "1+"}`))
+	to := packageOf(t, response("Ping", 901, "0-1",
+		name+`, "entityType": "topicName"}, {"name": "Size", "type": "int8", "versions": "1+"}`))
+
 	for breaking, want := range map[compare.Class][]string{
 		compare.Source:      {"Versions: Ping 1"},
 		compare.Added:       {"Versions: Ping 1", "Field added: PingResponse.Size"},
@@ -224,6 +259,7 @@ func TestSummaryCoversWhatFailsTheCommand(t *testing.T) {
 		t.Run(string(breaking), func(t *testing.T) {
 			r := New("", from, to, upgrade.Compare(from, to))
 			r.Breaking = breaking
+
 			var got []string
 			for _, section := range r.Sections() {
 				got = append(got, section.Lines...)
@@ -242,12 +278,14 @@ func TestSummaryNamesFieldsOfExistingVersions(t *testing.T) {
 				{"name": "Replicas", "type": "[]Replica", "versions": "0+", "fields": [{"name": "Id", "type": "int8", "versions": "0+"}%s]}]}%s]}`,
 			versions, nested, top))
 	}
+
 	const (
 		tagged      = `, {"name": "Rack", "type": "string", "versions": "0+", "taggedVersions": "0+", "tag": 0}`
 		untagged    = `, {"name": "Rack", "type": "string", "versions": "0+"}`
 		inNew       = `, {"name": "Rack", "type": "string", "versions": "2+"}`
 		wholeStruct = `, {"name": "Site", "type": "Site", "versions": "0+", "taggedVersions": "0+", "tag": 0, "fields": [{"name": "Id", "type": "int8", "versions": "0+"}]}`
 	)
+
 	for name, test := range map[string]struct {
 		current  *upgrade.Package
 		breaking compare.Class
@@ -267,6 +305,7 @@ func TestSummaryNamesFieldsOfExistingVersions(t *testing.T) {
 			old := lease("0-1", "", "")
 			r := New("", old, test.current, upgrade.Compare(old, test.current))
 			r.Breaking = test.breaking
+
 			if d := cmp.Diff(test.want, r.Sections()[3].Lines); d != "" {
 				t.Errorf("What is new (-want +got):\n%s", d)
 			}
@@ -277,11 +316,15 @@ func TestSummaryNamesFieldsOfExistingVersions(t *testing.T) {
 func TestHistoryIsSuggestedOnlyWhereItHelps(t *testing.T) {
 	from, to := packageOf(t, request("Fetch", 1, "0-17", `"fields": []`)), packageOf(t, request("Fetch", 1, "4-17", `"fields": []`))
 	for flags, want := range map[string]bool{
-		"-schemas new.jar": true, "-versions OffsetFetch=3+": true, "-versions Fetch=4+": false, "-history -since 0.11": false,
-		"-history=false": true,
+		"-schemas new.jar":         true,
+		"-versions OffsetFetch=3+": true,
+		"-versions Fetch=4+":       false,
+		"-history -since 0.11":     false,
+		"-history=false":           true,
 	} {
 		diffs := append(upgrade.Compare(from, to), upgrade.ArgumentsDifference("kgen", "kgen "+flags, "registry.go"))
 		lines := New("", from, to, diffs).Sections()[0].Lines
+
 		if got := strings.Contains(strings.Join(lines, "\n"), "-history"); got != want {
 			t.Errorf("%s: got %q, want a mention of -history: %v", flags, lines, want)
 		}
@@ -291,6 +334,7 @@ func TestHistoryIsSuggestedOnlyWhereItHelps(t *testing.T) {
 func TestHistoryIsNotSuggestedToAPackageThatHasIt(t *testing.T) {
 	from, to := packageOf(t, request("Fetch", 1, "0-17", `"fields": []`)), packageOf(t, request("Fetch", 1, "4-17", `"fields": []`))
 	to.Set.History = true
+
 	if lines := New("", from, to, upgrade.Compare(from, to)).Sections()[0].Lines; strings.Contains(strings.Join(lines, "\n"), "-history") {
 		t.Errorf("Sections has %q, want no mention of -history", lines)
 	}
@@ -308,12 +352,14 @@ func TestGroups(t *testing.T) {
 		current = append(current, text, strings.Replace(response(name, 900+i, "0-1", ""), `"0-1"`, map[bool]string{true: `"1"`, false: `"0-1"`}[name == "Poke"], 1))
 	}
 	from, to := packageOf(t, old...), packageOf(t, current...)
+
 	var got []string
 	for _, g := range New("", from, to, upgrade.Compare(from, to)).Groups() {
 		for _, d := range g.Details {
 			got = append(got, fmt.Sprintf("%s: %s %s: %s", g.Name, d.Class, d.Subject, d.Text))
 		}
 	}
+
 	want := []string{
 		"Poke: drops PokeRequest, PokeResponse: version 0 removed",
 		"Several APIs: words Poke, Ping, Pong: no longer on listener zkBroker",
@@ -328,21 +374,33 @@ func TestNewMethods(t *testing.T) {
 	pkg := packageOf(t, request("Ping", 901, "0", `"fields": []`), request("Pong", 902, "0", `"fields": []`))
 	var diffs []compare.Difference
 	add := func(api, message, field, typ string) {
-		diffs = append(diffs, compare.Difference{Kind: upgrade.GoAdded, Class: compare.Added, Versions: model.None,
-			API: api, Message: message, Field: field, New: &compare.Location{Path: "x.go", Value: typ}})
+		diffs = append(diffs, compare.Difference{
+			Kind:     upgrade.GoAdded,
+			Class:    compare.Added,
+			Versions: model.None,
+			API:      api,
+			Message:  message,
+			Field:    field,
+			New:      &compare.Location{Path: "x.go", Value: typ},
+		})
 	}
+
 	for _, api := range []string{"Ping", "Pong"} {
 		add(api, api+"Request", "Reset", "func()")
 		add(api, api+"Request", "Items.Reset", "func()")
 		add(api, "New"+api+"RequestItem", "", "func() *"+api+"RequestItem")
 	}
 	add(upgrade.WholePackage, "Keys", "", "func() []Key")
+
 	r := New("", pkg, pkg, diffs)
 	if d := cmp.Diff([]string{"Methods: Reset", "Functions: constructors of structs, Keys"}, r.Sections()[3].Lines); d != "" {
 		t.Errorf("additions (-want +got):\n%s", d)
 	}
+
 	want := []Group{
-		{upgrade.WholePackage, compare.Added, []Detail{{compare.Added, "Keys", "added to the Go API: func() []Key", "x.go:0:0"}}},
+		{upgrade.WholePackage, compare.Added, []Detail{
+			{compare.Added, "Keys", "added to the Go API: func() []Key", "x.go:0:0"},
+		}},
 		{common, compare.Added, []Detail{
 			{compare.Added, "Ping, Pong", "added to the Go API: Reset()", ""},
 			{compare.Added, "Ping, Pong", "added to the Go API: constructors of structs", ""},

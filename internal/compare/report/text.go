@@ -14,11 +14,13 @@ func (r *Report) text(w io.Writer) error {
 	if len(r.Verdicts) == 0 && r.Package == "" {
 		return nil
 	}
+
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s: %s\n", r.Title, r.Summary())
 	if advice := r.Advice(); advice != "" {
 		b.WriteString(advice + "\n")
 	}
+
 	if len(r.Verdicts) > 0 {
 		for _, s := range r.Sections() {
 			if len(s.Lines) == 0 {
@@ -32,6 +34,7 @@ func (r *Report) text(w io.Writer) error {
 		}
 		b.WriteString("\nDetails\n")
 	}
+
 	for _, g := range r.Groups() {
 		fmt.Fprintf(&b, "\n%s\n", g.Name)
 		for _, d := range g.Details {
@@ -42,6 +45,7 @@ func (r *Report) text(w io.Writer) error {
 			b.WriteByte('\n')
 		}
 	}
+
 	_, err := io.WriteString(w, b.String())
 	return err
 }
@@ -64,6 +68,7 @@ func wrap(line string) string {
 			b.WriteByte(' ')
 			column++
 		}
+
 		b.WriteString(word)
 		column += len(word)
 	}

@@ -23,6 +23,7 @@ func Advise(diffs []compare.Difference) (level Level, why string) {
 			worst = d.Class
 		}
 	}
+
 	switch worst {
 	case compare.Wire:
 		return Major, "programs with the old and the new code encode some messages differently, in a version that both support"

@@ -15,6 +15,7 @@ func Declared(set *model.Set) *Package {
 		if m.Valid.Empty() {
 			continue
 		}
+
 		for _, d := range gogen.Declarations(m) {
 			pos := d.Struct.Pos
 			if d.Field != nil {
@@ -23,6 +24,7 @@ func Declared(set *model.Set) *Package {
 			if d.Struct == m.Body && d.Field == nil {
 				pos = m.Pos
 			}
+
 			p.decls[d.Name] = decl{d.Type, compare.Location{Path: m.Path, Pos: pos}}
 			if d.Type != "type" {
 				p.Types[d.Name] = d.Type

@@ -29,6 +29,7 @@ func defaultOf(f *model.Field, value ast.Expr) (d model.Default, err error) {
 		d.Null = nullable || f.Type.Kind == model.Records
 		return d, nil
 	}
+
 	text := expr(value)
 	switch f.Type.Kind {
 	case model.Bool:
@@ -59,6 +60,7 @@ func uuidOf(value ast.Expr) (id [16]byte, err error) {
 	if !ok || len(list.Elts) > len(id) {
 		return id, strconv.ErrSyntax
 	}
+
 	for i, element := range list.Elts {
 		b, err := strconv.ParseUint(expr(element), 0, 8)
 		if err != nil {
@@ -75,6 +77,7 @@ func goDefault(f *model.Field, goType string) string {
 	if hasZeroDefault(f, map[*model.Struct]bool{}) {
 		return ""
 	}
+
 	d, nullable := f.Default, !f.Nullable.Empty()
 	switch f.Type.Kind {
 	case model.Bool:
@@ -112,8 +115,11 @@ func hasZeroDefault(f *model.Field, seen map[*model.Struct]bool) bool {
 	case f.Tagged == f.Versions, seen[f.Type.Struct]: // a tagged struct is a nil pointer
 		return true
 	}
+
 	seen[f.Type.Struct] = true
-	return !slices.ContainsFunc(f.Type.Struct.Fields, func(inner *model.Field) bool { return !hasZeroDefault(inner, seen) })
+	return !slices.ContainsFunc(f.Type.Struct.Fields, func(inner *model.Field) bool {
+		return !hasZeroDefault(inner, seen)
+	})
 }
 
 func goFloat(f float64) string {

@@ -13,6 +13,7 @@ func addStructs(m *model.Message, facts string) error {
 	if err != nil {
 		return fmt.Errorf("SchemaFacts: %w", err)
 	}
+
 	structs := make([]*model.Struct, len(parsed))
 	byName := map[string]*model.Struct{}
 	for i, s := range parsed {
@@ -21,6 +22,7 @@ func addStructs(m *model.Message, facts string) error {
 	}
 	m.Body, m.Structs = structs[0], structs[1:]
 	m.Body.Versions = m.Valid
+
 	for i, s := range parsed {
 		for _, parsedField := range s.Fields {
 			f := newField(parsedField, m, byName)
@@ -39,6 +41,7 @@ func newField(parsed schemafacts.Field, m *model.Message, structs map[string]*mo
 	if elem.Struct == nil {
 		elem.Kind, _ = model.KindOf(parsed.Type) // Parse rejects unknown types
 	}
+
 	f := &model.Field{
 		Name:       parsed.Name,
 		Type:       elem,
@@ -51,6 +54,7 @@ func newField(parsed schemafacts.Field, m *model.Message, structs map[string]*mo
 		MapKey:     parsed.MapKey,
 		Ignorable:  parsed.Ignorable,
 	}
+
 	if parsed.Array {
 		f.Type = model.Type{Kind: model.Array, Elem: &elem}
 	}

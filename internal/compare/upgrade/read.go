@@ -1,6 +1,6 @@
-// Package upgrade compares the old and the new version of a generated package,
-// to report what changes for code that uses it. It only reads the Go files, so
-// it does not need the schemas of the old version.
+// Package upgrade compares the old and the new code of a generated package, to report
+// what changes for code that uses it. [Read] describes a package from its Go files
+// alone, so the old schemas are not needed. [Declared] describes one from its schemas.
 package upgrade
 
 import (
@@ -24,8 +24,8 @@ import (
 
 // A Package describes a generated package, as far as its Go code shows.
 type Package struct {
-	// Set has the messages. Their positions refer to the Go files. Descriptions
-	// are missing, and so are messages and fields that do not exist in any
+	// Set has the messages. Their positions refer to the Go files. The descriptions
+	// of fields are missing, and so are messages and fields that do not exist in any
 	// version.
 	Set *model.Set
 	// Types has the Go type of each field, by names such as
@@ -38,12 +38,19 @@ type Package struct {
 }
 
 func newPackage(set *model.Set) *Package {
-	return &Package{Set: set, Types: map[string]string{}, decls: map[string]decl{}, fieldTypes: map[string][]string{}}
+	return &Package{
+		Set:        set,
+		Types:      map[string]string{},
+		decls:      map[string]decl{},
+		fieldTypes: map[string][]string{},
+	}
 }
 
 // A decl is an exported declaration.
 type decl struct {
-	text     string // type of a field, signature of a function, or "type" for a type
+	// text is the type of a field, the signature of a function, the value of a
+	// constant or variable, or "type" for a type.
+	text     string
 	location compare.Location
 }
 
@@ -57,12 +64,19 @@ var ErrNoFacts = errors.New("the package has no schema metadata, because an olde
 // Read returns an error if a file is invalid Go or was edited by hand, and
 // [ErrNoFacts] if the package has no schema metadata.
 func Read(dir string, files []output.File) (*Package, error) {
-	r := &reader{pkg: newPackage(&model.Set{}), fset: token.NewFileSet(), hasInfo: map[string]bool{}, docs: map[string]string{}}
+	r := &reader{
+		pkg:     newPackage(&model.Set{}),
+		fset:    token.NewFileSet(),
+		hasInfo: map[string]bool{},
+		docs:    map[string]string{},
+	}
+
 	var parsed []*ast.File
 	for _, f := range files {
 		if path.Ext(f.Name) != ".go" || strings.HasSuffix(f.Name, "_test.go") || !output.IsOwn(f.Name, f.Content) {
 			continue
 		}
+
 		// A carriage return would become part of the schema metadata.
 		content := bytes.ReplaceAll(f.Content, []byte("\r\n"), []byte("\n"))
 		file, err := parser.ParseFile(r.fset, path.Join(dir, f.Name), content, parser.ParseComments|parser.SkipObjectResolution)
@@ -72,10 +86,12 @@ func Read(dir string, files []output.File) (*Package, error) {
 		r.addFile(file)
 		parsed = append(parsed, file)
 	}
+
 	r.metadata = codegen.ReadMetadata(parsed)
 	if len(r.metadata.Infos) > 0 && len(r.metadata.SchemaFacts) == 0 {
 		return nil, ErrNoFacts
 	}
+
 	for _, info := range r.metadata.Infos {
 		m, err := r.message(info)
 		if err != nil {
@@ -85,6 +101,7 @@ func Read(dir string, files []output.File) (*Package, error) {
 			r.pkg.Set.Messages = append(r.pkg.Set.Messages, m)
 		}
 	}
+
 	for typ, facts := range r.metadata.SchemaFacts {
 		if !r.hasInfo[typ] {
 			return nil, r.editedError(facts.Pos(), "type "+typ+" has no kwire.Info")
@@ -135,6 +152,7 @@ func (r *reader) addValue(spec *ast.ValueSpec) {
 // addType adds a type and its fields.
 func (r *reader) addType(spec *ast.TypeSpec) {
 	r.declare(spec.Name.Name, "type", spec.Name.Pos())
+
 	fields, ok := spec.Type.(*ast.StructType)
 	if !ok {
 		return
@@ -194,6 +212,7 @@ func signature(f *ast.FuncType) string {
 		}
 		return strings.Join(types, ", ")
 	}
+
 	text := "func(" + list(f.Params) + ")"
 	switch {
 	case f.Results == nil:
@@ -222,6 +241,7 @@ func assignedFields(f *ast.FuncDecl) map[string]ast.Expr {
 	if f == nil || f.Body == nil {
 		return nil
 	}
+
 	fields := map[string]ast.Expr{}
 	for _, statement := range f.Body.List {
 		if assign, ok := statement.(*ast.AssignStmt); ok && len(assign.Rhs) == 1 {

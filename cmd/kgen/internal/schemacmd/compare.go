@@ -75,7 +75,8 @@ type compareOptions struct {
 const breakingNone = "none"
 
 func (opts *compareOptions) AddFlags(flags *flag.FlagSet) {
-	flags.Var(&opts.only, "only", "compare only the messages (FetchRequest) or APIs (Fetch) in the comma-separated `LIST`")
+	flags.Var(&opts.only, "only",
+		"compare only the messages (FetchRequest) or APIs (Fetch) in the comma-separated `LIST`")
 	base.AcceptFlag(flags, &opts.accept)
 	base.UnknownKeysFlag(flags)
 	base.OverlayFlag(flags, &opts.overlays[0], "old-overlay", " of OLD")
@@ -84,7 +85,8 @@ func (opts *compareOptions) AddFlags(flags *flag.FlagSet) {
 		"exit with status 1 for differences of this class or a more severe one",
 		string(compare.Wire), string(compare.Drops), string(compare.Source),
 		string(compare.Added), string(compare.Descriptive), breakingNone)
-	base.ChoiceFlag(flags, &opts.format, "format", base.FormatText, "print differences as text, JSON lines, Markdown or HTML",
+	base.ChoiceFlag(flags, &opts.format, "format", base.FormatText,
+		"print differences as text, JSON lines, Markdown or HTML",
 		base.FormatText, base.FormatJSON, base.FormatMarkdown, base.FormatHTML)
 	flags.BoolVar(&opts.verbose, "v", false, "print the number of messages, versions and fields in each set")
 }
@@ -106,22 +108,26 @@ func (opts *compareOptions) Run(std base.Stdio) error {
 		}
 		sets[i] = set
 	}
+
 	if len(opts.only) > 0 {
 		if err := selectMessages(&sets, opts.only); err != nil {
 			return err
 		}
 	}
+
 	former, current := upgrade.Declared(sets[0]), upgrade.Declared(sets[1])
 	r := report.New(opts.sources[0]+" to "+opts.sources[1], former, current, upgrade.Compare(former, current))
 	if opts.breaking != breakingNone {
 		r.Breaking = compare.Class(opts.breaking)
 	}
+
 	if len(r.Verdicts) == 0 {
 		fmt.Fprintf(std.Err, "%s: %s\n", r.Title, r.Summary())
 	}
 	if err := r.Write(std.Out, opts.format); err != nil {
 		return err
 	}
+
 	for _, v := range r.Verdicts {
 		if r.Fails(v.Class) {
 			return base.ErrFound
@@ -138,6 +144,7 @@ func selectMessages(sets *[2]*model.Set, names []string) error {
 	if err != nil {
 		return err
 	}
+
 	for i, set := range sets {
 		sets[i] = &model.Set{}
 		for _, m := range set.Messages {
@@ -158,6 +165,7 @@ func (opts *compareOptions) load(i int, stderr io.Writer) (*model.Set, error) {
 	if err := sources.Set(opts.sources[i]); err != nil {
 		return nil, base.Usagef("%w", err)
 	}
+
 	read := load.ReadOptions{Sources: sources, Overlay: opts.overlays[i], Accept: opts.accept, Notes: stderr}
 	set, _, found, err := load.ReadSet(read)
 	if err != nil {
@@ -169,10 +177,13 @@ func (opts *compareOptions) load(i int, stderr io.Writer) (*model.Set, error) {
 		}
 		return nil, fmt.Errorf("%s: the schemas have errors; nothing compared", opts.sources[i])
 	}
+
 	if opts.verbose {
 		size := compare.SizeOf(set)
 		fmt.Fprintf(stderr, "%s: %s, %s, %s\n", opts.sources[i],
-			phrase.Count(size.Messages, "message"), phrase.Count(size.Versions, "version"), phrase.Count(size.Fields, "field"))
+			phrase.Count(size.Messages, "message"),
+			phrase.Count(size.Versions, "version"),
+			phrase.Count(size.Fields, "field"))
 	}
 	return set, nil
 }
