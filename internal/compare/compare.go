@@ -25,13 +25,13 @@ func Sets(from, to *model.Set) []Difference {
 
 	var diffs []Difference
 	for _, p := range pairMessages(from.Messages, to.Messages) {
-		c := comparer{old: p.old, new: p.new, visits: map[visit]int{}}
+		c := comparer{old: p.old, new: p.new, visits: map[structVisit]int{}}
 		if p.old != nil && p.new != nil {
 			c.oldStable, c.newStable = oldVersions.stable(p.old), newVersions.stable(p.new)
 			c.oldUsed, c.newUsed = oldVersions.used(p.old), newVersions.used(p.new)
 		}
 
-		c.message()
+		c.compareMessage()
 		diffs = append(diffs, c.diffs...)
 	}
 	return foldAPIs(diffs)

@@ -81,9 +81,9 @@ type Difference struct {
 	// field, but that of the old set does. Programs that always use the latest
 	// version then lose the value of the field.
 	Lost *Loss
-	// Former is the new name of the field that had the name of this one in the
+	// Displaced is the new name of the field that had the name of this one in the
 	// old set. It is empty for other differences.
-	Former string
+	Displaced string
 	// NewField is the field that was added, for the kind FieldAdded.
 	NewField *model.Field
 	// InOldVersion is set if NewField exists in a version that the old set has too.

@@ -6,10 +6,10 @@ import (
 	"github.com/kgen-go/kgen/internal/model"
 )
 
-// order reports fields that changed their position. It ignores fields that do
+// compareOrder reports fields that changed their position. It ignores fields that do
 // not exist in the same version. To report as few fields as possible, it keeps
 // the longest sequence of fields whose order did not change.
-func (c *comparer) order(pairs []fieldPair, from []*model.Field, path string, in scope) {
+func (c *comparer) compareOrder(pairs []fieldPair, from []*model.Field, path string, in scope) {
 	var inline []fieldPair // fields that are not always tagged
 	var positions []int    // positions of their old fields in from
 	for _, p := range pairs {
@@ -30,7 +30,8 @@ func (c *comparer) order(pairs []fieldPair, from []*model.Field, path string, in
 		}
 		if s := movedVersions(inline, positions, i, in); !s.all.Empty() {
 			was, is := positionTexts(inOldOrder, inline, p)
-			c.differ(Order, s.class(Added), s, join(path, p.new.Name), p.old.Pos, p.new.Pos, was, is)
+			at := subject{path: join(path, p.new.Name), oldPos: p.old.Pos, newPos: p.new.Pos}
+			c.compareEncoding(at, Order, s, Added, was, is)
 		}
 	}
 }

@@ -184,7 +184,7 @@ func (r *Report) changesMeaning(d compare.Difference) bool {
 	case compare.ValidVersions:
 		return isRedescribed(r.both(d.Message))
 	case compare.FieldAdded:
-		return d.Former != ""
+		return d.Displaced != ""
 	case compare.NullableVersions:
 		_, _, typesDiffer := r.typesDiffer(d)
 		return !typesDiffer

@@ -1,0 +1,69 @@
+package compare
+
+import "github.com/kgen-go/kgen/internal/model"
+
+// This file compares the versions that have a field. Even if the shared versions stay as they
+// are, a field can be lost: the new latest version lacks it, so programs that negotiate stop
+// sending it. Version 13 of Produce, for example, has TopicId instead of Name:
+//
+//	source: ProduceRequest.TopicData.Name: versions 3-12, was 3+; not in the latest version
+
+func (c *comparer) compareFieldVersions(f fieldVisit) {
+	was, is := c.displayVersions(f.old.Versions, f.new.Versions)
+	followsStruct := inAllVersions(f.old, f.parent.old) && inAllVersions(f.new, f.parent.new)
+	hasOwnChange := was != is && !followsStruct // the struct's change is reported once, not for each field
+
+	// An unchanged field is lost too if the version that lacks it has become stable.
+	isLost := c.lostInLatest(f)
+	if !hasOwnChange && !isLost {
+		return
+	}
+
+	affected := f.parent.shared.difference(encodedVersions(f.old), encodedVersions(f.new))
+	class := affected.class(Added)
+	if onlyAddsUnknownTag(f) {
+		class = Added
+	}
+
+	d := c.newDifference(f.at, Versions, class, was, is)
+	if isLost {
+		d.Class = worse(class, Source)
+		d.Lost = lossOf(f.new, f.parent.new)
+	}
+	c.addIn(affected, d)
+}
+
+// onlyAddsUnknownTag reports whether the field loses no shared version, and old decoders
+// skip it in those that it gains.
+func onlyAddsUnknownTag(f fieldVisit) bool {
+	shared := f.parent.shared.all
+	was := encodedVersions(f.old).Intersect(shared)
+
+	keepsOldVersions := encodedVersions(f.new).ContainsAll(was)
+	addsNoInlineVersion := was.ContainsAll(inlineVersions(f.new).Intersect(shared))
+	return keepsOldVersions && addsNoInlineVersion && !hasTag(f.parent.old, f.new.Tag)
+}
+
+// lostInLatest reports whether the old latest stable version has the field, and a higher
+// one in the new set has the struct without it.
+func (c *comparer) lostInLatest(f fieldVisit) bool {
+	oldLatest, newLatest := c.oldStable.High, c.newStable.High
+	if newLatest <= oldLatest || !f.parent.new.Versions.Contains(newLatest) {
+		return false
+	}
+	return f.old.Versions.Contains(oldLatest) && !f.new.Versions.Contains(newLatest)
+}
+
+// lossOf describes the loss of field f of struct s in the latest version.
+func lossOf(f *model.Field, s *model.Struct) *Loss {
+	loss := &Loss{From: f.Versions.High + 1, Omitted: f.Ignorable}
+	for _, other := range s.Fields {
+		if other.Versions.Low == loss.From {
+			loss.Instead = append(loss.Instead, other.Name)
+		}
+	}
+	return loss
+}
+
+// inAllVersions reports whether all versions of s have the field f.
+func inAllVersions(f *model.Field, s *model.Struct) bool { return f.Versions.ContainsAll(s.Versions) }

@@ -1,0 +1,128 @@
+package compare
+
+import (
+	"slices"
+
+	"github.com/kgen-go/kgen/internal/model"
+)
+
+// This file finds the fields that a struct gains or loses, and passes the others to field.go.
+// If a message with flexible versions 0-1 gains version 2, the class of a new field is:
+//
+//	in versions 2+                   added: no shared version has it
+//	in versions 1+                   wire: it changes the encoding of version 1
+//	in versions 1+, with a new tag   added: old decoders skip it
+
+// A structVisit is an old and a new struct, and the versions in which to compare them.
+// Equal visits find the same differences.
+type structVisit struct {
+	old, new *model.Struct
+
+	// shared has the versions in which both messages have the struct.
+	shared scope
+
+	// omittable has the versions in which the struct is part of a tagged field, which
+	// an encoder omits if all fields in it have their defaults.
+	omittable scope
+}
+
+// maxVisits limits how often a visit is repeated. If common structs
+// use each other, there can be a huge number of paths to the same struct.
+const maxVisits = 32
+
+// compareStruct compares the fields of two structs. The path, such as "Topics.Partitions",
+// leads from the message to the structs.
+func (c *comparer) compareStruct(s structVisit, path string) {
+	c.visits[s]++
+	if c.visits[s] > maxVisits {
+		return
+	}
+
+	pairs, added, removed := pairFields(inSomeVersion(s.old.Fields), inSomeVersion(s.new.Fields), s.shared)
+	for _, f := range added {
+		c.fieldAdded(f, s, path, displacedBy(f, pairs))
+	}
+	for _, f := range removed {
+		c.fieldRemoved(f, s, path)
+	}
+
+	c.compareOrder(pairs, s.old.Fields, path, s.shared)
+	for _, p := range pairs {
+		c.compareField(newFieldVisit(p, s, path))
+	}
+}
+
+// fieldAdded records that only the new struct has f. For displaced, see displacedBy.
+func (c *comparer) fieldAdded(f *model.Field, s structVisit, path, displaced string) {
+	fallback := Added // the class if no shared version is affected
+	switch {
+	case displaced != "":
+		fallback = Source // code that uses the name still compiles, but means another field
+	case f.MapKey:
+		fallback = mapKeyClass(s.old)
+	}
+
+	affected := s.shared.within(unskippedVersions(f, s.old))
+	c.addIn(affected, Difference{
+		Kind:         FieldAdded,
+		Class:        affected.class(fallback),
+		Struct:       s.new.Name,
+		Field:        join(path, f.Name),
+		Displaced:    displaced,
+		NewField:     f,
+		InOldVersion: !s.shared.within(f.Versions).all.Empty(),
+		New:          &Location{Path: c.new.Path, Pos: f.Pos, Value: describeField(f, c.new)},
+	})
+}
+
+// fieldRemoved records that only the old struct has f.
+func (c *comparer) fieldRemoved(f *model.Field, s structVisit, path string) {
+	affected := s.shared.within(unskippedVersions(f, s.new))
+	c.addIn(affected, Difference{
+		Kind:      FieldRemoved,
+		Class:     affected.class(Source),
+		Struct:    s.new.Name,
+		OldStruct: s.old.Name,
+		Field:     join(path, f.Name),
+		Old:       &Location{Path: c.old.Path, Pos: f.Pos, Value: describeField(f, c.old)},
+	})
+}
+
+// unskippedVersions returns the versions in which a decoder of struct s, which
+// lacks the field f, does not skip f as an unknown tag.
+func unskippedVersions(f *model.Field, s *model.Struct) model.Versions {
+	if hasTag(s, f.Tag) {
+		return encodedVersions(f)
+	}
+	return inlineVersions(f)
+}
+
+// hasTag reports whether a field of s has the tag, in any version. Decoders skip
+// only unknown tags. They reject a tag that they know from another version.
+func hasTag(s *model.Struct, tag int) bool {
+	return tag >= 0 && slices.ContainsFunc(s.Fields, func(f *model.Field) bool { return f.Tag == tag })
+}
+
+// displacedBy returns the new name of the field that used to have f's name, or "". If Lag was
+// renamed to OldLag, and f is a new field called Lag, the result is "OldLag".
+func displacedBy(f *model.Field, pairs []fieldPair) string {
+	for _, p := range pairs {
+		if sameGoName(p.old.Name, f.Name) {
+			return p.new.Name
+		}
+	}
+	return ""
+}
+
+// inSomeVersion returns the fields that exist in a valid version. Other fields
+// are neither encoded nor part of the Go code.
+func inSomeVersion(fields []*model.Field) []*model.Field {
+	return slices.DeleteFunc(slices.Clone(fields), func(f *model.Field) bool { return f.Versions.Empty() })
+}
+
+func join(path, name string) string {
+	if path == "" {
+		return name
+	}
+	return path + "." + name
+}
