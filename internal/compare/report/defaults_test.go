@@ -46,7 +46,7 @@ func TestNewFieldWithDefault(t *testing.T) {
 		if test.value != "" {
 			want = "Lamp.Extra: new, with a non-zero default; add Extra: " + test.value + " to struct literals"
 		}
-		if got := strings.Join(r.meaning(), "\n"); got != want {
+		if got := strings.Join(r.meaning(r.Verdicts), "\n"); got != want {
 			t.Errorf("type %s: got %q, want %q", test.typ, got, want)
 		}
 

@@ -20,7 +20,8 @@ func (r *Report) notes() []string {
 			continue
 		}
 
-		gained := m.Valid.Intersect(model.Versions{Low: r.highestStable(oldSet, old) + 1, High: r.highestStable(newSet, m)})
+		was, is := r.highestStable(oldSet, old), r.highestStable(newSet, m)
+		gained := m.Valid.Intersect(model.Versions{Low: was + 1, High: is})
 		for paragraph := range strings.SplitSeq(strings.Join(m.Comments, "\n"), "\n\n") {
 			if words := strings.Fields(paragraph); namesVersion(words, gained) {
 				all.add(strings.Join(words, " "), m.Name)

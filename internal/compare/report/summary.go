@@ -24,11 +24,15 @@ type Section struct {
 func (r *Report) Sections() []Section {
 	rest := r.unmentioned()
 	otherAdditions := slices.DeleteFunc(rest[compare.Added], func(d compare.Difference) bool { return d.InOldVersion })
+
+	peers := append(r.peers(r.Verdicts), r.explained(rest[compare.Drops])...)
+	meaning := append(r.meaning(r.Verdicts), r.explained(rest[compare.Source])...)
+	news := slices.Concat(r.news(r.Verdicts), r.newFields(), byKind(otherAdditions))
 	sections := []Section{
-		{"What no longer works with other programs", append(r.peers(), r.explained(rest[compare.Drops])...)},
-		{"What no longer compiles", r.broken()},
-		{"What compiles, but means something else", append(r.meaning(), r.explained(rest[compare.Source])...)},
-		{"What is new", slices.Concat(r.news(), r.newFields(), byKind(otherAdditions))},
+		{"What no longer works with other programs", peers},
+		{"What no longer compiles", r.broken(r.Verdicts)},
+		{"What compiles, but means something else", meaning},
+		{"What is new", news},
 	}
 
 	if notes := r.notes(); len(notes) > 0 {
@@ -95,9 +99,9 @@ func (l *listing) join(label string) string {
 }
 
 // broken lists the Go names that no longer exist or whose type changed.
-func (r *Report) broken() []string {
+func (r *Report) broken(verdicts []compare.Verdict) []string {
 	var all listing
-	for _, v := range r.Verdicts {
+	for _, v := range verdicts {
 		for _, d := range v.Differences {
 			name := goName(d)
 			was, is, typesDiffer := r.typesDiffer(d)
@@ -153,9 +157,9 @@ func signatures(is, was string) string {
 
 // meaning lists the changes that the compiler does not find. Fields that the latest
 // version does not have come first.
-func (r *Report) meaning() []string {
+func (r *Report) meaning(verdicts []compare.Verdict) []string {
 	var lost, defaults, others listing // labeled by the effect
-	for _, v := range r.Verdicts {
+	for _, v := range verdicts {
 		for _, d := range v.Differences {
 			switch {
 			case d.Lost != nil:
@@ -193,9 +197,9 @@ func (r *Report) changesMeaning(d compare.Difference) bool {
 }
 
 // news lists new messages, versions, methods and functions.
-func (r *Report) news() []string {
+func (r *Report) news(verdicts []compare.Verdict) []string {
 	var messages, functions listing
-	for _, v := range r.Verdicts {
+	for _, v := range verdicts {
 		for _, d := range v.Differences {
 			switch {
 			case d.Kind == compare.MessageAdded || d.Kind == compare.ValidVersions || d.Kind == compare.LatestUnstable:

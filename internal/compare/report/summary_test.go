@@ -236,8 +236,9 @@ func TestAdviceStaysOnTheOldVersion(t *testing.T) {
 		"old version is gone": {request("Ping", 901, "0-1", fields), "2-4", "version 3 with -versions Ping=2-3"},
 	} {
 		from, to := packageOf(t, test.old), packageOf(t, request("Ping", 901, test.new, fields))
+		r := New(name, from, to, upgrade.Compare(from, to))
 
-		got := New(name, from, to, upgrade.Compare(from, to)).meaning()
+		got := r.meaning(r.Verdicts)
 
 		if len(got) != 1 || !strings.HasSuffix(got[0], test.want) {
 			t.Errorf("%s: got %q, want one line that ends in %q", name, got, test.want)
