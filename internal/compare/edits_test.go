@@ -210,8 +210,10 @@ func TestEdits(t *testing.T) {
 		{`  "fields": [
     {`, `  "fields": [
     { "name": "New", "type": "int8", "versions": "2+", "taggedVersions": "2+", "tag": 2 }, {`, "added field-added New"},
-		{`{ "name": "Hue"`, `{ "name": "New", "type": "int8", "versions": "1+" }, { "name": "Hue"`, "wire field-added Shades.New"},
-		{`{ "name": "Watts"`, `{ "name": "New", "type": "int8", "versions": "0+" }, { "name": "Watts"`, "wire field-added Main.New"},
+		{`{ "name": "Hue"`, `{ "name": "New", "type": "int8", "versions": "1+" }, { "name": "Hue"`,
+			"wire field-added Shades.New"},
+		{`{ "name": "Watts"`, `{ "name": "New", "type": "int8", "versions": "0+" }, { "name": "Watts"`,
+			"wire field-added Main.New"},
 
 		// Removed fields.
 		{`    { "name": "Id", "type": "int32", "versions": "0+" },`, ``, "wire field-removed Id"},
@@ -240,10 +242,12 @@ func TestEdits(t *testing.T) {
 
 		// A renamed field whose old name is used for a new field.
 		{`{ "name": "Id", "type": "int32", "versions": "0+" }`,
-			`{ "name": "OldId", "type": "int32", "versions": "0-3" }, { "name": "Id", "type": "int64", "versions": "4+" }`,
+			`{ "name": "OldId", "type": "int32", "versions": "0-3" },
+			{ "name": "Id", "type": "int64", "versions": "4+" }`,
 			"source name OldId"},
 		{`{ "name": "Early", "type": "int8", "versions": "0" }`,
-			`{ "name": "Former", "type": "int8", "versions": "0" }, { "name": "Early", "type": "int8", "versions": "2+", "taggedVersions": "2+", "tag": 2 }`,
+			`{ "name": "Former", "type": "int8", "versions": "0" },
+			{ "name": "Early", "type": "int8", "versions": "2+", "taggedVersions": "2+", "tag": 2 }`,
 			"source name Former; source field-added Early"},
 
 		// The Go type of both is []byte, but the default of records is null.
@@ -251,7 +255,8 @@ func TestEdits(t *testing.T) {
 
 		// Old programs keep a tagged field as an unknown tag.
 		{`,
-    { "name": "Note", "type": "string", "versions": "2+", "taggedVersions": "2+", "tag": 1, "nullableVersions": "2+" }`, ``, "source field-removed Note"},
+    { "name": "Note", "type": "string", "versions": "2+", "taggedVersions": "2+", "tag": 1, "nullableVersions": "2+" }`,
+			``, "source field-removed Note"},
 	}
 
 	old := buildText(t, lampSchema)
@@ -300,7 +305,8 @@ func TestStructOfField(t *testing.T) {
 // limited number of paths.
 func TestManyPaths(t *testing.T) {
 	text := `{ "type": "data", "name": "Lamp", "validVersions": "0", "flexibleVersions": "none",
-  "commonStructs": [ { "name": "Bulb", "versions": "0+", "fields": [ { "name": "Watts", "type": "int16", "versions": "0+" } ] } ],
+  "commonStructs": [ { "name": "Bulb", "versions": "0+", "fields": [
+    { "name": "Watts", "type": "int16", "versions": "0+" } ] } ],
   "fields": [ { "name": "Bulb0", "type": "Bulb", "versions": "0+" }`
 	for i := range 40 {
 		text += fmt.Sprintf(`, { "name": "Bulb%d", "type": "Bulb", "versions": "0+" }`, i+1)

@@ -159,7 +159,8 @@ func (x exchange) send(writer, reader *model.Message) error {
 }
 
 func (x exchange) receive(reader *model.Message, data []byte, sent *value.Struct) error {
-	d, err := new(layout.Catalog).Decode(data, reader, x.version, layout.BodyOnly, layout.Options{NoTree: true, Values: true})
+	options := layout.Options{NoTree: true, Values: true}
+	d, err := new(layout.Catalog).Decode(data, reader, x.version, layout.BodyOnly, options)
 	switch {
 	case err != nil:
 		return err

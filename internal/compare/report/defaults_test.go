@@ -51,7 +51,8 @@ func TestNewFieldWithDefault(t *testing.T) {
 		}
 
 		level, why := upgrade.Advise(diffs)
-		if r.Verdicts[0].Class != compare.Added || level != upgrade.Minor || strings.Contains(why, "literals") != (want != "") {
+		mentionsLiterals := strings.Contains(why, "literals")
+		if r.Verdicts[0].Class != compare.Added || level != upgrade.Minor || mentionsLiterals != (want != "") {
 			t.Errorf("type %s: got class %s and advice %s (%s)", test.typ, r.Verdicts[0].Class, level, why)
 		}
 	}

@@ -16,12 +16,14 @@ import (
 
 // request returns the schema of a request. more has further keys and the fields.
 func request(name string, key int, versions, more string) string {
-	return fmt.Sprintf(`{"apiKey": %d, "type": "request", "listeners": ["broker"], "name": "%sRequest", "validVersions": "%s", "flexibleVersions": "none", %s}`,
+	return fmt.Sprintf(`{"apiKey": %d, "type": "request", "listeners": ["broker"], "name": "%sRequest", `+
+		`"validVersions": "%s", "flexibleVersions": "none", %s}`,
 		key, name, versions, more)
 }
 
 func response(name string, key int, versions, fields string) string {
-	return fmt.Sprintf(`{"apiKey": %d, "type": "response", "name": "%sResponse", "validVersions": "%s", "flexibleVersions": "none", "fields": [%s]}`,
+	return fmt.Sprintf(`{"apiKey": %d, "type": "response", "name": "%sResponse", `+
+		`"validVersions": "%s", "flexibleVersions": "none", "fields": [%s]}`,
 		key, name, versions, fields)
 }
 
@@ -81,15 +83,19 @@ func TestSummary(t *testing.T) {
 			[]string{request("WriteTxnMarkers", 27, "0-1", none), request("AlterPartition", 56, "0-3", none)},
 			[]string{request("WriteTxnMarkers", 27, "1", none), request("AlterPartition", 56, "2-3", none)},
 			[4]string{"Removed versions: AlterPartition 0-1, WriteTxnMarkers 0\n" +
-				"Requires Kafka 3.3 or later (between brokers): AlterPartition\nRequires Kafka 2.8 or later: WriteTxnMarkers\n" +
+				"Requires Kafka 3.3 or later (between brokers): AlterPartition\n" +
+				"Requires Kafka 2.8 or later: WriteTxnMarkers\n" +
 				keep + "AlterPartition, WriteTxnMarkers"},
 		},
 		"versions that releases have under a former name": { // ListOffset 0-5, until Kafka 2.7
-			[]string{request("ListOffsets", 2, "1-9", none)}, []string{request("ListOffsets", 2, "2-9", none)},
-			[4]string{"Removed versions: ListOffsets 1\nStill compatible with Kafka 2.3 to " + latest + " (older releases not checked): ListOffsets"},
+			[]string{request("ListOffsets", 2, "1-9", none)},
+			[]string{request("ListOffsets", 2, "2-9", none)},
+			[4]string{"Removed versions: ListOffsets 1\nStill compatible with Kafka 2.3 to " + latest +
+				" (older releases not checked): ListOffsets"},
 		},
 		"versions that releases need under a former name": {
-			[]string{request("ListOffsets", 2, "1-9", none)}, []string{request("ListOffsets", 2, "6-9", none)},
+			[]string{request("ListOffsets", 2, "1-9", none)},
+			[]string{request("ListOffsets", 2, "6-9", none)},
 			[4]string{"Removed versions: ListOffsets 1-5\nRequires Kafka 2.8 or later: ListOffsets"},
 		},
 		"a private API with one of Kafka's keys": {
@@ -163,37 +169,53 @@ func TestSummary(t *testing.T) {
 		},
 		"a field that the latest version does not have": {
 			[]string{
-				request("Ping", 901, "0-1", `"fields": [{"name": "Name", "type": "string", "versions": "0+"}, {"name": "Size", "type": "int8", "versions": "0+"}]`),
+				request("Ping", 901, "0-1", `"fields": [
+					{"name": "Name", "type": "string", "versions": "0+"},
+					{"name": "Size", "type": "int8", "versions": "0+"}]`),
 				response("Ping", 901, "0-1", `{"name": "Name", "type": "string", "versions": "0+"}`),
 			},
 			[]string{
-				request("Ping", 901, "0-2", `"fields": [{"name": "Name", "type": "string", "versions": "0-1", "ignorable": true},
-					{"name": "Id", "type": "uuid", "versions": "2+"}, {"name": "Size", "type": "int8", "versions": "0-1"}]`),
+				request("Ping", 901, "0-2", `"fields": [
+					{"name": "Name", "type": "string", "versions": "0-1", "ignorable": true},
+					{"name": "Id", "type": "uuid", "versions": "2+"},
+					{"name": "Size", "type": "int8", "versions": "0-1"}]`),
 				response("Ping", 901, "0-2", `{"name": "Name", "type": "string", "versions": "0-1"}`),
 			},
 			[4]string{
-				2: "PingRequest.Name: not encoded from version 2 on; set Id too, or stay on version 1 with -versions Ping=0-1\n" +
-					"PingRequest.Size: Encode returns an error from version 2 on; set Id instead, or stay on version 1 with -versions Ping=0-1\n" +
+				2: "PingRequest.Name: not encoded from version 2 on; set Id too, " +
+					"or stay on version 1 with -versions Ping=0-1\n" +
+					"PingRequest.Size: Encode returns an error from version 2 on; set Id instead, " +
+					"or stay on version 1 with -versions Ping=0-1\n" +
 					"PingResponse.Name: empty from version 2 on",
 				3: "Versions: Ping 2",
 			},
 		},
 		"a record that is described in another way": {
-			[]string{`{"type": "data", "name": "SeatKey", "validVersions": "3", "flexibleVersions": "none", "fields": [{"name": "Row", "type": "int32", "versions": "3"}]}`},
-			[]string{`{"apiKey": 3, "type": "coordinator-key", "name": "SeatKey", "validVersions": "0", "flexibleVersions": "none", "fields": [{"name": "Row", "type": "int32", "versions": "0"}]}`},
+			[]string{`{"type": "data", "name": "SeatKey", "validVersions": "3",
+				"flexibleVersions": "none", "fields": [{"name": "Row", "type": "int32", "versions": "3"}]}`},
+			[]string{`{"apiKey": 3, "type": "coordinator-key", "name": "SeatKey", "validVersions": "0",
+				"flexibleVersions": "none", "fields": [{"name": "Row", "type": "int32", "versions": "0"}]}`},
 			[4]string{2: "SeatKey: the same record, but encode version 0 instead of 3"},
 		},
 		"names and types": {
-			[]string{request("Ping", 901, "0", `"fields": [{"name": "Lag", "type": "int8", "versions": "0+"}, {"name": "Note", "type": "string", "versions": "0+"},
-				{"name": "Items", "type": "[]Item", "versions": "0+", "fields": [{"name": "Id", "type": "int8", "versions": "0+", "mapKey": true}]}]`)},
-			[]string{request("Poke", 901, "0-1", `"fields": [{"name": "OldLag", "type": "int8", "versions": "0"}, {"name": "Lag", "type": "int64", "versions": "1+"},
+			[]string{request("Ping", 901, "0", `"fields": [
+				{"name": "Lag", "type": "int8", "versions": "0+"},
+				{"name": "Note", "type": "string", "versions": "0+"},
+				{"name": "Items", "type": "[]Item", "versions": "0+", "fields": [
+					{"name": "Id", "type": "int8", "versions": "0+", "mapKey": true}]}]`)},
+			[]string{request("Poke", 901, "0-1", `"fields": [
+				{"name": "OldLag", "type": "int8", "versions": "0"},
+				{"name": "Lag", "type": "int64", "versions": "1+"},
 				{"name": "Note", "type": "string", "versions": "0+", "nullableVersions": "1+"},
-				{"name": "Items", "type": "[]Item", "versions": "0+", "fields": [{"name": "Id", "type": "int8", "versions": "0+", "mapKey": true},
+				{"name": "Items", "type": "[]Item", "versions": "0+", "fields": [
+					{"name": "Id", "type": "int8", "versions": "0+", "mapKey": true},
 					{"name": "Part", "type": "int32", "versions": "1+", "mapKey": true}]}]`)},
 			[4]string{
-				1: "Renamed with all their types and keys: PingRequest to PokeRequest\nRenamed: PingRequest.Lag to OldLag\n" +
+				1: "Renamed with all their types and keys: PingRequest to PokeRequest\n" +
+					"Renamed: PingRequest.Lag to OldLag\n" +
 					"Changed: PokeRequest.Note is kwire.NullString, was string",
-				2: "PokeRequest.OldLag: Encode returns an error from version 1 on; set Lag instead, or stay on version 0 with -versions Poke=0\n" +
+				2: "PokeRequest.OldLag: Encode returns an error from version 1 on; set Lag instead, " +
+					"or stay on version 0 with -versions Poke=0\n" +
 					"PokeRequest.Lag: is now a different field (int64, versions 1+); the former Lag is called OldLag",
 				3: "Versions: Poke 1",
 			},
@@ -203,7 +225,7 @@ func TestSummary(t *testing.T) {
 		r := New(name, from, to, upgrade.Compare(from, to))
 
 		for i, section := range r.Sections() {
-			if d := cmp.Diff(strings.Split(test.want[i], "\n"), strings.Split(strings.Join(section.Lines, "\n"), "\n")); d != "" {
+			if d := cmp.Diff(test.want[i], strings.Join(section.Lines, "\n")); d != "" {
 				t.Errorf("%s: %s (-want +got):\n%s", name, section.Heading, d)
 			}
 		}
@@ -274,9 +296,11 @@ func TestSummaryCoversWhatFailsTheCommand(t *testing.T) {
 
 func TestSummaryNamesFieldsOfExistingVersions(t *testing.T) {
 	lease := func(versions, top, nested string) *upgrade.Package {
-		return packageOf(t, fmt.Sprintf(`{"type": "data", "name": "Lease", "validVersions": "%s", "flexibleVersions": "0+", "fields": [
+		return packageOf(t, fmt.Sprintf(`{"type": "data", "name": "Lease", "validVersions": "%s",
+			"flexibleVersions": "0+", "fields": [
 			{"name": "Shards", "type": "[]Shard", "versions": "0+", "fields": [
-				{"name": "Replicas", "type": "[]Replica", "versions": "0+", "fields": [{"name": "Id", "type": "int8", "versions": "0+"}%s]}]}%s]}`,
+				{"name": "Replicas", "type": "[]Replica", "versions": "0+", "fields": [
+					{"name": "Id", "type": "int8", "versions": "0+"}%s]}]}%s]}`,
 			versions, nested, top))
 	}
 
@@ -284,7 +308,8 @@ func TestSummaryNamesFieldsOfExistingVersions(t *testing.T) {
 		tagged      = `, {"name": "Rack", "type": "string", "versions": "0+", "taggedVersions": "0+", "tag": 0}`
 		untagged    = `, {"name": "Rack", "type": "string", "versions": "0+"}`
 		inNew       = `, {"name": "Rack", "type": "string", "versions": "2+"}`
-		wholeStruct = `, {"name": "Site", "type": "Site", "versions": "0+", "taggedVersions": "0+", "tag": 0, "fields": [{"name": "Id", "type": "int8", "versions": "0+"}]}`
+		wholeStruct = `, {"name": "Site", "type": "Site", "versions": "0+", "taggedVersions": "0+", "tag": 0,
+			"fields": [{"name": "Id", "type": "int8", "versions": "0+"}]}`
 	)
 
 	for name, test := range map[string]struct {
@@ -315,7 +340,8 @@ func TestSummaryNamesFieldsOfExistingVersions(t *testing.T) {
 }
 
 func TestHistoryIsSuggestedOnlyWhereItHelps(t *testing.T) {
-	from, to := packageOf(t, request("Fetch", 1, "0-17", `"fields": []`)), packageOf(t, request("Fetch", 1, "4-17", `"fields": []`))
+	from := packageOf(t, request("Fetch", 1, "0-17", `"fields": []`))
+	to := packageOf(t, request("Fetch", 1, "4-17", `"fields": []`))
 	for flags, want := range map[string]bool{
 		"-schemas new.jar":         true,
 		"-versions OffsetFetch=3+": true,
@@ -333,10 +359,12 @@ func TestHistoryIsSuggestedOnlyWhereItHelps(t *testing.T) {
 }
 
 func TestHistoryIsNotSuggestedToAPackageThatHasIt(t *testing.T) {
-	from, to := packageOf(t, request("Fetch", 1, "0-17", `"fields": []`)), packageOf(t, request("Fetch", 1, "4-17", `"fields": []`))
+	from := packageOf(t, request("Fetch", 1, "0-17", `"fields": []`))
+	to := packageOf(t, request("Fetch", 1, "4-17", `"fields": []`))
 	to.Set.History = true
 
-	if lines := New("", from, to, upgrade.Compare(from, to)).Sections()[0].Lines; strings.Contains(strings.Join(lines, "\n"), "-history") {
+	lines := New("", from, to, upgrade.Compare(from, to)).Sections()[0].Lines
+	if strings.Contains(strings.Join(lines, "\n"), "-history") {
 		t.Errorf("Sections has %q, want no mention of -history", lines)
 	}
 }
@@ -345,12 +373,14 @@ func TestHistoryIsNotSuggestedToAPackageThatHasIt(t *testing.T) {
 func TestGroups(t *testing.T) {
 	var old, current []string
 	for i, name := range []string{"Ping", "Pong", "Poke"} {
-		text := request(name, 900+i, "0-1", `"fields": []`)
-		old = append(old, strings.Replace(text, `["broker"]`, `["broker", "zkBroker"]`, 1), response(name, 900+i, "0-1", ""))
+		key, versions := 900+i, "0-1"
+		onBoth := strings.Replace(request(name, key, versions, `"fields": []`), `"broker"`, `"broker", "zkBroker"`, 1)
+		old = append(old, onBoth, response(name, key, versions, ""))
+
 		if name == "Poke" {
-			text = strings.Replace(text, `"0-1"`, `"1"`, 1)
+			versions = "1"
 		}
-		current = append(current, text, strings.Replace(response(name, 900+i, "0-1", ""), `"0-1"`, map[bool]string{true: `"1"`, false: `"0-1"`}[name == "Poke"], 1))
+		current = append(current, request(name, key, versions, `"fields": []`), response(name, key, versions, ""))
 	}
 	from, to := packageOf(t, old...), packageOf(t, current...)
 
@@ -394,7 +424,8 @@ func TestNewMethods(t *testing.T) {
 	add(upgrade.WholePackage, "Keys", "", "func() []Key")
 
 	r := New("", pkg, pkg, diffs)
-	if d := cmp.Diff([]string{"Methods: Reset", "Functions: constructors of structs, Keys"}, r.Sections()[3].Lines); d != "" {
+	wantNews := []string{"Methods: Reset", "Functions: constructors of structs, Keys"}
+	if d := cmp.Diff(wantNews, r.Sections()[3].Lines); d != "" {
 		t.Errorf("additions (-want +got):\n%s", d)
 	}
 
