@@ -2,411 +2,226 @@ package vet
 
 import (
 	"go/ast"
-	"go/constant"
 	"go/token"
-	"go/types"
-	"regexp"
 	"slices"
 )
 
-// This file decides whether an assignment in one branch of a statement counts after it.
-// It does, unless a pointer from a map clearly gets past the statement to a write: addChoice
-// follows the pointer through the statement, and reachesWrite from there on.
+// This file decides, for the stale rule, whether an assignment in one branch of a statement
+// counts after that statement. The question arises in a loop that gets or adds an element:
+//
+//	t, ok := topics[name]
+//	if ok {
+//		hits++
+//	} else {
+//		t = kwire.Add(&req.Topics)
+//		topics[name] = t
+//	}
+//	t.Name = name // reported
+//
+// For a found key, one that the map already has, t comes from an earlier iteration and may be
+// stale. The first branch lets that pointer through to the write. With "continue" in place of
+// "hits++", only the fresh pointer gets there, and vet accepts the loop.
+//
+// These terms describe the example:
+//
+//   - The if statement is a choice: it runs at most one of its branches (choices.go).
+//   - The condition ok is a key test: it tells found keys from new ones (keytests.go).
+//   - t and topics[name] are paths, which the second branch assigns (accessPath).
+//   - The first branch is open: found keys can reach it, and it continues after the choice.
+//     The second is not, because the first has taken all found keys.
+//
+// addChoice follows the pointer through a choice, and reachesWrite from there to the write.
+// In doubt, both assume that the pointer was replaced, so that vet stays silent.
 
-// A choice is a switch, a select, or an if statement with all its else branches.
-type choice struct {
-	statement  ast.Stmt
-	branches   []branch
-	hasDefault bool     // one of the branches always runs
-	outline    *outline // of the function
+// A certainty says whether a block replaces the old pointer in a path.
+type certainty int
+
+const (
+	mayAssign certainty = iota + 1 // the old pointer can survive
+	alwaysAssigns
+)
+
+// markAssigned records that block assigns path. It never lowers the certainty.
+func (u *useIndex) markAssigned(block ast.Node, path accessPath, c certainty) {
+	if u.assignedIn[block] == nil {
+		u.assignedIn[block] = map[accessPath]certainty{}
+	}
+	u.assignedIn[block][path] = max(u.assignedIn[block][path], c)
 }
 
-type branch struct {
-	block      ast.Node // as syntaxIndex.block returns it
-	body       []ast.Stmt
-	conditions []ast.Expr
-}
-
-// A partialChoice is a choice that assigns a path, but lets a pointer from a map through.
+// A partialChoice is a choice that assigns a path in some branch, but clearly lets an old
+// pointer through in another, like the one in the example.
 type partialChoice struct {
 	ast.Stmt
 	outline *outline
 }
 
-// An outline lists what can decide where a pointer from a map goes in one function.
-type outline struct {
-	lookups map[ast.Node][]accessPath // p in "p = m[key]", by block
-	oks     map[types.Object]bool     // ok in "p, ok := m[key]", if p is a generated struct
-	tests   exprList                  // see isTest
-	exits   []token.Pos               // the end of each statement that satisfies isExit, in order
-}
-
-// choicesIn returns the choices in root, inner ones first. It skips function literals.
-func (x *syntaxIndex) choicesIn(root ast.Node) (choices []choice) {
-	o := &outline{lookups: map[ast.Node][]accessPath{}, oks: map[types.Object]bool{}}
-	ast.Inspect(root, func(n ast.Node) bool {
-		switch n := n.(type) {
-		case *ast.IfStmt:
-			isElseIf := is[*ast.IfStmt](x.parents[n])
-			if n.Else != nil && !isElseIf {
-				choices = append(choices, ifChoice(n, o))
-			}
-		case *ast.SwitchStmt:
-			choices = append(choices, x.clauseChoice(n, n.Body, o))
-		case *ast.TypeSwitchStmt:
-			choices = append(choices, x.clauseChoice(n, n.Body, o))
-		case *ast.SelectStmt:
-			choices = append(choices, x.clauseChoice(n, n.Body, o))
-		case ast.Stmt:
-			if x.isExit(n) {
-				o.exits = append(o.exits, n.End())
-			}
-		case ast.Expr:
-			x.addToOutline(o, n)
-		}
-		return !is[*ast.FuncLit](n)
-	})
-	slices.Reverse(choices)
-	return choices
-}
-
-func ifChoice(statement *ast.IfStmt, o *outline) choice {
-	c := choice{statement: statement, outline: o}
-	for link := statement; link != nil; link, _ = link.Else.(*ast.IfStmt) {
-		c.branches = append(c.branches, branch{link.Body, link.Body.List, []ast.Expr{link.Cond}})
-		if last, ok := link.Else.(*ast.BlockStmt); ok {
-			c.branches = append(c.branches, branch{last, last.List, nil})
-			c.hasDefault = true
-		}
-	}
-	return c
-}
-
-func (x *syntaxIndex) clauseChoice(statement ast.Stmt, body *ast.BlockStmt, o *outline) choice {
-	c := choice{statement: statement, hasDefault: is[*ast.SelectStmt](statement), outline: o}
-	hasTrue, hasFalse := false, false
-	for _, clause := range body.List {
-		switch clause := clause.(type) {
-		case *ast.CaseClause:
-			c.branches = append(c.branches, branch{clause, clause.Body, clause.List})
-			for _, e := range clause.List {
-				hasTrue = hasTrue || x.isBool(e, true)
-				hasFalse = hasFalse || x.isBool(e, false)
-			}
-			c.hasDefault = c.hasDefault || clause.List == nil || hasTrue && hasFalse
-		case *ast.CommClause:
-			c.branches = append(c.branches, branch{clause, clause.Body, nil})
-		}
-	}
-	return c
-}
-
-// isBool reports whether e is a constant with the given value.
-func (x *syntaxIndex) isBool(e ast.Expr, value bool) bool {
-	return x.info.Types[e].Value == constant.MakeBool(value)
-}
-
-// addToOutline adds e if it receives or tests the result of a lookup.
-func (x *syntaxIndex) addToOutline(o *outline, e ast.Expr) {
-	if x.isTest(o, e) {
-		o.tests = append(o.tests, e)
-		return
-	}
-	m := x.mapOf(x.assignedValue(e))
-	if m == nil {
-		return
-	}
-	if x.isAssigned(e) {
-		insert(o.lookups, x.block(e), x.pathOf(e))
-	}
-	isOK := is[*types.Basic](underlying(x.info.TypeOf(e))) && x.elementOf(x.info.TypeOf(m)) != nil
-	if isOK && x.object(e) != nil {
-		o.oks[x.object(e)] = true
-	}
-}
-
-// isTest reports whether e may tell if a map has a key. It is either a use of ok, other than
-// "_ = ok", or a generated struct that is compared with nil or is the tag of a switch.
-func (x *syntaxIndex) isTest(o *outline, e ast.Expr) bool {
-	if name, ok := e.(*ast.Ident); ok && o.oks[x.info.Uses[name]] {
-		target, _ := x.assignedTo(e).(*ast.Ident)
-		isDiscarded := target != nil && target.Name == "_"
-		return !isDiscarded && !x.isAssigned(e)
-	}
-	switch parent := x.parent(e).(type) {
-	case *ast.BinaryExpr:
-		comparesWithNil := x.info.Types[parent.X].IsNil() || x.info.Types[parent.Y].IsNil()
-		return comparesWithNil && x.structOf(x.info.TypeOf(e)) != nil
-	case *ast.SwitchStmt:
-		return x.structOf(x.info.TypeOf(e)) != nil
-	}
-	return false
-}
-
-// isNegated reports whether the condition around test asks for a missing key, as !ok,
-// "ok == false" and "nil == p && valid" do.
-func (x *syntaxIndex) isNegated(test ast.Expr) (negated bool) {
-	isZero := func(e ast.Expr) bool { return x.info.Types[e].IsNil() || x.isBool(e, false) }
-	for outer := x.parent(test); ; outer = x.parent(outer) {
-		switch e := outer.(type) {
-		case *ast.UnaryExpr:
-			negated = !negated
-		case *ast.BinaryExpr:
-			withZero := isZero(e.X) || isZero(e.Y)
-			if e.Op == token.EQL && withZero || e.Op == token.NEQ && !withZero {
-				negated = !negated
-			}
-		default:
-			return negated
-		}
-	}
-}
-
-// isNarrowed reports whether && combines test with a condition on a field of a generated struct,
-// as in "ok && len(t.Partitions) > 100". Such a condition holds only for some of the found keys.
-func (x *syntaxIndex) isNarrowed(test ast.Expr) (narrowed bool) {
-	if comparison, ok := x.parent(test).(*ast.BinaryExpr); ok && comparison.Op != token.LAND {
-		test = comparison
-	}
-	and, ok := x.parent(test).(*ast.BinaryExpr)
-	if !ok || and.Op != token.LAND || !contains(and.X, test) {
-		return false
-	}
-	ast.Inspect(and.Y, func(n ast.Node) bool {
-		field, isField := n.(*ast.SelectorExpr)
-		narrowed = narrowed || isField && x.structOf(x.info.TypeOf(field.X)) != nil
-		return !narrowed
-	})
-	return narrowed
-}
-
-// takesFoundKeys reports whether a condition of b contains a test that is not negated. It takes all
-// of those keys, unless it is narrowed.
-func (x *syntaxIndex) takesFoundKeys(o *outline, b branch) (some, all bool) {
-	for _, condition := range b.conditions {
-		for _, test := range o.tests.between(condition.Pos(), condition.End()) {
-			if !x.isNegated(test) {
-				some, all = true, all || !x.isNarrowed(test)
-			}
-		}
-	}
-	return some, all
-}
-
-// addChoice records c as an assignment to each path that one of its branches assigns. It records
-// a partialChoice instead if all of these hold:
+// addChoice records c as one assignment to each path that any of its branches assigns.
 //
-//   - c contains a test. Otherwise it is no get-or-add, and may well run only for new keys.
-//   - Some branch neither assigns the path nor leaves, and follows no branch that takes the found
-//     keys. Without a default or a final else, c ends in such a branch, an empty one.
-//   - c does not refresh the path, on whatever condition.
-//
-// In assignedIn, a path is false if the block only may assign it.
+// It builds on what is known about the blocks of those branches, so the plain assignments
+// and the choices inside c must have been added first.
 func (u *useIndex) addChoice(c choice) {
-	staying := 0                      // the branches that take a pointer from a map to the end of c
-	assigning := map[accessPath]int{} // those of them that assign each path
-	endsCase := false                 // a branch breaks out of a switch or select around c
-	foundKeysTaken, someKeysTaken := false, false
-	for _, b := range c.branches {
-		stays := false
-		switch target := u.caseBreakTarget(b.body); {
-		case foundKeysTaken:
-		case target != nil && target != c.statement:
-			endsCase = true
-		case !u.leaves(b.body):
-			stays = true
-			staying++
-		}
-		for _, path := range c.outline.lookups[b.block] {
-			u.markMayAssign(b.block, path)
-		}
-		for path, always := range u.assignedIn[b.block] {
-			count := assigning[path]
-			if stays && always {
-				count++
-			}
-			assigning[path] = count
-		}
-		some, all := u.takesFoundKeys(c.outline, b)
-		takesTheRest := some && someKeysTaken // two narrowed conditions may complement each other
-		foundKeysTaken = foundKeysTaken || all || takesTheRest
-		someKeysTaken = someKeysTaken || some
-	}
-	hasTest := len(c.outline.tests.between(c.statement.Pos(), c.statement.End())) > 0
-	if hasTest && !c.hasDefault && !foundKeysTaken {
-		staying++
-	}
-	u.alwaysLeaves[c.statement] = staying == 0 && !endsCase
+	summary := u.summarizeBranches(c)
+	u.alwaysLeaves[c.statement] = summary.open == 0 && !summary.breaksOuterCase
 
 	block := u.block(c.statement)
-	mayLeaveBlock := c.outline.hasExit(c.statement.End(), block.End())
-	for path, count := range assigning {
-		var node ast.Node = c.statement
-		isPartial := hasTest && count < staying && !u.refreshes(c.statement, path)
+	exitFollows := c.outline.hasExit(c.statement.End(), block.End())
+
+	for path, assigning := range summary.assigning {
+		// Without a key test, c is not what decides between getting and adding, and may
+		// well run only for new keys.
+		letsPointerThrough := summary.hasKeyTest && assigning < summary.open
+		isPartial := letsPointerThrough && !u.refreshes(c.statement, path)
+
+		var assignment ast.Node = c.statement
 		if isPartial {
-			node = partialChoice{c.statement, c.outline}
+			assignment = partialChoice{Stmt: c.statement, outline: c.outline}
 		}
-		insert(u.assignments, pathInBlock{path, block}, node)
-		// A break skips the rest of this block, but not what follows the switch.
-		if endsCase || isPartial && !mayLeaveBlock {
-			u.markMayAssign(block, path)
+		insert(u.assignments, pathInBlock{path, block}, assignment)
+
+		// The block may be a branch of an outer choice, which needs to know if the old pointer
+		// gets out of it: either by a break, or at its end, unless an exit may intercept it.
+		reachesEndOfBlock := isPartial && !exitFollows
+		if summary.breaksOuterCase || reachesEndOfBlock {
+			u.markAssigned(block, path, mayAssign)
 		} else {
-			u.markAssigned(block, path)
+			u.markAssigned(block, path, alwaysAssigns)
 		}
 	}
 }
 
-func (u *useIndex) markAssigned(block ast.Node, path accessPath) {
-	u.markMayAssign(block, path)
-	u.assignedIn[block][path] = true
+// A branchSummary says where the branches of a choice take the pointer for a found key.
+// In the example, one branch is open, and no open branch assigns t.
+type branchSummary struct {
+	hasKeyTest bool // anywhere in the choice
+	open       int  // the number of open branches
+
+	// assigning has an entry for each path that any branch may assign. Its value is the
+	// number of open branches that always do.
+	assigning map[accessPath]int
+
+	// breaksOuterCase is set if a branch breaks out of a switch or select around the choice.
+	// The pointer then skips the rest of that case, but reaches what follows the switch.
+	breaksOuterCase bool
 }
 
-func (u *useIndex) markMayAssign(block ast.Node, path accessPath) {
-	if u.assignedIn[block] == nil {
-		u.assignedIn[block] = map[accessPath]bool{}
+func (u *useIndex) summarizeBranches(c choice) branchSummary {
+	summary := branchSummary{
+		hasKeyTest: c.outline.hasKeyTest(c.statement.Pos(), c.statement.End()),
+		assigning:  map[accessPath]int{},
 	}
-	if !u.assignedIn[block][path] {
-		u.assignedIn[block][path] = false
+
+	taken := noKeys // the found keys that earlier branches take
+	for _, b := range c.branches {
+		isOpen := false
+		switch target := u.caseBreakTarget(b.body); {
+		case taken == allKeys:
+			// Only new keys get here.
+		case target != nil && target != c.statement:
+			summary.breaksOuterCase = true
+		case !u.leaves(b.body):
+			isOpen = true
+			summary.open++
+		}
+
+		u.markLookups(c.outline, b)
+		summary.countAssignments(u.assignedIn[b.block], isOpen)
+		taken = taken.plus(u.foundKeysTakenBy(c.outline, b))
+	}
+
+	// The remaining found keys match no branch, which amounts to an empty, open one.
+	if summary.hasKeyTest && !c.hasDefault && taken != allKeys {
+		summary.open++
+	}
+	return summary
+}
+
+// markLookups records each "t = topics[name]" in b. It assigns t, but possibly another old pointer.
+func (u *useIndex) markLookups(o *outline, b branch) {
+	for _, path := range o.lookups[b.block] {
+		u.markAssigned(b.block, path, mayAssign)
 	}
 }
 
-// refreshes reports whether statement assigns path a value that comes neither from a map nor
-// from kwire.Add, directly or through the declaration of a variable. A store in a map does not count.
+// countAssignments adds the paths that one branch assigns.
+func (s *branchSummary) countAssignments(paths map[accessPath]certainty, isOpen bool) {
+	for path, c := range paths {
+		count := s.assigning[path]
+		if isOpen && c == alwaysAssigns {
+			count++
+		}
+		s.assigning[path] = count // even 0 needs an entry
+	}
+}
+
+// refreshes reports whether statement, on whatever condition, gives path a pointer that may be
+// current, as in "t = find(name)". That is any value that comes neither from a map nor from kwire.Add.
 func (u *useIndex) refreshes(statement ast.Stmt, path accessPath) bool {
-	return slices.ContainsFunc(u.changes[path].between(statement.Pos(), statement.End()), func(target ast.Expr) bool {
+	targets := u.changes[path].between(statement.Pos(), statement.End())
+	return slices.ContainsFunc(targets, func(target ast.Expr) bool {
 		value := u.assignedValue(target)
 		if call := u.initializers[u.object(value)]; call != nil {
-			value = call
+			value = call // look through added in "added := kwire.Add(&list); t = added"
 		}
-		return u.mapOf(target) == nil && u.mapOf(value) == nil && u.listAddedTo(value) == nil
+
+		storesInMap := u.mapOf(target) != nil
+		return !storesInMap && u.mapOf(value) == nil && u.listAddedTo(value) == nil
 	})
 }
 
-// reachesWrite reports whether assignment is a partialChoice, and nothing else after from can
-// keep the old value of target from write. Vet does not evaluate conditions, so each of these may:
-//
-//   - a test before the choice
-//   - another change to target before write
-//   - an exit between the choice and write, on whatever condition
-//   - a statement around write but not around the choice, except for a block, or a loop whose
-//     header has no test and uses nothing that has changed since the start of the choice
-func (u *useIndex) reachesWrite(assignment ast.Node, target ast.Expr, from token.Pos, write ast.Expr) bool {
-	c, ok := assignment.(partialChoice)
-	if !ok || len(c.outline.tests.between(from, c.Pos())) > 0 || c.outline.hasExit(c.End(), write.Pos()) {
+// reachesWrite reports whether the pointer that holder has at position from clearly gets to
+// write, despite an assignment to holder between the two. Only a partialChoice lets it through.
+// Vet does not evaluate conditions, so anything else that may divert the pointer counts as doing so.
+func (u *useIndex) reachesWrite(assignment ast.Node, holder ast.Expr, from token.Pos, write ast.Expr) bool {
+	c, isPartial := assignment.(partialChoice)
+	if !isPartial {
 		return false
 	}
-	changes := u.changes[u.pathOf(target)]
-	if len(changes.between(from, c.Pos())) > 0 || len(changes.between(c.End(), write.Pos())) > 0 {
+	if c.outline.hasKeyTest(from, c.Pos()) {
+		return false // such as "if ok { continue }" before the choice
+	}
+	if c.outline.hasExit(c.End(), write.Pos()) {
+		return false // such as "if isDuplicate { continue }" after it
+	}
+
+	changes := u.changes[u.pathOf(holder)]
+	changesBefore := len(changes.between(from, c.Pos())) > 0
+	changesAfter := len(changes.between(c.End(), write.Pos())) > 0
+	if changesBefore || changesAfter {
 		return false
 	}
+
+	return !u.isGuarded(write, c)
+}
+
+// isGuarded reports whether a statement around write, but not around c, may skip the write for
+// found keys. Any conditional statement may. A loop may only if its header has a key test, or
+// uses something that has changed since the start of c, as in "if ok { n = 0 } ...; for range n".
+func (u *useIndex) isGuarded(write ast.Expr, c partialChoice) bool {
 	for outer := u.parents[write]; !contains(outer, c); outer = u.parents[outer] {
 		switch outer := outer.(type) {
 		case *ast.IfStmt, *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt:
-			return false
+			return true
 		case *ast.ForStmt:
-			hasTest := len(c.outline.tests.between(outer.Pos(), outer.Body.Pos())) > 0
-			if hasTest || u.headerChangedSince(outer, c.Pos()) {
-				return false
+			if c.outline.hasKeyTest(outer.Pos(), outer.Body.Pos()) || u.headerChangedSince(outer, c.Pos()) {
+				return true
 			}
 		case *ast.RangeStmt:
-			if u.nextChange(outer.X, c.Pos(), outer.Pos()) < outer.Pos() {
-				return false
+			if u.changesBetween(outer.X, c.Pos(), outer.Pos()) {
+				return true
 			}
 		}
 	}
-	return true
+	return false
 }
 
 // headerChangedSince reports whether a variable or field in the header of loop changes between from and loop.
 func (u *useIndex) headerChangedSince(loop *ast.ForStmt, from token.Pos) (changed bool) {
 	ast.Inspect(loop, func(n ast.Node) bool {
 		if is[*ast.Ident](n) || is[*ast.SelectorExpr](n) {
-			changed = changed || u.nextChange(n.(ast.Expr), from, loop.Pos()) < loop.Pos()
+			changed = changed || u.changesBetween(n.(ast.Expr), from, loop.Pos())
 		}
 		return n != loop.Body
 	})
 	return changed
-}
-
-// hasExit reports whether an exit ends in (from, to].
-func (o *outline) hasExit(from, to token.Pos) bool {
-	i, _ := slices.BinarySearch(o.exits, from+1)
-	return i < len(o.exits) && o.exits[i] <= to
-}
-
-// isExit reports whether statement is a return, a jump, or a call that may not return.
-func (x *syntaxIndex) isExit(statement ast.Stmt) bool {
-	switch statement := statement.(type) {
-	case *ast.ReturnStmt, *ast.BranchStmt:
-		return true
-	case *ast.ExprStmt:
-		call, ok := ast.Unparen(statement.X).(*ast.CallExpr)
-		return ok && !x.isKnownToReturn(call)
-	}
-	return false
-}
-
-// leaves reports whether body ends in return, continue, goto, a break out of the loop, a call
-// that may not return, a loop without a condition, or a choice whose branches all leave.
-// A fallthrough counts too, because the next case is judged on its own.
-func (u *useIndex) leaves(body []ast.Stmt) bool {
-	switch last := lastStatement(body).(type) {
-	case *ast.BranchStmt:
-		return u.caseBreakTarget(body) == nil
-	case *ast.ForStmt:
-		return last.Cond == nil
-	default:
-		return u.isExit(last) || u.alwaysLeaves[last]
-	}
-}
-
-// lastStatement returns the statement that ends body, without labels and braces, or nil.
-func lastStatement(body []ast.Stmt) ast.Stmt {
-	if len(body) == 0 {
-		return nil
-	}
-	switch last := body[len(body)-1].(type) {
-	case *ast.LabeledStmt:
-		return lastStatement([]ast.Stmt{last.Stmt})
-	case *ast.BlockStmt:
-		return lastStatement(last.List)
-	default:
-		return last
-	}
-}
-
-// caseBreakTarget returns the switch or select that body ends by breaking out of. It returns nil
-// if there is none, or if the break also ends a loop.
-func (x *syntaxIndex) caseBreakTarget(body []ast.Stmt) ast.Node {
-	jump, ok := lastStatement(body).(*ast.BranchStmt)
-	if !ok || jump.Tok != token.BREAK {
-		return nil
-	}
-	target := x.enclosing(jump, func(outer ast.Node) bool {
-		switch outer.(type) {
-		case *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt:
-			labeled, ok := x.parents[outer].(*ast.LabeledStmt)
-			return jump.Label == nil || ok && labeled.Label.Name == jump.Label.Name
-		}
-		return isLoop(outer)
-	})
-	if isLoop(target) {
-		return nil
-	}
-	return target
-}
-
-// exitingFunc matches the functions and methods of the standard library that do not return.
-var exitingFunc = regexp.MustCompile(`^((os|syscall)\.Exit|runtime\.Goexit|log\.(Fatal|Panic)(f|ln)?|testing\.(Fatalf?|FailNow|Skip(f|Now)?))$`)
-
-// isKnownToReturn reports whether call is to a built-in or standard-library function that
-// returns. Any other function may be a wrapper of os.Exit or panic.
-func (x *syntaxIndex) isKnownToReturn(call *ast.CallExpr) bool {
-	switch fn := x.callee(call).(type) {
-	case *types.Builtin:
-		return fn.Name() != "panic"
-	case *types.Func:
-		return x.standard[fn.Pkg()] && !exitingFunc.MatchString(fn.Pkg().Path()+"."+fn.Name())
-	}
-	return false
 }

@@ -95,7 +95,7 @@ func (c *checker) sendsField(v *allocSite, f *field) bool {
 
 		version, isKnown := c.knownVersion(e.version)
 		hasField := isKnown && f.versions.Contains(int16(version))
-		return hasField && !c.testsVersion(c.declaration(e.at))
+		return hasField && !c.mayBranchOnVersion(c.declaration(e.at))
 	})
 }
 

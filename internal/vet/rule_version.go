@@ -36,7 +36,7 @@ func (c *checker) checkVersion(call *ast.CallExpr) {
 		at := versionFor(arg, args)
 		version, isKnown := c.knownVersion(at)
 		isUnsupported := isKnown && !message.versions.Contains(int16(version))
-		if isUnsupported && !c.testsVersion(c.declaration(call)) {
+		if isUnsupported && !c.mayBranchOnVersion(c.declaration(call)) {
 			c.report(at, ruleVersion, nil, "%s has no version %d (supported: %s)",
 				message.Name(), version, message.versions)
 		}
@@ -59,7 +59,7 @@ func (c *checker) knownVersion(e ast.Expr) (version int64, isKnown bool) {
 	}
 
 	switch {
-	case message == nil || c.testsVersion(c.declaration(e)):
+	case message == nil || c.mayBranchOnVersion(c.declaration(e)):
 		return 0, false
 	case message.unstable:
 		return int64(message.versions.High) - 1, true
@@ -108,9 +108,9 @@ func (c *checker) isOnlyPassed(variable *ast.Ident) bool {
 	return true
 }
 
-// testsVersion reports whether decl branches on constants or looks up the supported versions.
+// mayBranchOnVersion reports whether decl branches on constants or looks up the supported versions.
 // Some of its code may then be unreachable in the version at hand.
-func (c *checker) testsVersion(decl ast.Node) bool {
+func (c *checker) mayBranchOnVersion(decl ast.Node) bool {
 	for n := range ast.Preorder(decl) {
 		switch n := n.(type) {
 		case *ast.IfStmt:

@@ -94,9 +94,9 @@ func (c *generatedTypes) mayBe(t types.Type, s *structType) bool {
 	return c.mayContain(t, s)
 }
 
-// isInline reports whether the flow graph treats a struct field as part of the enclosing
+// sharesNode reports whether the flow graph treats a struct field as part of the enclosing
 // value. Other fields have nodes of their own.
-func (c *generatedTypes) isInline(v *types.Var) bool { return v.Embedded() || c.fields[v] != nil }
+func (c *generatedTypes) sharesNode(v *types.Var) bool { return v.Embedded() || c.fields[v] != nil }
 
 type containment struct {
 	outer types.Type
@@ -130,7 +130,7 @@ func (c *generatedTypes) partMayContain(t types.Type, s *structType) bool {
 		}
 	case *types.Struct:
 		for v := range u.Fields() {
-			if c.isInline(v) && c.mayContain(v.Type(), s) {
+			if c.sharesNode(v) && c.mayContain(v.Type(), s) {
 				return true
 			}
 		}

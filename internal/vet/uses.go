@@ -61,8 +61,8 @@ type useIndex struct {
 	growths     blockIndex
 	assignments blockIndex // includes the choices that count as assignments
 
-	assignedIn   map[ast.Node]map[accessPath]bool // by block; a lookup in a map does not count
-	alwaysLeaves map[ast.Stmt]bool                // the choices whose branches all leave
+	assignedIn   map[ast.Node]map[accessPath]certainty // by block; see markAssigned
+	alwaysLeaves map[ast.Stmt]bool                     // the choices whose branches all leave
 }
 
 // usesAround returns the index of the innermost function around n.
@@ -88,7 +88,7 @@ func (x *syntaxIndex) indexUses(body ast.Node) *useIndex {
 		growths:     blockIndex{},
 		assignments: blockIndex{},
 
-		assignedIn:   map[ast.Node]map[accessPath]bool{},
+		assignedIn:   map[ast.Node]map[accessPath]certainty{},
 		alwaysLeaves: map[ast.Stmt]bool{},
 	}
 
@@ -96,6 +96,8 @@ func (x *syntaxIndex) indexUses(body ast.Node) *useIndex {
 		u.addChange(e)
 		u.addUse(e)
 	}
+
+	// A choice builds on the assignments and the choices inside it.
 	for _, c := range x.choicesIn(body) {
 		u.addChoice(c)
 	}
@@ -137,7 +139,7 @@ func (u *useIndex) addChange(e ast.Expr) {
 	}
 	insert(u.assignments, pathInBlock{path, u.block(e)}, ast.Node(e))
 	if !isLookup {
-		u.markAssigned(u.block(e), path)
+		u.markAssigned(u.block(e), path, alwaysAssigns)
 	}
 }
 
@@ -178,7 +180,12 @@ func (u *useIndex) nextChange(target ast.Expr, from, to token.Pos) token.Pos {
 
 // changesIn reports whether nextChange finds a change to target in n.
 func (u *useIndex) changesIn(n ast.Node, target ast.Expr) bool {
-	return u.nextChange(target, n.Pos(), n.End()) < n.End()
+	return u.changesBetween(target, n.Pos(), n.End())
+}
+
+// changesBetween reports whether nextChange finds a change to target in [from, to).
+func (u *useIndex) changesBetween(target ast.Expr, from, to token.Pos) bool {
+	return u.nextChange(target, from, to) < to
 }
 
 // An exprList holds expressions in source order.
@@ -222,4 +229,21 @@ func (u *useIndex) firstBefore(index blockIndex, path accessPath, from token.Pos
 		}
 	}
 	return found
+}
+
+// isAppendedTo reports whether e is the left side of "list = append(list, x)".
+func (x *syntaxIndex) isAppendedTo(e ast.Expr) bool {
+	call, ok := x.assignedValue(e).(*ast.CallExpr)
+	if !ok || x.builtin(call) != "append" {
+		return false
+	}
+	return x.isSame(call.Args[0], e)
+}
+
+// mapOf returns m if e is m[key] and m is a map, or nil.
+func (x *syntaxIndex) mapOf(e ast.Expr) ast.Expr {
+	if index, ok := e.(*ast.IndexExpr); ok && is[*types.Map](underlying(x.info.TypeOf(index.X))) {
+		return index.X
+	}
+	return nil
 }

@@ -42,7 +42,7 @@ func (c *checker) checkWrapper(name *ast.Ident) {
 			typ:     s,
 			wrapper: name.Name + "." + member.Name(),
 		}
-		v.node.link(c.objectNode(member))
+		v.node.mayStoreIn(c.objectNode(member))
 		if member.Embedded() {
 			v.elements = elements
 			v.node.storeIn(c.nodeOf(name))
