@@ -92,13 +92,12 @@ func roundTrip(want *value.Struct, sent, received kwire.Message, version int16) 
 	if err := received.Decode(encoded, version); err != nil {
 		return fmt.Errorf("decoding %x: %w", encoded, err)
 	}
-	if diff := cmp.Diff(sent, received, cmpopts.EquateEmpty(), cmp.Comparer(sameBits)); diff != "" {
-		return fmt.Errorf("decoding %x (-sent +received):\n%s", encoded, diff)
-	}
 
-	// The diff equates nil and empty slices. Only the schema says where nil means null.
+	// Compare decides, because only the schema says where a nil slice means null.
+	// The diff adds context, and is too slow to compute for every value.
 	if differences := values.Compare(received, want); len(differences) > 0 {
-		return fmt.Errorf("decoding %x: %q", encoded, differences)
+		diff := cmp.Diff(sent, received, cmpopts.EquateEmpty(), cmp.Comparer(sameBits))
+		return fmt.Errorf("decoding %x: %q (-sent +received):\n%s", encoded, differences, diff)
 	}
 
 	again, err := received.Encode(nil, version)
