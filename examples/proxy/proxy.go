@@ -37,7 +37,8 @@ const maxBrokers = 500
 // A Proxy forwards connections to the brokers of one cluster.
 type Proxy struct {
 	// Prefix is the prefix of all topic names on the brokers. Names of internal
-	// topics start with two underscores and are not changed.
+	// topics start with two underscores and are not changed. Avoid a prefix that such
+	// a name starts with, such as "_", because responses would lose it from that name too.
 	Prefix string
 	// Log is called for each message, and for errors. It may be nil.
 	Log func(kreflect.LogText, error)
