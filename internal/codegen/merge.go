@@ -19,7 +19,7 @@ func mergeFiles(name string, files []output.File) output.File {
 	var header, registry, others []byte
 	imports := map[importSpec]bool{}
 	for _, f := range files {
-		// the formatter has accepted it
+		// Parsing cannot fail, because the formatter has accepted the file.
 		file, _ := parser.ParseFile(token.NewFileSet(), f.Name, f.Content, parser.ImportsOnly)
 
 		for _, spec := range file.Imports {

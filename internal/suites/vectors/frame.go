@@ -19,6 +19,7 @@ func (c *Checker) frame(m kwire.Message, v *testvector.Vector, want *value.Struc
 		return
 	}
 	isRequest := m.Info().Kind == kwire.KindRequest
+
 	var written []byte
 	var buffers [][]byte
 	var err, buffersErr error
@@ -35,11 +36,13 @@ func (c *Checker) frame(m kwire.Message, v *testvector.Vector, want *value.Struc
 	if joined := bytes.Join(buffers, nil); buffersErr != nil || !bytes.Equal(joined, v.Frame) {
 		c.problem("writing the frame as buffers: %s, %v", generated.FirstDifference(joined, v.Frame), buffersErr)
 	}
+
 	content, rest, err := kwire.SplitFrame(v.Frame)
 	if err != nil || len(rest) > 0 {
 		c.problem("splitting the frame: %d bytes left, %v", len(rest), err)
 		return
 	}
+
 	body := c.pkg.New(v.Message)
 	var header kwire.Message
 	if isRequest {
@@ -51,6 +54,7 @@ func (c *Checker) frame(m kwire.Message, v *testvector.Vector, want *value.Struc
 		c.problem("reading the frame: %v", err)
 		return
 	}
+
 	c.compare("reading the frame", body, v, want)
 	c.header(header, m.Info(), v.Version)
 }
@@ -67,6 +71,7 @@ func (c *Checker) header(header kwire.Message, body kwire.Info, version int16) {
 			s.Fields[i] = int64(version)
 		}
 	}
+
 	for _, difference := range values.Compare(header, s) {
 		c.problem("header of the frame: %s", difference)
 	}

@@ -32,10 +32,12 @@ func (h *hostile) problem(format string, args ...any) {
 func (h *hostile) attack(v *testvector.Vector, m *model.Message) []string {
 	h.problems = nil
 	h.truncate(v)
+
 	found, length := prefixes(m, v.Version, v.Hex)
 	if length != len(v.Hex) {
 		h.problem("the body has %d bytes, but the schema needs %d", len(v.Hex), length)
 	}
+
 	h.corrupt(v, found)
 	h.overwrite(v)
 	if v.Kind == "lowest" || v.Kind == "smallest" { // one element in each array
@@ -64,18 +66,38 @@ type corruption struct {
 }
 
 var corruptions = map[form][]corruption{
-	classicString: {{"fffe", kwire.ErrBadLength}, {"8000", kwire.ErrBadLength}, {"7fff", kwire.ErrShortBuffer}},
-	classicLen:    {{"fffffffe", kwire.ErrBadLength}, {"80000000", kwire.ErrBadLength}, {"7fffffff", nil}, {"7ffffffe", nil}},
+	classicString: {
+		{"fffe", kwire.ErrBadLength},
+		{"8000", kwire.ErrBadLength},
+		{"7fff", kwire.ErrShortBuffer},
+	},
+	classicLen: {
+		{"fffffffe", kwire.ErrBadLength},
+		{"80000000", kwire.ErrBadLength},
+		{"7fffffff", nil},
+		{"7ffffffe", nil},
+	},
 	compactLen: {
-		{"ffffffffff01", kwire.ErrBadVarint}, {"808080808001", kwire.ErrBadVarint}, {"ffffffffffffffffff01", kwire.ErrBadVarint},
-		{"ffffffff1f", kwire.ErrBadVarint}, {"ffffffff0f", kwire.ErrBadLength}, {"8180808008", kwire.ErrBadLength},
-		{"8080808008", nil}, {"ffffffff07", nil},
+		{"ffffffffff01", kwire.ErrBadVarint},
+		{"808080808001", kwire.ErrBadVarint},
+		{"ffffffffffffffffff01", kwire.ErrBadVarint},
+		{"ffffffff1f", kwire.ErrBadVarint},
+		{"ffffffff0f", kwire.ErrBadLength},
+		{"8180808008", kwire.ErrBadLength},
+		{"8080808008", nil},
+		{"ffffffff07", nil},
 	},
 	tagCount: {
-		{"ffffffffff01", kwire.ErrBadVarint}, {"ffffffff1f", kwire.ErrBadVarint},
-		{"ffffffff0f", kwire.ErrBadLength}, {"ffffffff07", kwire.ErrBadLength},
+		{"ffffffffff01", kwire.ErrBadVarint},
+		{"ffffffff1f", kwire.ErrBadVarint},
+		{"ffffffff0f", kwire.ErrBadLength},
+		{"ffffffff07", kwire.ErrBadLength},
 	},
-	tagSize:   {{"ffffffffff01", kwire.ErrBadVarint}, {"ffffffff0f", kwire.ErrShortBuffer}, {"ffffffff07", kwire.ErrShortBuffer}},
+	tagSize: {
+		{"ffffffffff01", kwire.ErrBadVarint},
+		{"ffffffff0f", kwire.ErrShortBuffer},
+		{"ffffffff07", kwire.ErrShortBuffer},
+	},
 	marker:    {{"00", kwire.ErrBadMarker}, {"02", kwire.ErrBadMarker}, {"fe", kwire.ErrBadMarker}},
 	tagMarker: {{"02", kwire.ErrBadMarker}, {"ffffffffff01", nil}},
 }
@@ -102,6 +124,7 @@ func (h *hostile) decodeCorrupted(v *testvector.Vector, p prefix, c corruption) 
 		panic(err) // a bug in the table above
 	}
 	input := bytes.Join([][]byte{v.Hex[:p.offset], written, v.Hex[p.offset+p.width:]}, nil)
+
 	err = h.decode(v, input, 0)
 	switch {
 	case err == nil:
@@ -111,6 +134,7 @@ func (h *hostile) decodeCorrupted(v *testvector.Vector, p prefix, c corruption) 
 	case c.want != nil && !errors.Is(err, c.want):
 		h.problem("decoding %s at byte %d: got error %v, want %v", c.bytes, p.offset, err, c.want)
 	}
+
 	h.decode(v, input, kwire.Lenient) // may succeed, because any negative length means null to Kafka
 }
 
@@ -134,12 +158,14 @@ func (h *hostile) flood(v *testvector.Vector, found []prefix) {
 		if p.form != classicLen && p.form != compactLen {
 			continue
 		}
+
 		for _, perElement := range []int{1, 2, 3, 4, 6, 8, 12, 16, 24, 32, 48} {
 			count := uint32(filler / perElement)
 			written := binary.BigEndian.AppendUint32(nil, count)
 			if p.form == compactLen {
 				written = binary.AppendUvarint(nil, uint64(count)+1)
 			}
+
 			for _, fill := range []byte{0, 1} {
 				input := bytes.Join([][]byte{v.Hex[:p.offset], written, bytes.Repeat([]byte{fill}, filler)}, nil)
 				h.decode(v, input, 0)
@@ -159,6 +185,7 @@ func (h *hostile) decode(v *testvector.Vector, input []byte, flags kwire.DecodeF
 			err = errors.New("panic")
 		}
 	}()
+
 	n, exceeds := h.meter.Exceeds(alloc.Bound(len(input)), func() {
 		err = h.pkg.New(v.Message).DecodeWith(input, v.Version, flags)
 	})

@@ -27,6 +27,7 @@ func TestOneFile(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
+
 	const schemas = "embedded:kafka"
 	_, set, err := generated.Load(schemas, model.Options{})
 	if err != nil {
@@ -74,6 +75,7 @@ func declarations(t *testing.T, files []output.File) []string {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		for _, decl := range file.Decls {
 			var doc *ast.CommentGroup
 			switch decl := decl.(type) {
@@ -88,6 +90,7 @@ func declarations(t *testing.T, files []output.File) []string {
 			all = append(all, doc.Text()+string(f.Content[decl.Pos()-file.FileStart:decl.End()-file.FileStart]))
 		}
 	}
+
 	slices.Sort(all)
 	return all
 }

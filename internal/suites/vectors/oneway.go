@@ -17,11 +17,13 @@ func (c *Checker) encodeOnly(v *testvector.Vector, want *value.Struct) {
 		c.build(v, want)
 		return
 	}
+
 	m := c.pkg.New(v.Message)
 	if err := values.Fill(m, want); err != nil {
 		c.problem("filling: %v", err)
 		return
 	}
+
 	got, err := m.Encode(nil, v.Version)
 	if wrong := CheckError(err, v.Error, v.Mentions); wrong != "" {
 		c.problem("encoding: %s", wrong)
@@ -29,6 +31,7 @@ func (c *Checker) encodeOnly(v *testvector.Vector, want *value.Struct) {
 	if len(got) > 0 {
 		c.problem("encoding returns bytes and an error: %x", got)
 	}
+
 	if got, _ := m.Encode([]byte("before"), v.Version); string(got) != "before" {
 		c.problem("an error changes the buffer to %x", got)
 	}
@@ -40,12 +43,14 @@ func (c *Checker) decodeOnly(m kwire.Message, v *testvector.Vector, want *value.
 	if v.Lenient {
 		flags = kwire.Lenient
 	}
+
 	if v.Error != "" {
 		if wrong := CheckError(m.DecodeWith(v.Hex, v.Version, flags), v.Error, v.Mentions); wrong != "" {
 			c.problem("decoding: %s", wrong)
 		}
 		return
 	}
+
 	c.decode("decoding", m, v, want, flags)
 	again := *v
 	if v.EncodeAgain != nil {
@@ -77,6 +82,7 @@ func CheckError(err error, class string, mentions []string) string {
 	if want == nil {
 		return fmt.Sprintf("unknown error class %q", class)
 	}
+
 	if !errors.Is(err, want) {
 		return fmt.Sprintf("got error %v, want %s", err, class)
 	}

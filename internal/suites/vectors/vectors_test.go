@@ -35,12 +35,14 @@ func TestVectors(t *testing.T) {
 	if testing.Short() {
 		chosen = newest
 	}
+
 	problems, err := vectors.Run(os.Stdout, messages.Packages, func(p generated.Package) ([]testvector.Vector, error) {
 		return vectors.Of(p, list), nil
 	}, chosen)
 	if err != nil || problems > 0 {
 		t.Errorf("%d problems, %v", problems, err)
 	}
+
 	schemas, more := os.Getenv("KGEN_SCHEMAS"), os.Getenv("KGEN_VECTORS")
 	if schemas != "" && more != "" && !testing.Short() {
 		t.Run("more", func(t *testing.T) { checkMore(t, schemas, more) })
@@ -69,6 +71,7 @@ func checkMore(t *testing.T, schemas, files string) {
 	if lines, err := names(files, ".jsonl.gz"); len(sets) == 0 || !slices.Equal(sets, lines) {
 		t.Fatalf("schema directories %v and vector files %v do not match: %v", sets, lines, err)
 	}
+
 	module, err := program.New(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
@@ -86,6 +89,7 @@ func checkMore(t *testing.T, schemas, files string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	cmd := exec.Command(binary, files)
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stdout
 	if err := cmd.Run(); err != nil {
@@ -100,6 +104,7 @@ func names(dir, ending string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var list []string
 	for _, e := range entries {
 		name, found := strings.CutSuffix(e.Name(), ending)
@@ -118,12 +123,14 @@ func TestRunFindsFaults(t *testing.T) {
 	i := slices.IndexFunc(list, func(v testvector.Vector) bool {
 		return v.Message == "DeleteRecordsRequest" && v.Version == 2 && v.Kind == "highest"
 	})
+
 	body, value, header := list[i], list[i], list[i]
 	body.Hex = slices.Clone(body.Hex)
 	body.Hex[len(body.Hex)-2] ^= 1 // the last byte of timeoutMs
 	value.JSON = []byte(strings.Replace(string(value.JSON), "2147483647", "2147483646", 1))
 	one := int16(1)
 	header.HeaderVersion = &one
+
 	for what, v := range map[string][]testvector.Vector{
 		"DeleteRecordsRequest v2 highest 0: decoding: TimeoutMs: got 2147483646, want 2147483647": {body},
 		"PartitionIndex: got 2147483647, want 2147483646":                                         {value},
@@ -133,7 +140,9 @@ func TestRunFindsFaults(t *testing.T) {
 	} {
 		var out strings.Builder
 		kafka := []generated.Package{messages.Package("kafka")}
-		problems, err := vectors.Run(&out, kafka, func(generated.Package) ([]testvector.Vector, error) { return v, nil }, firstOfKind)
+		problems, err := vectors.Run(&out, kafka, func(generated.Package) ([]testvector.Vector, error) {
+			return v, nil
+		}, firstOfKind)
 		if err != nil || !strings.Contains(out.String(), what) || (problems == 0) != strings.HasPrefix(what, "1 of") {
 			t.Errorf("%d problems, %v; want %q in the output:\n%s", problems, err, what, &out)
 		}
@@ -153,6 +162,7 @@ func TestEveryVersion(t *testing.T) {
 		}
 	}
 	t.Logf("%d messages, %d versions", len(schemas), len(missing))
+
 	for _, v := range all(t) {
 		delete(missing, fmt.Sprintf("%s v%d", v.Message, v.Version))
 	}
