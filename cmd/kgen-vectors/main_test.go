@@ -63,7 +63,7 @@ func TestHelpAndErrorsChangeNoFile(t *testing.T) {
 		{"control character", "-for a.go \x1b", 2, `\x1b`},
 		{"missing source", "-for b.go a.tsv", 1, "b.go"},
 		{"no message", "-for a.go a.tsv", 1, "a.go names no Kafka message"},
-		{"outside a clone", ".", 1, "run in the root of a clone of kgen, or use -for"},
+		{"outside a clone", ".", 1, "kgen's source; run in the root of a clone of kgen, or use -for"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Chdir(t.TempDir())

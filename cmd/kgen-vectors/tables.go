@@ -51,9 +51,12 @@ func writeNamed(source, path string) error {
 // writeAll writes the tables of the current and the dropped versions to dir, and prints their paths.
 func writeAll(dir string, stdout io.Writer) error {
 	batches, _ := filepath.Glob(batchesPattern) // the pattern is valid
-	if len(batches) != 1 {
-		return fmt.Errorf("%d files match %s, want 1; run in the root of a clone of kgen, or use -for",
-			len(batches), batchesPattern)
+	if len(batches) == 0 {
+		return errors.New("the full table needs the record batches in kgen's source; " +
+			"run in the root of a clone of kgen, or use -for SOURCE FILE")
+	}
+	if len(batches) > 1 {
+		return fmt.Errorf("%d files match %s, want 1", len(batches), batchesPattern)
 	}
 	release := strings.TrimSuffix(filepath.Base(batches[0]), ".jsonl.gz")
 
