@@ -27,6 +27,21 @@ func TestForWritesTheNamedMessages(t *testing.T) {
 	})
 }
 
+func TestForReadsUTF16(t *testing.T) {
+	t.Chdir(t.TempDir())
+	source := []byte{0xff, 0xfe}
+	for _, c := range []byte(`"VoteRequest"`) {
+		source = append(source, c, 0)
+	}
+	write(t, "names.txt", string(source))
+
+	if code, out := command("-for", "names.txt", "a.tsv"); code != 0 {
+		t.Fatalf("exit code %d: %s", code, out)
+	}
+
+	checkRows(t, "a.tsv", map[string]bool{"VoteRequest\t0\t": true})
+}
+
 func TestDroppedVersionsHaveTheirOwnTable(t *testing.T) {
 	dir := t.TempDir()
 	t.Chdir("../..")

@@ -14,6 +14,7 @@ import (
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/internal/testvector"
+	"github.com/kgen-go/kgen/internal/text/charset"
 	"github.com/kgen-go/kgen/internal/text/printable"
 	"github.com/kgen-go/kgen/schemas"
 )
@@ -27,6 +28,11 @@ func writeNamed(source, path string) error {
 	if err != nil {
 		return err
 	}
+	text, err = charset.UTF8(text)
+	if err != nil {
+		return fmt.Errorf("%s: %w", source, err)
+	}
+
 	quoted := map[string]bool{}
 	for part := range strings.SplitSeq(string(text), `"`) {
 		quoted[part] = true
