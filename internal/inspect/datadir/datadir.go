@@ -103,14 +103,22 @@ func isBinary(data []byte) bool {
 
 // isProducerState reports whether data is a complete producer state snapshot.
 func isProducerState(data []byte) bool {
-	const crcAt, crcEnd, countAt, head = 2, 6, 6, 10
+	const crcAt, crcEnd = 2, 6
+	return LooksLikeProducerState(data, int64(len(data))) &&
+		binary.BigEndian.Uint32(data[crcAt:]) == crc32.Checksum(data[crcEnd:], crc32.MakeTable(crc32.Castagnoli))
+}
+
+// LooksLikeProducerState reports whether a file with the given first bytes and size may be a
+// producer state snapshot: it has version 1, and its entries fill it exactly.
+func LooksLikeProducerState(head []byte, size int64) bool {
+	const countAt, entriesAt = 6, 10
 	const entry = 8 + 2 + 4 + 8 + 4 + 8 + 4 + 8 // the fields of an entry in ProducerSnapshot v1
-	if len(data) < head || data[0] != 0 || data[1] != 1 {
+	if len(head) < entriesAt || binary.BigEndian.Uint16(head) != 1 {
 		return false
 	}
-	n := int64(binary.BigEndian.Uint32(data[countAt:]))
-	return int64(len(data)) == head+n*entry &&
-		binary.BigEndian.Uint32(data[crcAt:]) == crc32.Checksum(data[crcEnd:], crc32.MakeTable(crc32.Castagnoli))
+
+	count := int64(binary.BigEndian.Uint32(head[countAt:]))
+	return size == entriesAt+count*entry
 }
 
 // looksLikeSegment reports whether a log segment may begin with head. Requests

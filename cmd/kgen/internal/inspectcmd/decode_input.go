@@ -114,11 +114,25 @@ func (opts *decodeOptions) openStream() (*source, error) {
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, errors.Join(err, f.Close())
 	}
-	in.kind = cmp.Or(datadir.Recognize(name, head), datadir.Segment)
+	in.kind = logKind(f, head)
 	if in.kind == datadir.Capture {
 		return nil, errors.Join(fmt.Errorf("%s is a packet capture; use -pcap", name), f.Close())
 	}
 	return in, nil
+}
+
+// logKind returns the kind of the file named by -log, which begins with head. A file
+// that is not recognized is taken for a corrupt segment.
+func logKind(f *os.File, head []byte) datadir.Kind {
+	if kind := datadir.Recognize(f.Name(), head); kind != datadir.Unknown {
+		return kind
+	}
+
+	// Recognize needs all the bytes of a renamed snapshot.
+	if info, err := f.Stat(); err == nil && datadir.LooksLikeProducerState(head, info.Size()) {
+		return datadir.ProducerState
+	}
+	return datadir.Segment
 }
 
 // checkKind rejects flags that do not apply to this kind of input.

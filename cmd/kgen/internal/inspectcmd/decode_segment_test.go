@@ -2,6 +2,11 @@ package inspectcmd
 
 import (
 	"bytes"
+	"encoding/binary"
+	"hash/crc32"
+	"io"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -57,5 +62,36 @@ func TestLongTextIsCutBetweenCharacters(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestRenamedProducerSnapshot(t *testing.T) {
+	const entrySize = 46
+	catalog := builtIn(t)
+	path := filepath.Join(t.TempDir(), "renamed")
+
+	for entries := range 4 {
+		body := binary.BigEndian.AppendUint32(nil, uint32(entries))
+		body = append(body, make([]byte, entries*entrySize)...)
+		header := binary.BigEndian.AppendUint32([]byte{0, 1}, crc32.Checksum(body, crc32.MakeTable(crc32.Castagnoli)))
+		if err := os.WriteFile(path, append(header, body...), 0o644); err != nil {
+			t.Fatal(err)
+		}
+
+		for how, opts := range map[string]*decodeOptions{"argument": {file: path, in: "auto"}, "-log": {log: path}} {
+			var got strings.Builder
+			std := base.Stdio{Out: &got, Err: io.Discard}
+			in, err := opts.open(std)
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			err = decodeFile(opts, catalog, std, in)
+			in.Close()
+
+			if err != nil || strings.Count(got.String(), "ProducerId ") != entries {
+				t.Errorf("%s: got error %v and\n%swant %d entries", how, err, &got, entries)
+			}
+		}
 	}
 }
