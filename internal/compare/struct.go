@@ -99,6 +99,8 @@ func unskippedVersions(f *model.Field, s *model.Struct) model.Versions {
 
 // hasTag reports whether a field of s has the tag, in any version. Decoders skip
 // only unknown tags. They reject a tag that they know from another version.
+//
+// A field in no valid version counts too: kgen omits it, but Kafka's decoders know its tag.
 func hasTag(s *model.Struct, tag int) bool {
 	return tag >= 0 && slices.ContainsFunc(s.Fields, func(f *model.Field) bool { return f.Tag == tag })
 }
