@@ -1,0 +1,106 @@
+package kapi
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kerror"
+)
+
+// This file looks up partition leaders, brokers and the controller, all with Metadata.
+//
+// A response usually yields more routes than the call wants. For example, if it wants the
+// leaders of orders-0 and orders-9, and the topic has two partitions:
+//
+//	in the response          key         route
+//	broker 1 is at a:9092    broker 1    a:9092
+//	the controller is 1      controller  a:9092
+//	orders-0 has leader 1    orders-0    a:9092
+//	orders-1 has leader -1   orders-1    LEADER_NOT_AVAILABLE
+//	nothing                  orders-9    UNKNOWN_TOPIC_OR_PARTITION
+
+// routesFromMetadata returns the routes to the brokers, the controller and the leaders of the
+// given topics. Each wanted key that is not among them gets a route with an error.
+func (s *session) routesFromMetadata(
+	ctx context.Context, topics []string, wanted []routeKey,
+) (map[routeKey]route, error) {
+	m, err := s.metadata(ctx, topics)
+	if err != nil {
+		return nil, err
+	}
+	if len(m.Brokers) == 0 {
+		return nil, errNoBrokers // the broker is still starting
+	}
+
+	routes := brokerRoutes(m.MetadataResponse, m.source)
+	topicErrs := map[string]error{}
+	for _, t := range m.Topics {
+		if t.ErrorCode != kerror.None {
+			topicErrs[t.Name.Value] = t.ErrorCode.Err()
+			continue
+		}
+		for _, p := range t.Partitions {
+			routes[leaderKey(t.Name.Value, p.PartitionIndex)] = m.leaderRoute(&t, &p, routes)
+		}
+	}
+
+	for _, key := range wanted {
+		if _, found := routes[key]; !found {
+			routes[key] = route{source: m.source, epoch: noEpoch, err: missingRoute(key, topicErrs[key.name])}
+		}
+	}
+	return routes, nil
+}
+
+// brokerRoutes returns the routes to the brokers and the controller.
+func brokerRoutes(resp *kafka.MetadataResponse, source string) map[routeKey]route {
+	routes := map[routeKey]route{}
+	for _, b := range resp.Brokers {
+		r := route{addr: hostPort(b.Host, b.Port), source: source}
+		routes[brokerKey(b.NodeId)] = r
+		if b.NodeId == resp.ControllerId {
+			routes[routeKey{target: Controller}] = r
+		}
+	}
+	return routes
+}
+
+// reliableEpochsFrom is the first version of Metadata whose leader epochs can be trusted.
+// Earlier brokers report stale epochs during a reassignment.
+const reliableEpochsFrom = 9
+
+// leaderRoute returns the route to the leader of a partition, given the routes to the brokers.
+func (m metadataAnswer) leaderRoute(
+	t *kafka.MetadataResponseTopic, p *kafka.MetadataResponsePartition, brokers map[routeKey]route,
+) route {
+	leader := brokerKey(p.LeaderId)
+	r, listed := brokers[leader]
+	switch {
+	case p.LeaderId < 0:
+		r.err = fmt.Errorf("%s-%d: %w", t.Name.Value, p.PartitionIndex, kerror.LeaderNotAvailable.Err())
+	case !listed:
+		r.err = mark(missingRoute(leader, nil), errUnreachable)
+	}
+
+	// Even an error gets an epoch, so that a cached route with a higher one can outrank it.
+	r.source = m.source
+	r.topicID = t.TopicId
+	r.epoch = noEpoch
+	if m.version >= reliableEpochsFrom {
+		r.epoch = p.LeaderEpoch
+	}
+	return r
+}
+
+// missingRoute explains why the metadata has no route for key.
+func missingRoute(key routeKey, topicErr error) error {
+	switch key.target {
+	case Controller:
+		return fmt.Errorf("the cluster has no active controller: %w", kerror.NotController.Err())
+	case ParticularBroker:
+		return fmt.Errorf("no broker with node ID %d: %w", key.number, kerror.BrokerNotAvailable.Err())
+	}
+	return fmt.Errorf("%s-%d: %w", key.name, key.number, cmp.Or(topicErr, kerror.UnknownTopicOrPartition.Err()))
+}
