@@ -12,8 +12,9 @@ import (
 )
 
 // This file decides whether Ask resends a request. A read is resent after any temporary error.
-// A change is resent only if no part of it can have taken effect, or if it timed out and is
-// harmless to repeat. For example:
+// A change is resent only if it was never sent, if the broker rejected it and reports no part as
+// done, or if it timed out and is harmless to repeat. A rejection is no proof that the change
+// was not applied; see [Ask]. For example:
 //
 //	request       result                        decision
 //	ListOffsets   REQUEST_TIMED_OUT             fullRetry: it only reads

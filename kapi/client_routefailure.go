@@ -26,7 +26,9 @@ func (s *session) checkResponse(resp kwire.Message, addr string) error {
 	return err
 }
 
-// invalidateRoutes acts on the first error code in resp that an outdated route can cause.
+// invalidateRoutes acts on the first code in resp that is retriable, BROKER_NOT_AVAILABLE or
+// REBOOTSTRAP_REQUIRED. That includes codes that do not concern the route, such as
+// NOT_ENOUGH_REPLICAS, which cost a needless lookup.
 func (s *session) invalidateRoutes(resp kwire.Message, addr string) {
 	for e := range kreflect.Errors(resp) {
 		switch {

@@ -6,7 +6,8 @@ import "github.com/kgen-go/kgen/internal/model"
 type scope struct {
 	// X is the Go expression for the struct: "m", or "elem" in a loop.
 	X string
-	// Loop is the name of the array that an elemLoop iterates over, for errors.
+	// Loop is the name of the array whose element an error belongs to. It is set in an elemLoop,
+	// and in the copy of the enclosing scope that each [loop] holds, whatever its kind.
 	Loop string
 	// TopLevel is the templates' name for [scope.callsCodec]. It can be set at any level of nesting.
 	TopLevel bool
