@@ -1,6 +1,6 @@
 package cases
 
-// regressions are cases for which earlier versions generated wrong code.
+// regressions are cases for which it is easy to generate wrong code.
 var regressions = []Case{
 	// Whether a struct has a marker depends on the version, not on the layout.
 	construct("own-null-in-one-version", "PartlyNull", `
