@@ -32,7 +32,7 @@ type conversation struct {
 	pending   map[int32]*Call // the requests that await a response, by correlation ID
 	order     []*Call         // the same, oldest first, mixed with some that are no longer pending
 	unmatched []response      // the responses that await their request, oldest first
-	acks0     *idRange        // spans the requests with acks=0, or nil if there are none
+	acks0     idRange         // spans the requests with acks=0, which are never pending
 
 	// requestsAtResponseGap is the value of requests at the server's last gap. The
 	// responses to requests up to this number may be in that gap.
@@ -60,7 +60,7 @@ type side struct {
 
 	// Where the next frame begins. Unless the side is synced, it must be searched for.
 	synced         bool // the buffer begins with a frame
-	fromStart      bool // the capture has the start of the connection, and no gap or trimming since
+	fromStart      bool // the start of the connection was seen; cleared only by lose and trimUnidentified
 	scanned        int  // the search has ruled out all offsets in the buffer below this one
 	requestsAtScan int  // value of conversation.requests for which scanned holds
 	ignore         int  // bytes still to arrive of a frame that was abandoned
@@ -111,7 +111,7 @@ func (c *conversation) finish() {
 		if server.synced {
 			c.attachPartialResponse(server.data)
 		}
-		orphans := c.takeOrphanRun(server) // before endCalls, because it needs the pending IDs
+		orphans := c.finishOrphanRun(server) // before endCalls, because it needs the pending IDs
 
 		c.endCalls(NoResponse)
 		c.noteOrphans(orphans)

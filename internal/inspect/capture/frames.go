@@ -48,7 +48,8 @@ func (c *conversation) receive(s *side, sent []byte, at time.Time) {
 	c.readFrames(s)
 }
 
-// readFrames reads all complete frames in the buffer of s.
+// readFrames reads all complete frames in the buffer of s. For the client, it may call
+// itself for the server, because a request can explain bytes that the server sent earlier.
 func (c *conversation) readFrames(s *side) {
 	for len(s.data) > 0 {
 		if !s.synced && !c.resync(s) {

@@ -46,7 +46,7 @@ func (c *conversation) addRequest(call *Call, at time.Time) {
 	}
 
 	if call.Outcome == NotExpected {
-		c.rememberAcks0(call.CorrelationID)
+		c.acks0.add(call.CorrelationID)
 		c.out.call(call)
 		return
 	}

@@ -10,14 +10,14 @@ import (
 //
 //	responses with correlation IDs 7, 8: their requests are not in the capture
 //
-// If the server's frame boundaries are known, an orphan is read like any response, and waits
-// in conversation.unmatched until it is given up. If not, the search for a frame discards
-// it, because its correlation ID is not pending. An orphanRun recognizes those.
+// Such a response waits in conversation.unmatched until it is given up. For those that
+// arrive before the server's frame boundaries are known, see orphanRun.
 
 // maxListed limits the correlation IDs in a note.
 const maxListed = 5
 
 // giveUpUnmatched stops waiting for the requests of the n oldest unmatched responses.
+// If some of the client's bytes are missing, the requests are assumed to be among them.
 func (c *conversation) giveUpUnmatched(n int) {
 	var ids []int32
 	for _, r := range c.unmatched[:n] {
@@ -29,87 +29,18 @@ func (c *conversation) giveUpUnmatched(n int) {
 	case c.client.gaps == 0:
 		c.noteOrphans(ids)
 	case c.client.gap != nil:
-		c.client.gap.lostRequests += n
+		c.client.gap.lostRequests += n // for the note about the gap, which is still to come
 	default:
 		// An earlier note has said that data of the client is missing.
 	}
 }
 
-// An orphanRun tests the guess that all the discarded bytes of a side are whole responses,
-// back to back. They may be too large to keep, so it only hops from one size to the next:
-//
-//	|-- response #7 --|-- response #8 --|-- response #9, which is pending
-//	|------- discarded -------|-- buffer ...
-//	                          |- next ->|
-//
-// The guess is confirmed if the last hop ends exactly where the discarded bytes do.
-type orphanRun struct {
-	ids []int32 // the first correlation IDs, and one more if not all can be listed
-	// next is the offset in the buffer at which the next response should begin. It becomes
-	// negative for good if other bytes are discarded there, which refutes the guess.
-	next int
-}
-
-// extendOrphanRun follows the run of s through the first n bytes of its buffer, which
-// the caller is about to remove.
-func (c *conversation) extendOrphanRun(s *side, n int) {
-	if s.gaps > 0 {
-		return // sizes cannot be followed across a gap
-	}
-
-	run := &s.orphans
-	for 0 <= run.next && run.next < n && c.looksLikeOrphan(s.data[run.next:]) {
-		frame := s.data[run.next:]
-		listed := run.ids[:min(len(run.ids), maxListed)]
-		run.ids = append(listed, correlationID(frame))
-		run.next += frameSize(frame)
-	}
-	run.next -= n
-}
-
-// looksLikeOrphan reports whether data may begin with a response that no request awaits.
-func (c *conversation) looksLikeOrphan(data []byte) bool {
-	if len(data) < responseIDEnd {
-		return false
-	}
-	size := sizeEnd + sizeField(data)
-	return responseIDEnd <= size && size <= maxFrame && c.pending[correlationID(data)] == nil
-}
-
-// takeOrphanRun ends the run of the server s, at the end of the connection. If the run is
-// confirmed, it returns the correlation IDs, and their bytes no longer count as unread.
-func (c *conversation) takeOrphanRun(s *side) []int32 {
-	unframed := 0 // buffered bytes in which the search has found no frame
-	if !s.synced {
-		unframed = len(s.data)
-	}
-	c.extendOrphanRun(s, unframed)
-
-	if confirmed := s.gaps == 0 && s.orphans.next == 0; !confirmed {
-		return nil
-	}
-	c.consume(s, unframed)
-	s.discarded = 0
-	return s.orphans.ids
-}
-
-// An idRange is an inclusive range of correlation IDs.
-type idRange struct{ first, last int32 }
-
-// rememberAcks0 records a Produce request with acks=0. It never becomes pending, but some
-// services do answer it. Correlation IDs increase, so the first and the last are enough.
-func (c *conversation) rememberAcks0(id int32) {
-	if c.acks0 == nil {
-		c.acks0 = &idRange{first: id}
-	}
-	c.acks0.last = id
-}
-
-// noteOrphans writes a note for the orphans that answer requests with acks=0, and one for the others.
+// noteOrphans writes a note for the orphans that answer requests with acks=0, and one for
+// the others. Kafka does not answer such requests, but some compatible services do.
 func (c *conversation) noteOrphans(ids []int32) {
 	var absent, acks0 []string
 	for _, id := range ids {
-		if c.acks0 != nil && c.acks0.first <= id && id <= c.acks0.last {
+		if c.acks0.contains(id) {
 			acks0 = append(acks0, fmt.Sprint(id))
 		} else {
 			absent = append(absent, fmt.Sprint(id))
