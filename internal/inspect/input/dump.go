@@ -24,6 +24,7 @@ import (
 // previous row up to the next offset.
 //
 // dumplines.go splits the offset from each line, and dumprow.go the bytes from the text.
+// dumpcheck.go recognizes rows that would be misread.
 
 const (
 	// usualRow is the number of bytes in a full row of most tools.

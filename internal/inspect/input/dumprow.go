@@ -2,7 +2,6 @@ package input
 
 import (
 	"encoding/hex"
-	"regexp"
 	"strings"
 )
 
@@ -22,9 +21,20 @@ type dumpRow struct {
 // halfRow is the number of bytes after which some tools write an extra space.
 const halfRow = usualRow / 2
 
+// A stop is the reason why the bytes of a row end.
+type stop int
+
+const (
+	atLineEnd   stop = iota // "6d 65"
+	atWideSpace             // "6d 65  me"
+	atLimit                 // "61 62 ab", if the row has at most two bytes
+	atOtherWord             // "6d 65 |me|": the next word is not bytes, or has too many
+)
+
 // splitRow parses up to limit bytes at the start of line, and takes the rest for text.
 func splitRow(line string, limit int) dumpRow {
-	data, text, separated := cutBytes(line, limit)
+	data, text, why := cutBytes(line, limit)
+	separated := isSeparated(data, text, why)
 
 	// When it follows a TCP stream, Wireshark puts the extra space into the text too.
 	if len(data) > halfRow && len(text) == len(data)+1 && text[halfRow] == ' ' {
@@ -33,20 +43,19 @@ func splitRow(line string, limit int) dumpRow {
 	return dumpRow{bytes: data, text: text, separated: separated}
 }
 
-// cutBytes parses groups of digits with one space between them. They end after limit
-// bytes, at a wider space, or at anything that can only be text. See dumpRow for the results.
-func cutBytes(line string, limit int) (data []byte, text string, separated bool) {
-	rest := strings.TrimLeft(line, " \t")
+// cutBytes parses groups of digits with one space between them, up to limit bytes. It
+// also returns the rest of the line, without leading spaces, and why it stopped there.
+func cutBytes(line string, limit int) (data []byte, rest string, why stop) {
+	rest = strings.TrimLeft(line, " \t")
 	for rest != "" {
 		if len(data) == limit {
-			// Some tools write a single space between a full row and its text.
-			return data, rest, isBorder(rest[0]) || (limit == usualRow && isTextOf(rest, data))
+			return data, rest, atLimit
 		}
 
-		digits, after, _ := strings.Cut(rest, " ")
-		group, err := hex.DecodeString(digits)
+		word, after, _ := strings.Cut(rest, " ")
+		group, err := hex.DecodeString(word)
 		if err != nil || len(data)+len(group) > limit {
-			return data, rest, isBorder(rest[0]) || len(data) == 0
+			return data, rest, atOtherWord
 		}
 		data = append(data, group...)
 
@@ -54,10 +63,23 @@ func cutBytes(line string, limit int) (data []byte, text string, separated bool)
 		extraSpaces := len(after) - len(rest)
 		isMiddleOfRow := extraSpaces == 1 && len(data) == halfRow && len(group) == 1
 		if extraSpaces > 0 && !isMiddleOfRow {
-			return data, rest, true
+			return data, rest, atWideSpace
 		}
 	}
-	return data, "", true
+	return data, "", atLineEnd
+}
+
+// isSeparated reports whether the results of cutBytes show a clear end of the bytes. A single
+// space is usually not enough: in "6d 6x 65", the supposed text begins with a mistyped byte.
+func isSeparated(data []byte, text string, why stop) bool {
+	if why == atLineEnd || why == atWideSpace || isBorder(text[0]) {
+		return true
+	}
+	if why == atLimit {
+		// Some tools write a single space between a full row and its text.
+		return len(data) == usualRow && isTextOf(text, data)
+	}
+	return len(data) == 0 // there is nothing to separate
 }
 
 // isBorder reports whether c begins the text after the bytes. od writes it as >text<.
@@ -79,54 +101,4 @@ func isTextOf(text string, b []byte) bool {
 		}
 	}
 	return true
-}
-
-// hasUnknownByteOrder reports whether a row has groups of several bytes that may be
-// reversed. By default, hexdump and od print 0x6d 0x65 as 656d on most machines.
-//
-// Only xxd, which puts a colon after the offset, keeps the original order. With -e it does
-// not, and then its text disagrees with the bytes.
-func hasUnknownByteOrder(line dumpLine, row dumpRow) bool {
-	firstGroup, _, _ := strings.Cut(strings.TrimSpace(line.rest), " ")
-	if len(row.bytes) <= 1 || len(firstGroup) <= 2 {
-		return false
-	}
-
-	textDisagrees := row.text != "" && visible(row.text) != visible(string(row.bytes))
-	return !line.colon || textDisagrees
-}
-
-// visible returns the characters of text that all tools print unchanged.
-func visible(text string) string {
-	return strings.Map(func(c rune) rune {
-		isGraphic := ' ' < c && c < 0x7f
-		isPlaceholder := c == '.' || c == foreign
-		if isGraphic && !isPlaceholder {
-			return c
-		}
-		return -1
-	}, text)
-}
-
-// The parts of byteColumn.
-const (
-	// digitGroups matches "02 03" and "|2 03": a stray border may have replaced a digit.
-	digitGroups = `^[|> ]*[[:xdigit:]]{1,4}( +[[:xdigit:]]{2,4})*`
-	// textOrEnd matches the start of the real text, or the end of the line. A bar that ends
-	// the line does not match: it closes text, which may be stale if the bytes were edited.
-	textOrEnd = `( +\|.| *$)`
-	// joinedRow matches "|00000010| ", the next row of a table that has lost a line break.
-	joinedRow = `\|[[:xdigit:]]{8}\| `
-)
-
-var (
-	byteColumn = regexp.MustCompile(digitGroups + textOrEnd + "|" + joinedRow)
-	notDigit   = regexp.MustCompile(`[^[:xdigit:]]`)
-)
-
-// isMoreBytes reports whether the text after data is really more bytes. It must be written
-// like bytes, and not just show data: "06 07" is the right text for 30 36 20 30 37.
-func isMoreBytes(text string, data []byte) bool {
-	digitsIn := func(s string) string { return notDigit.ReplaceAllString(s, "") }
-	return byteColumn.MatchString(text) && digitsIn(text) != digitsIn(string(data))
 }
