@@ -1,10 +1,7 @@
 package inspectcmd
 
 import (
-	"errors"
-	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/kgen-go/kgen/internal/inspect"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
@@ -18,9 +15,9 @@ import (
 //	-frame -version 0     size             correlation ID   error code
 //	-header -version 1    correlation ID   throttle time    error code
 //
-// The searches return text for the user, or "" if nothing fits. Their argument frame is the
-// message that is in doubt. It is used only to try -frame, because without sizes the whole
-// input is a single message.
+// Each of the two is a fit. decode_advice.go puts the fits into words.
+//
+// The searches take the bytes of the message that is in doubt as current; see bytesToTry.
 
 // The parts to try, in the order in which they are suggested.
 var (
@@ -28,142 +25,88 @@ var (
 	partsWithHeader = []layout.Parts{layout.WholeFrame, layout.WithHeader}
 )
 
-// partsFlags has the flags that select parts. A plain body needs none.
-var partsFlags = map[layout.Parts]string{layout.WithHeader: "-header", layout.WholeFrame: "-frame"}
-
 // maxSuggestions limits the messages that are listed for one choice of parts.
 const maxSuggestions = 3
 
-// validFlags returns the flags with which the input is a valid m with the given parts, such
-// as "-frame -version 9".
-func (s *suggester) validFlags(m *model.Message, parts layout.Parts, frame []byte) string {
-	src := frame
-	if parts != layout.WholeFrame {
-		if s.offset > 0 {
-			return "" // the whole input is tried only once, so that the time stays linear
-		}
-		src = s.input
-	}
-	if len(src) > inspect.MaxSearched {
-		return ""
-	}
-
-	versions, _ := s.Catalog.ValidVersions(m, src, parts)
-	if len(versions) == 0 {
-		return ""
-	}
-	return strings.TrimSpace(partsFlags[parts] + " " + s.Versions(versions))
+// A fit is a way in which the input is valid.
+type fit struct {
+	message  *model.Message
+	parts    layout.Parts
+	versions []int16
 }
 
-// asNamedMessage returns the flags with which the input is valid as the message that
-// -message names, for each of the tried parts.
-func (s *suggester) asNamedMessage(frame []byte, tried []layout.Parts) string {
-	var found []string
+// bytesToTry returns the bytes that make one message with the given parts, and whether
+// they are cheap enough to search. Only frames have sizes that divide the input, so with
+// other parts all of it is a single message.
+func (s *suggester) bytesToTry(parts layout.Parts, current []byte) (src []byte, affordable bool) {
+	if parts == layout.WholeFrame {
+		return current, len(current) <= inspect.MaxSearched
+	}
+
+	// Trying the whole input again for each message would take quadratic time.
+	isFirstMessage := s.offset == 0
+	return s.input, isFirstMessage && len(s.input) <= inspect.MaxSearched
+}
+
+// fitsOf returns a fit for each of the tried parts with which the input is a valid m.
+// It skips parts that are too costly to search.
+func (s *suggester) fitsOf(m *model.Message, current []byte, tried ...layout.Parts) []fit {
+	var fits []fit
 	for _, parts := range tried {
-		flags := s.validFlags(s.Hints.Message, parts, frame)
-		if flags == "" {
+		src, affordable := s.bytesToTry(parts, current)
+		if !affordable {
 			continue
 		}
-
-		if parts == layout.BodyOnly { // the user must drop any -frame or -header
-			flags += introduce(" instead of ", partsFlags[s.Hints.Parts]) + s.notWithPrefix()
+		if versions, _ := s.Catalog.ValidVersions(m, src, parts); len(versions) > 0 {
+			fits = append(fits, fit{message: m, parts: parts, versions: versions})
 		}
-		found = append(found, flags)
 	}
-	return strings.Join(found, ", or with ")
+	return fits
 }
 
-// notWithPrefix ends advice that names a version, if the message could be stored after its
-// version or type, but is not valid that way. [inspect.PrefixAdviser] reports the opposite case.
-func (s *suggester) notWithPrefix() string {
-	m := s.Hints.Message
-	if !layout.MayHavePrefix(m) || s.validFlags(m, layout.WithPrefix, s.input) != "" {
-		return ""
-	}
-	return "; they are not valid with a prefix"
+// A fitGroup has the fits of all requests, or of all responses, for one choice of parts.
+type fitGroup struct {
+	messageType model.MessageType
+	fits        []fit // nil if tooMany is set
+	tooMany     bool  // more than maxSuggestions messages fit
 }
 
-// asReframedRequest returns the advice for a request that lacks the size that decode
-// expected, or that has one despite -header.
-func (s *suggester) asReframedRequest() string {
-	src, parts := s.input, layout.WithHeader
-	if s.Hints.Parts == layout.WithHeader {
-		src, parts = src[:layout.FrameSize(src)], layout.WholeFrame
-	}
-	if s.offset > 0 || len(src) > inspect.MaxSearched {
-		return ""
-	}
-	flag := partsFlags[parts]
-
-	m, version, err := s.Catalog.Identify(src, parts)
-	if errors.Is(err, layout.ErrRemoved) && inspect.HasReadableClientID(src, parts) {
-		return fmt.Sprintf("the bytes may be a request with %s, but %v; %s", flag, err, removedAdvice)
-	}
-	if err != nil {
-		return ""
-	}
-
-	switch d, err := s.Catalog.Decode(src, m, version, parts, layout.Options{}); {
-	case err != nil:
-		return ""
-	case d.OK():
-		return "the bytes are a valid " + m.Name + " with " + flag
-	case d.WellFormed():
-		return "except for corrupt records, the bytes are a valid " + m.Name + " with " + flag
-	case looksTruncated(d):
-		return "the bytes may be a truncated " + m.Name + " with " + flag
-	}
-	return ""
-}
-
-// asAnyMessage returns advice that lists the requests and responses as which the input is
-// valid with the tried parts. If some are too many to list, it ends with generalAdvice.
-func (s *suggester) asAnyMessage(frame []byte, tried []layout.Parts) string {
+// searchAll tries every response and request with the tried parts. It returns the groups
+// in the order in which they are suggested.
+func (s *suggester) searchAll(current []byte, tried []layout.Parts) []fitGroup {
 	isOneFrame := layout.ClaimedSize(s.input) == int64(len(s.input))
-	reframed := s.asReframedRequest()
-	advice := reframed
-	unlisted := false
 
+	var groups []fitGroup
 	for _, parts := range tried {
-		responses, tooMany := s.listMessages(model.Response, parts, frame)
-		if tooMany && isOneFrame && parts == layout.WholeFrame {
+		responses := s.searchType(model.Response, parts, current)
+		if isOneFrame && parts == layout.WholeFrame && responses.tooMany {
 			// It is some response frame, and other parts fit only by chance.
-			return joinAdvice(reframed, generalAdvice)
+			return []fitGroup{responses}
 		}
-		advice = joinAdvice(advice, responses)
-		unlisted = unlisted || tooMany
+		groups = append(groups, responses)
 	}
 
 	// A request with a header identifies itself, so only plain bodies are left. A frame
 	// is not tried, because it is also a valid body of any message with one bytes field.
 	if !isOneFrame && slices.Contains(tried, layout.BodyOnly) {
-		requests, tooMany := s.listMessages(model.Request, layout.BodyOnly, frame)
-		advice = joinAdvice(advice, requests)
-		unlisted = unlisted || tooMany
+		groups = append(groups, s.searchType(model.Request, layout.BodyOnly, current))
 	}
-
-	if unlisted {
-		return joinAdvice(advice, generalAdvice)
-	}
-	return advice
+	return groups
 }
 
-// listMessages returns a clause with the flags for each message of type t as which the input
-// is valid. If there are more than maxSuggestions, it returns "" and true.
-func (s *suggester) listMessages(t model.MessageType, parts layout.Parts, frame []byte) (clause string, tooMany bool) {
-	var found []string
+// searchType tries every message of type t with the given parts, until too many fit.
+func (s *suggester) searchType(t model.MessageType, parts layout.Parts, current []byte) fitGroup {
+	var fits []fit
 	for _, set := range s.Catalog.Sets {
 		for _, m := range set.Messages {
 			if m.Type != t {
 				continue
 			}
-			if flags := s.validFlags(m, parts, frame); flags != "" {
-				found = append(found, "-message "+m.Name+" "+flags)
-			}
-			if len(found) > maxSuggestions {
-				return "", true
+			fits = append(fits, s.fitsOf(m, current, parts)...)
+			if len(fits) > maxSuggestions {
+				return fitGroup{messageType: t, tooMany: true}
 			}
 		}
 	}
-	return introduce("the bytes are a valid "+string(t)+" with ", strings.Join(found, ", or ")), false
+	return fitGroup{messageType: t, fits: fits}
 }
