@@ -45,12 +45,12 @@ func (c *conversation) addRequest(call *Call, at time.Time) {
 		c.out.unknownRequest(c.name(c.client), call)
 	}
 
+	c.sasl = isHandshake(call) // any other request ends the raw tokens
 	if call.Outcome == NotExpected {
 		c.acks0.add(call.CorrelationID)
 		c.out.call(call)
 		return
 	}
-	c.sasl = isHandshake(call)
 	c.addPending(call)
 
 	// The response may have arrived already: as a frame, or among bytes in which no
