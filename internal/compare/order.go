@@ -29,7 +29,7 @@ func (c *comparer) compareOrder(pairs []fieldPair, from []*model.Field, path str
 			continue
 		}
 		if s := movedVersions(inline, positions, i, in); !s.all.Empty() {
-			was, is := positionTexts(inOldOrder, inline, p)
+			was, is := positionTexts(inOldOrder, inline, positions, i)
 			at := subject{path: join(path, p.new.Name), oldPos: p.old.Pos, newPos: p.new.Pos}
 			c.compareEncoding(at, Order, s, Added, was, is)
 		}
@@ -42,7 +42,7 @@ func movedVersions(pairs []fieldPair, positions []int, i int, in scope) scope {
 	inlineBoth := func(p fieldPair) scope { return in.within(inlineVersions(p.old)).within(inlineVersions(p.new)) }
 	result := noVersion
 	for j := range pairs {
-		if (j < i) != (positions[j] < positions[i]) {
+		if swapped(positions, i, j) {
 			both := inlineBoth(pairs[i])
 			other := inlineBoth(pairs[j])
 			result.all = result.all.Hull(both.all.Intersect(other.all))
@@ -52,20 +52,26 @@ func movedVersions(pairs []fieldPair, positions []int, i int, in scope) scope {
 	return result
 }
 
-// positionTexts describes the old and the new position of p, which has swapped
+// swapped reports whether the i-th and the j-th field had the opposite order in the old
+// struct, in which the fields had the given positions.
+func swapped(positions []int, i, j int) bool { return (j < i) != (positions[j] < positions[i]) }
+
+// positionTexts describes the old and the new position of to[i], which must have swapped
 // positions with another field. The texts always differ.
-func positionTexts(from, to []fieldPair, p fieldPair) (was, is string) {
-	i, j := slices.Index(from, p), slices.Index(to, p)
-	if was, is = positionText(from, i), positionText(to, j); was != is {
+func positionTexts(from, to []fieldPair, positions []int, i int) (was, is string) {
+	was, is = positionText(from, slices.Index(from, to[i])), positionText(to, i)
+	if was != is {
 		return was, is
 	}
 
 	// The field has moved together with the one before it, so name one that it has passed.
-	passed := slices.IndexFunc(to, func(other fieldPair) bool {
-		return slices.Contains(from[:i], other) != slices.Contains(to[:j], other)
-	})
+	passed := 0
+	for !swapped(positions, i, passed) {
+		passed++
+	}
+
 	name := to[passed].new.Name
-	if passed < j {
+	if passed < i {
 		return "before " + name, "after " + name
 	}
 	return "after " + name, "before " + name
