@@ -11,9 +11,10 @@ import (
 // This file records the differences that message.go, struct.go and field.go find.
 //
 // A property is compared as the text that the report prints (see display.go): it differs
-// if and only if its old text, "was", differs from its new text, "is". The text omits what
+// if its old text, "was", differs from its new text, "is". The text omits what
 // merely follows from another difference. For example, if a message with versions 0-3 gains
 // version 4, a field in 2-3 that is now in 2-4 reads "2+" both times, and is not reported.
+// Only compareFieldVersions makes exceptions, in both directions.
 
 // A comparer compares the old and the new schema of one message.
 type comparer struct {
@@ -97,8 +98,8 @@ func (d Difference) repeats(known Difference) bool {
 	return sameLocation(known.Old, d.Old) && sameLocation(known.New, d.New)
 }
 
-// sameLocation reports whether two positions are equal. Both must be nil or both
-// not nil, which is always the case for differences of the same kind.
+// sameLocation reports whether a and b have the same position and value. Both must be nil or
+// both not nil, which is always the case for differences of the same kind.
 func sameLocation(a, b *Location) bool { return a == nil || *a == *b }
 
 // merge extends d to the path and the versions of a difference that repeats it.

@@ -10,7 +10,7 @@ import (
 	"github.com/kgen-go/kgen/internal/model"
 )
 
-// This file turns properties into the text that reports print. Equal texts mean that there is
+// This file turns properties into the text that reports print. Equal texts normally mean
 // no difference (see comparer.go), so a text may omit only what another difference reports.
 
 // displayVersions returns two version ranges of the old and the new message as

@@ -97,6 +97,7 @@ func (x *syntaxIndex) isNegated(test ast.Expr) (negated bool) {
 
 // isNarrowed reports whether && combines test with a condition on a field of a generated struct,
 // as in "ok && len(t.Partitions) > 100". Such a condition holds only for some of the found keys.
+// It must directly follow the test, so "ok && valid && len(t.Partitions) > 100" is not recognized.
 func (x *syntaxIndex) isNarrowed(test ast.Expr) (narrowed bool) {
 	if comparison, ok := x.parent(test).(*ast.BinaryExpr); ok && comparison.Op != token.LAND {
 		test = comparison // from t to "t != nil"

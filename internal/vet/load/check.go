@@ -55,8 +55,8 @@ const (
 	withBodies             // also function bodies, if the package has hand-written code
 )
 
-// check type-checks p and adds it to the program, even if it has errors. It returns the
-// syntax errors, or else the type errors.
+// check type-checks p and records the result with add, even if p has errors. It returns the
+// errors from reading and parsing the files, or else the type errors.
 func (l *loader) check(p *listedPackage, d depth) []error {
 	files, syntaxErrors := l.parse(p)
 	var syntax []*ast.File
