@@ -1,227 +1,120 @@
 package vet
 
-import (
-	"go/ast"
-	"go/token"
-	"slices"
-)
+import "go/ast"
 
-// This file decides, for the stale rule, whether an assignment in one branch of a statement
-// counts after that statement. The question arises in a loop that gets or adds an element:
+// This file summarizes the branches of a choice (an if-else, switch or select) for the stale
+// rule. That rule cares only about found keys, those that a map already has, because their
+// pointers come from an earlier iteration. A branch is open if found keys can enter it and then
+// reach the code after the choice:
 //
 //	t, ok := topics[name]
-//	if ok {
+//	switch {
+//	case name == "": // closed: it leaves the iteration
+//		continue
+//	case ok: // open
 //		hits++
-//	} else {
+//	default: // closed: "case ok" has taken all found keys
 //		t = kwire.Add(&req.Topics)
-//		topics[name] = t
 //	}
-//	t.Name = name // reported
 //
-// For a found key, one that the map already has, t comes from an earlier iteration and may be
-// stale. The first branch lets that pointer through to the write. With "continue" in place of
-// "hits++", only the fresh pointer gets there, and vet accepts the loop.
-//
-// These terms describe the example:
-//
-//   - The if statement is a choice: it runs at most one of its branches (choices.go).
-//   - The condition ok is a key test: it tells found keys from new ones (keytests.go).
-//   - t and topics[name] are paths, which the second branch assigns (accessPath).
-//   - The first branch is open: found keys can reach it, and it continues after the choice.
-//     The second is not, because the first has taken all found keys.
-//
-// addChoice follows the pointer through a choice, and reachesWrite from there to the write.
-// In doubt, both assume that the pointer was replaced, so that vet stays silent.
+// Here a branch assigns t, but the only open one does not, so the old pointer survives.
 
-// A certainty says whether a block replaces the old pointer in a path.
-type certainty int
-
-const (
-	mayAssign certainty = iota + 1 // the old pointer can survive
-	alwaysAssigns
-)
-
-// markAssigned records that block assigns path. It never lowers the certainty.
-func (u *useIndex) markAssigned(block ast.Node, path accessPath, c certainty) {
-	if u.assignedIn[block] == nil {
-		u.assignedIn[block] = map[accessPath]certainty{}
-	}
-	u.assignedIn[block][path] = max(u.assignedIn[block][path], c)
-}
-
-// A partialChoice is a choice that assigns a path in some branch, but clearly lets an old
-// pointer through in another, like the one in the example.
-type partialChoice struct {
-	ast.Stmt
-	outline *outline
-}
-
-// addChoice records c as one assignment to each path that any of its branches assigns.
-//
-// It builds on what is known about the blocks of those branches, so the plain assignments
-// and the choices inside c must have been added first.
-func (u *useIndex) addChoice(c choice) {
-	summary := u.summarizeBranches(c)
-	u.alwaysLeaves[c.statement] = summary.open == 0 && !summary.breaksOuterCase
-
-	block := u.block(c.statement)
-	exitFollows := c.outline.hasExit(c.statement.End(), block.End())
-
-	for path, assigning := range summary.assigning {
-		// Without a key test, c is not what decides between getting and adding, and may
-		// well run only for new keys.
-		letsPointerThrough := summary.hasKeyTest && assigning < summary.open
-		isPartial := letsPointerThrough && !u.refreshes(c.statement, path)
-
-		var assignment ast.Node = c.statement
-		if isPartial {
-			assignment = partialChoice{Stmt: c.statement, outline: c.outline}
-		}
-		insert(u.assignments, pathInBlock{path, block}, assignment)
-
-		// The block may be a branch of an outer choice, which needs to know if the old pointer
-		// gets out of it: either by a break, or at its end, unless an exit may intercept it.
-		reachesEndOfBlock := isPartial && !exitFollows
-		if summary.breaksOuterCase || reachesEndOfBlock {
-			u.markAssigned(block, path, mayAssign)
-		} else {
-			u.markAssigned(block, path, alwaysAssigns)
-		}
-	}
-}
-
-// A branchSummary says where the branches of a choice take the pointer for a found key.
-// In the example, one branch is open, and no open branch assigns t.
+// A branchSummary says what the branches of a choice do for a found key.
 type branchSummary struct {
-	hasKeyTest bool // anywhere in the choice
+	hasKeyTest bool // the choice tells found keys from new ones, as "case ok" does
 	open       int  // the number of open branches
 
-	// assigning has an entry for each path that any branch may assign. Its value is the
-	// number of open branches that always do.
-	assigning map[accessPath]int
+	assigned  map[accessPath]bool // the paths, such as t, that any branch may assign
+	replacing map[accessPath]int  // how many open branches always replace the pointer in a path
 
 	// breaksOuterCase is set if a branch breaks out of a switch or select around the choice.
 	// The pointer then skips the rest of that case, but reaches what follows the switch.
 	breaksOuterCase bool
 }
 
+// summarizeBranches returns the summary of c. The index must already have the assignments and
+// the choices inside c.
+//
+// It takes the branches in source order, even a default that is not the last.
 func (u *useIndex) summarizeBranches(c choice) branchSummary {
 	summary := branchSummary{
 		hasKeyTest: c.outline.hasKeyTest(c.statement.Pos(), c.statement.End()),
-		assigning:  map[accessPath]int{},
+		assigned:   map[accessPath]bool{},
+		replacing:  map[accessPath]int{},
 	}
 
 	taken := noKeys // the found keys that earlier branches take
 	for _, b := range c.branches {
-		isOpen := false
-		switch target := u.caseBreakTarget(b.body); {
-		case taken == allKeys:
-			// Only new keys get here.
-		case target != nil && target != c.statement:
-			summary.breaksOuterCase = true
-		case !u.leaves(b.body):
-			isOpen = true
+		outcome := u.outcomeOf(b, c.statement, taken)
+		switch outcome {
+		case branchOpen:
 			summary.open++
+		case branchBreaksOuterCase:
+			summary.breaksOuterCase = true
 		}
 
-		u.markLookups(c.outline, b)
-		summary.countAssignments(u.assignedIn[b.block], isOpen)
+		summary.addLookups(c.outline.lookups[b.block])
+		summary.addAssignments(u.assignedIn[b.block], outcome)
 		taken = taken.plus(u.foundKeysTakenBy(c.outline, b))
 	}
 
 	// The remaining found keys match no branch, which amounts to an empty, open one.
+	// Without a key test, vet cannot tell that any remain, and assumes that a branch runs.
 	if summary.hasKeyTest && !c.hasDefault && taken != allKeys {
 		summary.open++
 	}
 	return summary
 }
 
-// markLookups records each "t = topics[name]" in b. It assigns t, but possibly another old pointer.
-func (u *useIndex) markLookups(o *outline, b branch) {
-	for _, path := range o.lookups[b.block] {
-		u.markAssigned(b.block, path, mayAssign)
+// A branchOutcome says where a branch takes a found key.
+type branchOutcome int
+
+const (
+	branchClosed          branchOutcome = iota // the key never enters it, or leaves the iteration
+	branchOpen                                 // to the code after the choice
+	branchBreaksOuterCase                      // to the code after a switch or select around the choice
+)
+
+// outcomeOf returns the outcome of b, a branch of statement, given the found keys that the
+// branches before it have taken.
+func (u *useIndex) outcomeOf(b branch, statement ast.Stmt, taken keyShare) branchOutcome {
+	breakTarget := u.caseBreakTarget(b.body)
+	switch {
+	case taken == allKeys:
+		return branchClosed // only new keys get here
+	case breakTarget != nil && breakTarget != statement:
+		return branchBreaksOuterCase
+	case u.leaves(b.body):
+		return branchClosed
+	}
+	return branchOpen
+}
+
+// addLookups adds the paths that a branch loads from a map, as in "t = topics[name]".
+// That may be another old pointer, so it does not count as replacing.
+func (s *branchSummary) addLookups(paths []accessPath) {
+	for _, path := range paths {
+		s.assigned[path] = true
 	}
 }
 
-// countAssignments adds the paths that one branch assigns.
-func (s *branchSummary) countAssignments(paths map[accessPath]certainty, isOpen bool) {
+// addAssignments adds the paths that a branch assigns in any other way.
+func (s *branchSummary) addAssignments(paths map[accessPath]certainty, outcome branchOutcome) {
 	for path, c := range paths {
-		count := s.assigning[path]
-		if isOpen && c == alwaysAssigns {
-			count++
+		s.assigned[path] = true
+		if outcome == branchOpen && c == alwaysAssigns {
+			s.replacing[path]++
 		}
-		s.assigning[path] = count // even 0 needs an entry
 	}
 }
 
-// refreshes reports whether statement, on whatever condition, gives path a pointer that may be
-// current, as in "t = find(name)". That is any value that comes neither from a map nor from kwire.Add.
-func (u *useIndex) refreshes(statement ast.Stmt, path accessPath) bool {
-	targets := u.changes[path].between(statement.Pos(), statement.End())
-	return slices.ContainsFunc(targets, func(target ast.Expr) bool {
-		value := u.assignedValue(target)
-		if call := u.initializers[u.object(value)]; call != nil {
-			value = call // look through added in "added := kwire.Add(&list); t = added"
-		}
-
-		storesInMap := u.mapOf(target) != nil
-		return !storesInMap && u.mapOf(value) == nil && u.listAddedTo(value) == nil
-	})
+// keepsOldPointer reports whether some open branch can leave the old pointer in path.
+// A choice without a key test may well run only for new keys, so it does not count.
+func (s *branchSummary) keepsOldPointer(path accessPath) bool {
+	return s.hasKeyTest && s.replacing[path] < s.open
 }
 
-// reachesWrite reports whether the pointer that holder has at position from clearly gets to
-// write, despite an assignment to holder between the two. Only a partialChoice lets it through.
-// Vet does not evaluate conditions, so anything else that may divert the pointer counts as doing so.
-func (u *useIndex) reachesWrite(assignment ast.Node, holder ast.Expr, from token.Pos, write ast.Expr) bool {
-	c, isPartial := assignment.(partialChoice)
-	if !isPartial {
-		return false
-	}
-	if c.outline.hasKeyTest(from, c.Pos()) {
-		return false // such as "if ok { continue }" before the choice
-	}
-	if c.outline.hasExit(c.End(), write.Pos()) {
-		return false // such as "if isDuplicate { continue }" after it
-	}
-
-	changes := u.changes[u.pathOf(holder)]
-	changesBefore := len(changes.between(from, c.Pos())) > 0
-	changesAfter := len(changes.between(c.End(), write.Pos())) > 0
-	if changesBefore || changesAfter {
-		return false
-	}
-
-	return !u.isGuarded(write, c)
-}
-
-// isGuarded reports whether a statement around write, but not around c, may skip the write for
-// found keys. Any conditional statement may. A loop may only if its header has a key test, or
-// uses something that has changed since the start of c, as in "if ok { n = 0 } ...; for range n".
-func (u *useIndex) isGuarded(write ast.Expr, c partialChoice) bool {
-	for outer := u.parents[write]; !contains(outer, c); outer = u.parents[outer] {
-		switch outer := outer.(type) {
-		case *ast.IfStmt, *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt:
-			return true
-		case *ast.ForStmt:
-			if c.outline.hasKeyTest(outer.Pos(), outer.Body.Pos()) || u.headerChangedSince(outer, c.Pos()) {
-				return true
-			}
-		case *ast.RangeStmt:
-			if u.changesBetween(outer.X, c.Pos(), outer.Pos()) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// headerChangedSince reports whether a variable or field in the header of loop changes between from and loop.
-func (u *useIndex) headerChangedSince(loop *ast.ForStmt, from token.Pos) (changed bool) {
-	ast.Inspect(loop, func(n ast.Node) bool {
-		if is[*ast.Ident](n) || is[*ast.SelectorExpr](n) {
-			changed = changed || u.changesBetween(n.(ast.Expr), from, loop.Pos())
-		}
-		return n != loop.Body
-	})
-	return changed
+// alwaysLeaves reports whether all branches are closed.
+func (s *branchSummary) alwaysLeaves() bool {
+	return s.open == 0 && !s.breaksOuterCase
 }

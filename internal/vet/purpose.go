@@ -3,7 +3,6 @@ package vet
 import (
 	"go/ast"
 	"go/types"
-	"slices"
 )
 
 // This file decides what an allocation site is for. Missing defaults matter only in a value from
@@ -15,8 +14,8 @@ import (
 //	req = *other                   does not: the zero value was a placeholder
 //	reflect.DeepEqual(got, &req)   does not: it is an expected value
 //
-// Evidence for building must be a direct event, which clearly happens to the value.
-// A possible event is enough as evidence against it.
+// The evidence is the events of the site. Those in v.direct clearly happen to the value, and only
+// they count for building. Those in v.possible may happen, which is enough to count against it.
 
 // buildsMessage reports whether the program builds a message from v. The strongest evidence
 // comes first, so the first condition that holds decides.
@@ -82,7 +81,10 @@ func (c *checker) fills(v *allocSite) func(event) bool {
 }
 
 // isAssignedFirst reports whether the function that creates v assigns one of its fields
-// before passing it to another function that might decode into it.
+// before passing it to another function that might decode into it:
+//
+//	req.MaxWaitMs = 500; unknown(&req)   yes: unknown probably sends it
+//	unknown(&req); req.MaxWaitMs = 500   no: unknown probably decodes into it
 func (c *checker) isAssignedFirst(v *allocSite) bool {
 	decl := c.declaration(v.expr)
 	firstCall := decl.End()
@@ -90,7 +92,7 @@ func (c *checker) isAssignedFirst(v *allocSite) bool {
 		if e.kind != passed || !contains(decl, e.at) {
 			continue
 		}
-		if c.mayBe(e.typ, v.typ) && !c.staysVisible(e.at, v.typ) {
+		if c.mayBe(e.typ, v.typ) && !c.calleeOnlyReads(e.at, v.typ) {
 			firstCall = min(firstCall, e.at.Pos())
 		}
 	}
@@ -101,9 +103,9 @@ func (c *checker) isAssignedFirst(v *allocSite) bool {
 	})
 }
 
-// staysVisible reports whether arg is passed to a function that vet can look into, and that
+// calleeOnlyReads reports whether arg is passed to a function that vet can look into, and that
 // only reads the struct s in it. One that assigns a field may be preparing it for a decoder.
-func (c *checker) staysVisible(arg ast.Node, s *structType) bool {
+func (c *checker) calleeOnlyReads(arg ast.Node, s *structType) bool {
 	call, ok := c.parent(arg).(*ast.CallExpr)
 	if !ok {
 		return false
@@ -119,7 +121,8 @@ func (c *checker) staysVisible(arg ast.Node, s *structType) bool {
 		}
 
 		nodes := c.reach([]*node{c.objectNode(a.param)}, s, (*node).successors)
-		if len(nodes) > 1 {
+		leavesParameter := len(nodes) > 1 // the first node is the parameter itself
+		if leavesParameter {
 			return false // the function stores it or passes it on
 		}
 		if eventsOf(nodes).has(assigned, func(e event) bool { return e.field != nil }) {
@@ -133,76 +136,4 @@ func (c *checker) staysVisible(arg ast.Node, s *structType) bool {
 func (c *checker) clearsElement(v *allocSite) bool {
 	statement, ok := c.parent(v.literal).(*ast.AssignStmt)
 	return ok && is[*ast.IndexExpr](statement.Lhs[0])
-}
-
-// isOverwritten reports whether another value may replace v. If pending returns v:
-//
-//	p := pending()
-//	p = other // replaces v
-//
-//	list[i] = pending() // stores v
-//	list[j] = other     // may well be another element
-//
-// The graph has one node for all elements of a list. So once v is stored, an assignment counts
-// only if the new value has its defaults.
-func (c *checker) isOverwritten(v *allocSite) bool {
-	if c.isReplacedAtOnce(v.expr) {
-		return true
-	}
-
-	holders := c.holdersOf(v)
-	beforeStore := c.eventsUntilStored(v)
-
-	return v.possible.has(overwritten, func(e event) bool {
-		if contains(e.at, v.expr) || slices.Contains(holders, e.source) {
-			return false // v is the new value
-		}
-		if !c.mayBe(e.typ, v.typ) {
-			return false
-		}
-		if slices.Contains(beforeStore, e) || slices.Contains(v.direct, e) {
-			return true // any new value counts
-		}
-
-		ofNewValue := c.aliasEvents(e.source, v.typ)
-		return ofNewValue.has(defaulted, c.operandIs(v.typ))
-	})
-}
-
-// holdersOf returns the nodes that first hold v: that of p in "var p T" or "p := T{}".
-func (c *checker) holdersOf(v *allocSite) []*node {
-	site := c.nodeOf(v.expr)
-	if is[*ast.Ident](v.expr) {
-		return []*node{site}
-	}
-	return site.direct
-}
-
-// eventsUntilStored returns the possible events of v, but does not follow v through an
-// assignment that overwrites something else with it. For "list[i] = pending()", the search
-// ends at the call, so the result has the events inside pending, and none of list.
-func (c *checker) eventsUntilStored(v *allocSite) eventList {
-	isRightSide := map[*node]bool{}
-	for _, e := range v.possible {
-		if e.kind == overwritten {
-			isRightSide[e.source] = true
-		}
-	}
-
-	stoppedAt := map[*node]bool{}
-	edgesUntilStore := func(n *node) []*node {
-		// A list, or a field of the user's struct, shares its node with other values, so an
-		// assignment from that node need not store v.
-		isValueOrResults := c.structOf(n.typ) == v.typ || is[*types.Tuple](n.typ)
-		holdsOnlyV := isValueOrResults && v.wrapper == ""
-		if holdsOnlyV && isRightSide[n] {
-			stoppedAt[n] = true
-			return nil
-		}
-		return n.successors()
-	}
-	events := eventsOf(c.reach([]*node{v.node}, v.typ, edgesUntilStore))
-
-	// Other edges may have led to the left side, which has the event of the store itself.
-	return slices.DeleteFunc(events, func(e event) bool { return stoppedAt[e.source] })
 }

@@ -1,6 +1,7 @@
 package vet
 
 import (
+	"cmp"
 	"go/ast"
 	"go/token"
 	"go/types"
@@ -19,6 +20,8 @@ import (
 // For the names a, b, a, adding b can move req.Topics, so the third iteration writes to an old
 // copy of a. The write would be safe if every iteration made the pointer fresh, either by a
 // store before the lookup, or by a reassignment of t after it.
+//
+// A write is represented by the pointer that it goes through: the t in t.Partitions.
 
 // A mapInLoop identifies a map of pointers and a loop that stores in it.
 type mapInLoop struct {
@@ -36,18 +39,18 @@ func (c *checker) checkStaleInMap(add *ast.CallExpr, list ast.Expr) {
 
 	u := c.usesAround(add)
 	store := u.storeOf(add)
-	pointers := c.mapOf(store)
-	if pointers == nil || hasCall(pointers) {
+	if store == nil || hasCall(store.X) {
 		return // the result is not stored in a map, or in another one each time
 	}
+	pointers, key := store.X, store.Index
 
-	if !u.mayRevisit(loop, store.(*ast.IndexExpr).Index) {
+	if !u.mayRevisit(loop, key) {
 		return // only the newest pointer is used
 	}
 	if u.changesIn(loop, pointers) || u.changesIn(loop, list) {
 		return // the loop starts over with another map or list
 	}
-	if len(u.addresses[c.constructed(add)].between(loop.Pos(), loop.End())) > 0 {
+	if u.mayTakeAddress(loop, c.constructed(add)) {
 		return // the loop may refresh the pointers with &list[i]
 	}
 
@@ -71,13 +74,23 @@ func (c *checker) cachedWriteThroughMap(u *useIndex, m mapInLoop) ast.Expr {
 }
 
 // storeOf returns the map element to which the result of add is assigned, directly or through
-// a variable in the same block. If there is none, it returns another expression or nil.
-func (u *useIndex) storeOf(add *ast.CallExpr) ast.Expr {
+// a variable in the same block, or nil.
+func (u *useIndex) storeOf(add *ast.CallExpr) *ast.IndexExpr {
 	target := u.assignedTo(add)
 	if stores := u.stores[u.pathOf(target)].between(add.End(), u.block(add).End()); len(stores) > 0 {
-		return u.assignedTo(stores[0])
+		target = u.assignedTo(stores[0]) // from t to topics[name] in "topics[name] = t"
 	}
-	return target
+
+	if element, ok := target.(*ast.IndexExpr); ok && u.mapOf(element) != nil {
+		return element
+	}
+	return nil
+}
+
+// mayTakeAddress reports whether loop may take the address of an s, as in &list[i].
+// Any unary expression of that type counts, even an unrelated &T{}.
+func (u *useIndex) mayTakeAddress(loop ast.Node, s *structType) bool {
+	return len(u.unaryExprs[s].between(loop.Pos(), loop.End())) > 0
 }
 
 // mayRevisit reports whether loop is likely to return to a key after it has used another.
@@ -102,36 +115,65 @@ func (u *useIndex) mayRevisit(loop ast.Node, key ast.Expr) bool {
 	return u.changesIn(loop, key)
 }
 
-// writeThroughMap returns the first write in the loop whose pointer has neither a store nor
-// a reassignment in the same iteration. Failing that, it returns the first one whose store or
-// reassignment happens in only some branches (see branches.go), or nil.
+// A verdict says whether an iteration makes a pointer fresh before it writes through it.
+type verdict int
+
+const (
+	mayBeFresh        verdict = iota
+	staleInSomeBranch         // an if-else, switch or select makes it fresh only in other branches
+	neverRefreshed            // neither a store nor a reassignment counts, as in the example
+)
+
+// A mapLookup is a use of a map element in a loop.
+type mapLookup struct {
+	element ast.Expr // topics[name]
+	loop    ast.Node
+	store   ast.Node // an assignment to the element earlier in the iteration, or nil
+}
+
+// writeThroughMap returns the write to report for m, or nil. It prefers the clearest mistake:
+// the first write that is neverRefreshed, or else the first that is staleInSomeBranch.
 func (u *useIndex) writeThroughMap(m mapInLoop) ast.Expr {
 	start, end := m.loop.Pos(), m.loop.End()
-	var firstAfterChoice ast.Expr
+	var fallback ast.Expr
 
-	for _, lookup := range u.elements[m.pointers].between(start, end) {
-		storeBeforeLookup := u.assignmentBefore(lookup, start)
+	for _, element := range u.elements[m.pointers].between(start, end) {
+		lookup := mapLookup{element: element, loop: m.loop, store: u.assignmentBefore(element, start)}
 
-		for _, write := range u.writesThrough(lookup, end) {
-			variable := write // a write is represented by its pointer: the t in t.Partitions
-			reassignment := u.assignmentBefore(variable, lookup.End())
-
-			isStale := false
-			switch {
-			case storeBeforeLookup == nil && reassignment == nil:
+		for _, write := range u.writesThrough(element, end) {
+			switch u.judgeWrite(lookup, write) {
+			case neverRefreshed:
 				return write
-			case storeBeforeLookup == nil:
-				isStale = u.reachesWrite(reassignment, variable, lookup.End(), write)
-			case reassignment == nil:
-				isStale = u.reachesWrite(storeBeforeLookup, lookup, start, write)
-			}
-
-			if isStale && firstAfterChoice == nil {
-				firstAfterChoice = write
+			case staleInSomeBranch:
+				fallback = cmp.Or(fallback, write)
 			}
 		}
 	}
-	return firstAfterChoice
+	return fallback
+}
+
+// judgeWrite returns the verdict on the write through pointer, whose value comes from lookup.
+func (u *useIndex) judgeWrite(lookup mapLookup, pointer ast.Expr) verdict {
+	reassignment := u.assignmentBefore(pointer, lookup.element.End())
+	isStored, isReassigned := lookup.store != nil, reassignment != nil
+
+	switch {
+	case !isStored && !isReassigned:
+		return neverRefreshed
+	case !isStored && isReassigned:
+		// Follow the old pointer in the variable, from the lookup.
+		if u.reachesWrite(reassignment, pointer, lookup.element.End(), pointer) {
+			return staleInSomeBranch
+		}
+	case isStored && !isReassigned:
+		// Follow the old pointer in the map, from the start of the iteration.
+		if u.reachesWrite(lookup.store, lookup.element, lookup.loop.Pos(), pointer) {
+			return staleInSomeBranch
+		}
+	case isStored && isReassigned:
+		// Each may cover the branches that the other misses.
+	}
+	return mayBeFresh
 }
 
 // writesThrough returns the writes before end through lookup or the variable that receives it.

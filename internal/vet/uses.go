@@ -57,12 +57,13 @@ type useIndex struct {
 	stores      map[accessPath]exprList   // p in "m[key] = p"
 	lookups     map[accessPath]exprList   // p in "p = m[key]"
 	elements    map[accessPath]exprList   // m[key], by m
-	addresses   map[*structType]exprList  // all unary expressions, such as &list[i] and &T{}, by type
+	unaryExprs  map[*structType]exprList  // such as &list[i] and &T{}, by type
 	growths     blockIndex
 	assignments blockIndex // includes the choices that count as assignments
 
-	assignedIn   map[ast.Node]map[accessPath]certainty // by block; see markAssigned
-	alwaysLeaves map[ast.Stmt]bool                     // the choices whose branches all leave
+	assignedIn     map[ast.Node]map[accessPath]certainty // by block; see markAssigned
+	alwaysLeaves   map[ast.Stmt]bool                     // the choices whose branches all leave
+	partialChoices map[pathInChoice]choice               // see stalechoice.go
 }
 
 // usesAround returns the index of the innermost function around n.
@@ -84,12 +85,13 @@ func (x *syntaxIndex) indexUses(body ast.Node) *useIndex {
 		stores:      map[accessPath]exprList{},
 		lookups:     map[accessPath]exprList{},
 		elements:    map[accessPath]exprList{},
-		addresses:   map[*structType]exprList{},
+		unaryExprs:  map[*structType]exprList{},
 		growths:     blockIndex{},
 		assignments: blockIndex{},
 
-		assignedIn:   map[ast.Node]map[accessPath]certainty{},
-		alwaysLeaves: map[ast.Stmt]bool{},
+		assignedIn:     map[ast.Node]map[accessPath]certainty{},
+		alwaysLeaves:   map[ast.Stmt]bool{},
+		partialChoices: map[pathInChoice]choice{},
 	}
 
 	for _, e := range expressions(body) {
@@ -157,7 +159,7 @@ func (u *useIndex) addUse(e ast.Expr) {
 		insert(u.elements, u.pathOf(m), e)
 	}
 	if is[*ast.UnaryExpr](e) {
-		insert(u.addresses, u.structOf(u.info.TypeOf(e)), e)
+		insert(u.unaryExprs, u.structOf(u.info.TypeOf(e)), e)
 	}
 }
 
