@@ -104,9 +104,15 @@ func sameLocation(a, b *Location) bool { return a == nil || *a == *b }
 
 // merge extends d to the path and the versions of a difference that repeats it.
 func (d *Difference) merge(other Difference) {
+	// A path through which no encoding changes says nothing about stability.
+	if d.Versions.Empty() {
+		d.Unstable = other.Unstable
+	} else if !other.Versions.Empty() {
+		d.Unstable = d.Unstable && other.Unstable
+	}
+
 	d.Class = worse(d.Class, other.Class)
 	d.Versions = d.Versions.Hull(other.Versions)
-	d.Unstable = d.Unstable && other.Unstable
 	d.InOldVersion = d.InOldVersion || other.InOldVersion
 
 	if other.Field != d.Field && !slices.Contains(d.Others, other.Field) {
