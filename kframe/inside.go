@@ -32,18 +32,46 @@ type part[T any] interface {
 	isIn(m kwire.Message, version int16) bool
 	where(match func(*T) bool) part[T]
 	read(f Frame) ([]T, error)
-	// messages returns the embedded messages of f, and the selection to apply to them.
-	messages(f Frame) ([]embeddedMessage, *Selection[T], error)
+	// messages returns a function that opens the next embedded message of f, and the
+	// selection to apply to each.
+	messages(f Frame) (openNext func() (Frame, bool), values *Selection[T], err error)
 	// withMessages returns the whole frame with the new content of those messages.
-	withMessages(f Frame, messages []embeddedMessage) ([]byte, error)
+	withMessages(f Frame, changed replacements) ([]byte, error)
 	stream(m kwire.Message, version int16, limit int) (partStream[T], error)
 }
 
-// An embeddedMessage is a message in a bytes field of a frame that is being changed.
-type embeddedMessage struct {
-	original  Frame
-	hasValues bool   // it is well-formed, and the selection finds values in it
-	changed   []byte // its new content, if it has values
+// A replacement is the new content of an embedded message, or nil if it stays as it is.
+type replacement struct {
+	old     string
+	content []byte
+}
+
+// replacements holds one replacement for each embedded message of a frame. It finds them
+// by their old content, because the bytes fields are selected twice, and positions shift
+// if open or a Where changes its answer in between.
+type replacements struct {
+	inOrder []replacement
+	byOld   map[string][][]byte // takes over from inOrder once positions have shifted
+}
+
+// take removes the first replacement for old, and returns its content, or nil.
+func (r *replacements) take(old []byte) (content []byte) {
+	if len(r.inOrder) > 0 && r.inOrder[0].old == string(old) {
+		content, r.inOrder = r.inOrder[0].content, r.inOrder[1:]
+		return content
+	}
+
+	if r.byOld == nil { // searching inOrder for each field would take quadratic time
+		r.byOld = map[string][][]byte{}
+		for _, next := range r.inOrder {
+			r.byOld[next.old] = append(r.byOld[next.old], next.content)
+		}
+		r.inOrder = nil
+	}
+	if list := r.byOld[string(old)]; len(list) > 0 {
+		content, r.byOld[string(old)] = list[0], list[1:]
+	}
+	return content
 }
 
 // A partStream is the [Stream] of a part.
@@ -83,17 +111,6 @@ func (p inside[T, O]) read(f Frame) (list []T, err error) {
 	return list, nil
 }
 
-// count returns the number of values in an embedded message, or 0 if it is malformed.
-func (p inside[T, O]) count(message Frame) (n int) {
-	for _, err := range p.values.All(message) {
-		if err != nil {
-			return 0
-		}
-		n++
-	}
-	return n
-}
-
 // appendValues appends the values in an embedded message, or none if it is malformed.
 func (p inside[T, O]) appendValues(list []T, message Frame) []T {
 	start := len(list)
@@ -106,42 +123,37 @@ func (p inside[T, O]) appendValues(list []T, message Frame) []T {
 	return list
 }
 
-func (p inside[T, O]) messages(f Frame) (list []embeddedMessage, values *Selection[T], err error) {
-	var current O // escapes, so it is shared by all iterations
+func (p inside[T, O]) messages(f Frame) (openNext func() (Frame, bool), values *Selection[T], err error) {
+	var unopened []O
 	for o, err := range p.fields.All(f) {
 		if err != nil {
 			return nil, nil, err
 		}
-
-		current = o
-		if field, message := p.open(&current); field != nil {
-			list = append(list, embeddedMessage{original: message, hasValues: p.count(message) > 0})
-		}
+		unopened = append(unopened, o)
 	}
-	return list, p.values, nil
+
+	openNext = func() (Frame, bool) {
+		for len(unopened) > 0 {
+			field, message := p.open(&unopened[0])
+			unopened = unopened[1:]
+			if field != nil {
+				return message, true
+			}
+		}
+		return Frame{}, false
+	}
+	return openNext, p.values, nil
 }
 
-func (p inside[T, O]) withMessages(f Frame, messages []embeddedMessage) ([]byte, error) {
+func (p inside[T, O]) withMessages(f Frame, changed replacements) ([]byte, error) {
 	front, rest, err := p.fields.Replace(nil, f, func(o *O) {
 		field, old := p.open(o)
 		if field == nil {
 			return
 		}
-
-		// The first message matches, unless open or a Where has changed its answer since
-		// the messages were listed. A field must then not get the content of another.
-		i := slices.IndexFunc(messages, func(m embeddedMessage) bool {
-			return bytes.Equal(m.original.Content, old.Content)
-		})
-		if i < 0 {
-			return
+		if content := changed.take(old.Content); content != nil {
+			*field = slices.Concat((*field)[:len(*field)-len(old.Content)], content)
 		}
-		if messages[i].hasValues {
-			*field = slices.Concat((*field)[:len(*field)-len(old.Content)], messages[i].changed)
-		}
-
-		copy(messages[1:], messages[:i]) // unlike slices.Delete, this is free if i is 0
-		messages = messages[1:]
 	})
 	return append(front, rest...), err
 }
@@ -186,26 +198,47 @@ func (s *Selection[T]) partsIn(m kwire.Message, version int16) (list []part[T]) 
 // filterParts changes the values in the parts of a frame, after everything else.
 func filterParts[T any](parts []part[T], f Frame, keep func(*T) bool) ([]byte, error) {
 	for _, p := range parts {
-		messages, values, err := p.messages(f)
+		openNext, values, err := p.messages(f)
 		if err != nil {
 			return nil, err
 		}
 
-		for i, m := range messages {
-			if !m.hasValues {
-				continue
-			}
-			front, rest, err := values.Filter(nil, m.original, keep)
+		// Finish each message before opening the next: open may reuse a buffer, or record
+		// the current group member for a Where.
+		var changed replacements
+		for message, ok := openNext(); ok; message, ok = openNext() {
+			content, err := values.filterEmbedded(message, keep)
 			if err != nil {
 				return nil, err
 			}
-			messages[i].changed = append(front, rest...)
+			changed.inOrder = append(changed.inOrder, replacement{string(message.Content), content})
 		}
 
-		f.Content, err = p.withMessages(f, messages)
+		f.Content, err = p.withMessages(f, changed)
 		if err != nil {
 			return nil, err
 		}
 	}
 	return f.Content, nil
+}
+
+// filterEmbedded returns the new content of an embedded message. If the message is
+// malformed or has no values, it returns nil without calling keep.
+func (s *Selection[T]) filterEmbedded(message Frame, keep func(*T) bool) ([]byte, error) {
+	if s.count(message) == 0 {
+		return nil, nil
+	}
+	front, rest, err := s.Filter(make([]byte, 0, len(message.Content)), message, keep)
+	return append(front, rest...), err
+}
+
+// count returns the number of values in an embedded message, or 0 if it is malformed.
+func (s *Selection[T]) count(message Frame) (n int) {
+	for _, err := range s.All(message) {
+		if err != nil {
+			return 0
+		}
+		n++
+	}
+	return n
 }

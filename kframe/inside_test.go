@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -245,5 +246,40 @@ func TestInsideKeepsMessagesInTheirFields(t *testing.T) {
 				t.Errorf("got %q, %v, want %q", got, err, want)
 			}
 		})
+	}
+}
+
+// What open leaves behind must last until its message has been changed.
+func TestInsideChangesMessageBeforeOpeningNext(t *testing.T) {
+	type protocol struct {
+		Index    int `kafka:"#Protocols"`
+		Metadata []byte
+	}
+	m := &kafka.ConsumerProtocolSubscription{}
+	topics := kframe.Must(kframe.Fields[string](m, "Topics"))
+	protocols := kframe.Must(kframe.Fields[protocol](&kafka.JoinGroupRequest{}, "Protocols"))
+
+	var (
+		index int
+		buf   []byte
+	)
+	s := kframe.Inside(topics, protocols, func(p *protocol) (*[]byte, kframe.Frame) {
+		index = p.Index
+		buf = append(buf[:0], p.Metadata...)
+		p.Metadata = buf
+		return &p.Metadata, kframe.Frame{Message: m, Content: buf[min(2, len(buf)):]}
+	})
+	s = s.Where(func(*string) bool { return index == 1 || index == 2 })
+
+	f := joinGroup(t, "g", []string{"a"}, []string{"a"}, []string{"b"}, []string{"a"})
+	want := joinGroup(t, "g", []string{"a"}, []string{"a1"}, []string{"b2"}, []string{"a"}).Content
+
+	calls := 0
+	front, rest, err := s.Replace(nil, f, func(name *string) {
+		calls++
+		*name += strconv.Itoa(calls)
+	})
+	if got := slices.Concat(front, rest); err != nil || !bytes.Equal(got, want) {
+		t.Errorf("got %q, %v, want %q", got, err, want)
 	}
 }
