@@ -228,7 +228,7 @@ func (s *Selection[T]) filterEmbedded(message Frame, keep func(*T) bool) ([]byte
 	if s.count(message) == 0 {
 		return nil, nil
 	}
-	front, rest, err := s.Filter(make([]byte, 0, len(message.Content)), message, keep)
+	front, rest, err := s.filter(make([]byte, 0, len(message.Content)), message, keep, lastingCopies)
 	return append(front, rest...), err
 }
 
