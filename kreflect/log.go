@@ -42,7 +42,7 @@ type LogText struct {
 // nothing.
 func Log(m kwire.Message) LogText { return LogText{m: m} }
 
-// LogWith is like [Log] but also shows messages embedded in bytes fields. It
+// LogWith is like [Log] but also shows messages encoded in bytes fields. It
 // calls decode for each bytes field that it prints, and falls back to the
 // length if decode returns nil. kapi.Log does this for Kafka's messages.
 func LogWith(m kwire.Message, decode func([]byte) kwire.Message) LogText { return LogText{m, decode} }

@@ -57,7 +57,7 @@ func (d *Decoder) nullLen(n, i, next int) (int, int, *kwire.Error) {
 // short for all elements, this is an error. The result is -1 for null, which
 // the form must allow, and 0 if there is an error.
 func (d *Decoder) ArrayLen(b []byte, i int, form Form, size int, name string) (n, next int) {
-	n, next = shortCount(b, i, form)
+	n, next = quickCount(b, i, form)
 	if n >= 0 && int64(n)*int64(size) <= int64(len(b)-next) {
 		return n, next
 	}
@@ -67,11 +67,11 @@ func (d *Decoder) ArrayLen(b []byte, i int, form Form, size int, name string) (n
 	return d.arrayLen(b, i, form, size, name)
 }
 
-// unread is what shortCount returns instead of a count. It differs from -1, which is null.
+// unread is what quickCount returns instead of a count. It differs from -1, which is null.
 const unread = -2
 
-// shortCount reads the count of an array or of bytes, unless it is truncated or a multibyte varint.
-func shortCount(b []byte, i int, form Form) (n, next int) {
+// quickCount reads the count of an array or of bytes, unless it is truncated or a multibyte varint.
+func quickCount(b []byte, i int, form Form) (n, next int) {
 	if form&Compact == 0 {
 		return classicCount(b, i)
 	}
@@ -81,7 +81,7 @@ func shortCount(b []byte, i int, form Form) (n, next int) {
 	return unread, i
 }
 
-// classicCount is like shortCount for classic forms.
+// classicCount is like quickCount for classic forms.
 func classicCount(b []byte, i int) (n, next int) {
 	if i >= 0 && i <= len(b)-4 {
 		return int(int32(binary.BigEndian.Uint32(b[i : i+4]))), i + 4

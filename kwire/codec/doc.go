@@ -19,4 +19,7 @@
 // is -1. If a function is called with a negative offset, it returns a zero
 // value and a negative offset again. The exception is [Decoder.TagPresent], which
 // starts a tagged field and must get the valid offset [TagReader.Start].
+//
+// Input is short if it ends within a value, as in [kwire.ErrShortBuffer]. Only the name
+// of [Decoder.ExpectShort] refers to input that is complete but small.
 package codec

@@ -55,7 +55,7 @@ func AppendInts[T Integer](b []byte, form Form, list []T) []byte {
 
 // AppendClassicInt32s appends an array of int32 in classic form. These arrays
 // contain node IDs and partition numbers. They are the most frequent ones and
-// mostly short, so this function and AppendCompactInt32s are small enough to be
+// mostly small, so this function and AppendCompactInt32s are small enough to be
 // inlined.
 func AppendClassicInt32s(b []byte, list []int32) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(len(list)))
