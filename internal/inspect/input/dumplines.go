@@ -18,10 +18,10 @@ import (
 //	|00000010| 6d 65    |me    |    00000010   6d 65       Netty's table
 type dumpLine struct {
 	number int    // line number, from 1
-	repeat bool   // the line is an asterisk, and the fields below are empty
 	offset string // digits of the offset of the first byte
-	colon  bool   // a colon follows the offset
 	rest   string // the bytes, and perhaps the same bytes as text
+	colon  bool   // a colon follows the offset
+	repeat bool   // the line is an asterisk, so it has only a number
 
 	hasTextCell      bool // the line is in a table, and its text has a cell that is not part of rest
 	textCellHasBytes bool // that cell looks like more bytes; see isMoreBytes
