@@ -18,7 +18,7 @@ import (
 // acceptResults adds the results of a completed round of directives to the survey.
 func (s *survey) acceptResults(r *repository, round []*candidate) {
 	for _, c := range round {
-		if c.action == leaveAlone {
+		if c.isOptional() {
 			c.action = runAsOptional
 		}
 		s.addResults(r, c)
