@@ -66,7 +66,7 @@ func shellWords(text string) []string {
 type scanner struct {
 	startDir string          // in which the command starts
 	dirs     []string        // startDir, and the directories that the command may change to
-	seen     map[string]bool // the scripts already read, by path
+	seen     map[string]bool // the files that readScript has tried to read, even if binary or unreadable
 
 	// The results:
 	evidence     Evidence // the strongest so far
