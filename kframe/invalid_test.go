@@ -250,3 +250,22 @@ func TestErrorOffsetCountsDroppedInput(t *testing.T) {
 	}
 	check("Stream", last)
 }
+
+// The error does not depend on how the input is divided.
+func TestStreamReportsOverlongTaggedField(t *testing.T) {
+	s := kframe.Join(
+		kframe.Must(kframe.Fields[int8](&quota{}, "Burst.Extra")),
+		kframe.Must(kframe.Fields[int8](&quota{}, "Level")),
+	)
+	f := kframe.Frame{Message: &quota{}, Content: []byte{
+		2,                      // tagged fields
+		1, 1, 1, 5, 1, 7, 1, 9, // Burst has six bytes, but its size is 1
+		2, 1, 9, // Level
+	}}
+
+	for size := 1; size <= len(f.Content); size++ {
+		if got, err := streamed(t, s, f, size); !errors.Is(err, kwire.ErrTagSize) {
+			t.Errorf("Stream in pieces of %d bytes = %v, %v, want %v", size, got, err, kwire.ErrTagSize)
+		}
+	}
+}
