@@ -127,7 +127,8 @@ func (sc *scope) lookUpValue(name string) (*kreflect.Field, int, error) {
 	return nil, 0, unknownField(name, sc.innermost())
 }
 
-// precedes reports whether a comes before b in all versions.
+// precedes reports whether a is declared before b and is never tagged, which puts it first
+// in all versions. It is false for an a declared later, even if b is tagged and so follows it.
 func precedes(s *kreflect.Struct, a, b *kreflect.Field) bool {
 	return slices.Index(s.Fields, a) < slices.Index(s.Fields, b) && a.Tagged.Empty()
 }

@@ -77,7 +77,9 @@ func (m matcher) similarWithin(to *Field, arrays []*Field) (sources []itemSource
 	return sources
 }
 
-// The array that shares most fields with the results wins. A hint only breaks a tie.
+// The array that shares most fields with the results wins. Between arrays of structs, a hint
+// only breaks a tie. For an array of plain values, a hint alone makes a match, so findItems
+// does not try its fallbacks.
 const (
 	unrelated   = 0
 	hint        = 1
@@ -127,8 +129,8 @@ func sameMeaning(a, b *Field) bool {
 	return a.isPartition() && b.isPartition()
 }
 
-// onlyOutcomes reports whether s contains only the outcomes of items and no
-// data. That is the case if all structs nested in it have error codes.
+// onlyOutcomes guesses whether s holds the outcomes of items rather than data: it does if each
+// of its struct fields contains an error code. Plain fields are not examined.
 func (s *Struct) onlyOutcomes() bool {
 	for _, f := range s.Fields {
 		if f.Struct != nil && !f.Struct.hasErrorCodes() {
