@@ -33,7 +33,7 @@ func (c *cursor) enterSection(s *step, at int) event {
 		c.setDefaults(&s.tags[k], at)
 	}
 	if count > 0 || s.hasImplied {
-		c.push(level{list: s, count: count, left: count, prefix: at, end: noEnd})
+		c.push(level{kind: sectionLevel, list: s, count: count, left: count, prefix: at})
 	} else if c.edit != nil {
 		c.recordOmitted(s.tags, afterAllTags, from)
 	}
@@ -91,11 +91,36 @@ func (c *cursor) nextTag(l *level) event {
 
 	for k := range l.list.tags {
 		if t := &l.list.tags[k]; t.number == number {
-			c.push(level{steps: t.steps, prefix: sizeAt, end: from + size, start: start, tag: t})
+			c.push(level{
+				kind:   taggedLevel,
+				steps:  t.steps,
+				tag:    t,
+				start:  start,
+				prefix: sizeAt,
+				end:    from + size,
+			})
 			c.pos = from
 			return proceed
 		}
 	}
 	c.pos = from + size
+	return proceed
+}
+
+// leaveTaggedField skips what the steps of l have not read, and returns to the section.
+func (c *cursor) leaveTaggedField(l *level) event {
+	if c.pos > l.end {
+		return c.fail(c.pos, kwire.ErrTagSize, "tagged field is longer than its size")
+	}
+	c.pos = l.end
+
+	if c.edit != nil && c.mayBeDefault(l) {
+		if c.pos > len(c.input) {
+			return needInput
+		}
+		c.dropTagIfDefault(l)
+	}
+
+	c.pop()
 	return proceed
 }

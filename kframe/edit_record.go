@@ -34,6 +34,9 @@ func (c *cursor) recordStart(b *binding, offset int) {
 	}
 }
 
+// recordRowEnd records that the row of a node is complete, so that its next one has not started.
+func (c *cursor) recordRowEnd(node int) { c.edit.starts[node] = unknownOffset }
+
 // recordOmitted is called when the tagged field with the number upcoming starts at offset.
 // Tags with lower numbers that have not occurred are omitted, and would be inserted there.
 func (c *cursor) recordOmitted(tags []tag, upcoming, offset int) {

@@ -71,7 +71,7 @@ type tag struct {
 
 	// omitted is the content for which encoders omit the field. It is empty if they never do.
 	omitted encodedDefault
-	// standIn is read instead of a struct that the frame omits; see implied.go.
+	// standIn is read instead of a struct that the frame omits; see standin.go.
 	standIn []byte
 }
 
