@@ -51,11 +51,11 @@ func (f *Field) isPartition() bool {
 // echoOnSuccess reports whether a field repeats the requested value because the request
 // has succeeded, such as the partition count of a new topic.
 func (m matcher) echoOnSuccess(to *Field) bool {
-	return m.mode.succeeds() && (to.Kind != Int64 || slices.Contains(echoedInt64s, to.GoName))
+	return m.succeeds && (to.Kind != Int64 || slices.Contains(echoedInt64s, to.GoName))
 }
 
 // renamedString returns the field of item that renamedStrings pairs with a field of its
-// result, or nil.
+// result, or nil. Unlike the other matches, it ignores the versions of the item's field.
 func renamedString(to *Field, item *Struct) *Field {
 	if to.Kind != String || !to.Nullable.Empty() {
 		return nil
@@ -83,7 +83,7 @@ func (m matcher) echoedArray(to *Field, item *Struct) *Field {
 	if from == nil || !from.Array || from.Struct == nil || !m.hasBoth(to, from) {
 		return nil
 	}
-	if !to.Nullable.Empty() && !m.mode.succeeds() {
+	if !to.Nullable.Empty() && !m.succeeds {
 		return nil // an optional result, such as the configuration of a new topic
 	}
 	return from
