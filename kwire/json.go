@@ -6,8 +6,8 @@ import (
 	"fmt"
 )
 
-// The first release of kgen had no text format for the types below. So the
-// methods also read the JSON that package encoding/json wrote then.
+// For compatibility with stored data, these methods also read the JSON that
+// package encoding/json writes for the underlying types.
 
 // UnmarshalJSON implements [encoding/json.Unmarshaler]. It reads a JSON string
 // or null.
