@@ -14,11 +14,11 @@ import (
 // is restored from a backup. A route that keeps failing therefore yields. For example, with
 // epoch 7 in the cache and 6 in the answer:
 //
-//	failures   topic ID         result
-//	any        differs          the answer wins
-//	0 or 1     same or unknown  the route stays
-//	2 or more  unknown          the answer wins
-//	2 or more  same             the route stays until its refresh is due
+//	failures   topic IDs               result
+//	any        differ, or one unknown  the answer wins
+//	0 or 1     same, or both unknown   the route stays
+//	2 or more  both unknown            the answer wins
+//	2 or more  same                    the route stays until its refresh is due
 
 // recordAnswer applies the answer of a lookup, and returns the route to use: the answer, or the
 // cached route if that outranks it. refreshAt is when a route confirmed now becomes old.

@@ -10,6 +10,8 @@ import "slices"
 //	empties records that are    nullable  so named    nullable  nullable
 //	empties arrays that are     results   requested   results   results
 //	makes Kafka's exceptions    no        no          no        yes
+//
+// Records count as nullable only if they are not tagged.
 
 // A fillMode names one of these functions. Unlike a fillPolicy, it is cheap to compare, so
 // plans are cached by mode.

@@ -29,8 +29,8 @@ type mapInLoop struct {
 	loop     ast.Node
 }
 
-// checkStaleInMap reports the first write in the innermost loop around add through a result
-// that an earlier iteration may have stored in a map.
+// checkStaleInMap reports one write in the innermost loop around add through a result
+// that an earlier iteration may have stored in a map. writeThroughMap chooses it.
 func (c *checker) checkStaleInMap(add *ast.CallExpr, list ast.Expr) {
 	loop := c.enclosing(add, isLoop)
 	if loop == nil || !contains(c.functionBody(add), loop) {
