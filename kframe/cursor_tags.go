@@ -109,6 +109,13 @@ func (c *cursor) nextTag(l *level) event {
 
 // leaveTaggedField skips what the steps of l have not read, and returns to the section.
 func (c *cursor) leaveTaggedField(l *level) event {
+	// A Stream or Copy that has already dropped the declared end ignores the size, as
+	// kwire.Lenient does. The steps have read the whole field, so the cursor is at its real end.
+	if l.end < 0 {
+		c.pop()
+		return proceed
+	}
+
 	if c.pos > l.end {
 		return c.fail(c.pos, kwire.ErrTagSize, "tagged field is longer than its size")
 	}
