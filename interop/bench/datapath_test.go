@@ -17,6 +17,12 @@ func BenchmarkConsume(b *testing.B) {
 		if c.Consume == nil {
 			b.SkipNow()
 		}
+
+		measure := shortSample
+		if c.ConsumesIntoNewMemory {
+			measure = wholeCycles
+		}
+
 		consume := c.Consume(w)
 		measure(b, func() (err error) {
 			offsetSink, err = consume()
@@ -31,7 +37,7 @@ func BenchmarkProduce(b *testing.B) {
 			b.SkipNow()
 		}
 		produce := c.Produce(w)
-		measure(b, func() (err error) {
+		shortSample(b, func() (err error) {
 			buffersSink, err = produce()
 			return err
 		})
@@ -44,7 +50,7 @@ func BenchmarkCheck(b *testing.B) {
 		if c.Check == nil {
 			b.SkipNow()
 		}
-		measure(b, c.Check(w))
+		shortSample(b, c.Check(w))
 	})
 }
 

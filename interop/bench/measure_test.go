@@ -10,7 +10,7 @@ import (
 
 // liveHeapSize is the memory that stays in use during all benchmarks. Without it, the
 // collector would run every few megabytes, which exaggerates the cost of allocating.
-const liveHeapSize = 256 << 20
+const liveHeapSize = 64 << 20
 
 var liveHeap []byte
 
@@ -26,18 +26,14 @@ var growHeap = sync.OnceFunc(func() {
 	runtime.GC()
 })
 
-// measure times op in CPU time, which other processes disturb less than wall time.
-func measure(b *testing.B, op func() error) {
-	b.ReportAllocs()
-	growHeap()
-	runtime.GC() // op must not pay for the garbage of its setup
+// A method times an operation, and reports the result as ns/op. Each method uses CPU time,
+// which other processes disturb less than wall time.
+type method func(b *testing.B, op func() error)
 
-	// Warm up buffers and pools. gzip's tables take two rounds to stop growing.
-	for range 2 {
-		if err := op(); err != nil {
-			b.Fatal(err)
-		}
-	}
+// shortSample times op for the duration of -benchtime, and adds an estimate of the cost of
+// its garbage. It suits any operation, even one that never causes a collection.
+func shortSample(b *testing.B, op func() error) {
+	warmUp(b, op)
 
 	start := cpuTime(b)
 	for b.Loop() {
@@ -48,6 +44,23 @@ func measure(b *testing.B, op func() error) {
 	elapsed := cpuTime(b) - start
 
 	b.ReportMetric(float64(elapsed+collectionShare(b))/float64(b.N), "ns/op")
+}
+
+func warmUp(b *testing.B, op func() error) {
+	b.ReportAllocs()
+	growHeap()
+	runtime.GC() // op must not pay for the garbage of its setup
+
+	// Fill buffers and pools. gzip's tables take two rounds to stop growing.
+	repeat(b, op, 2)
+}
+
+func repeat(tb testing.TB, op func() error, times int) {
+	for range times {
+		if err := op(); err != nil {
+			tb.Fatal(err)
+		}
+	}
 }
 
 // collectionShare returns the time that the collector still has to spend on the garbage

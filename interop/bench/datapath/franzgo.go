@@ -13,6 +13,8 @@ var (
 	FranzGo = Client{
 		Name:    "franz-go",
 		Consume: func(w Workload) func() (int, error) { return franzConsume(w, newFranzReader()) },
+
+		ConsumesIntoNewMemory: true,
 	}
 	FranzGoPools = Client{
 		Name:    "franz-go-pools",

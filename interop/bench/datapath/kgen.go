@@ -16,6 +16,8 @@ var (
 		Consume: kgenCollect,
 		Produce: func(w Workload) func() ([][]byte, error) { return kgenProduce(w, reusedFrame) },
 		Check:   kgenCheck,
+
+		ConsumesIntoNewMemory: true,
 	}
 	// KgenBuffer does the work of [FranzGoPools]: it collects records in reused memory.
 	KgenBuffer = Client{

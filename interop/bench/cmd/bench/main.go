@@ -69,7 +69,7 @@ var (
 )
 
 const mainBenchmarks = `^Benchmark(Consume|Produce|Check|AllAPIs)$|` +
-	`^Benchmark(Decode(Reused|Resized)?|Encode(New)?|Find|Change)$/././=(kgen|kmsg|before|decode-again)`
+	`^Benchmark(Decode(Alias|Reused|Resized)?|Encode(New)?|Find|Change)$/././=(kgen|kmsg|before|decode-again)`
 
 // minPasses is the number of passes that a published figure needs.
 const minPasses = 10

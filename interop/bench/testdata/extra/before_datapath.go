@@ -15,5 +15,7 @@ func init() {
 		Consume: func(w datapath.Workload) func() (int, error) { return before.Kgen.Consume(convert(w)) },
 		Produce: func(w datapath.Workload) func() ([][]byte, error) { return before.Kgen.Produce(convert(w)) },
 		Check:   func(w datapath.Workload) func() error { return before.Kgen.Check(convert(w)) },
+
+		ConsumesIntoNewMemory: true,
 	})
 }

@@ -15,7 +15,14 @@ const (
 
 // Client adds sarama to the benchmarks of the data path. Its decoder verifies and reads
 // all batches, which stands in for a broker's check.
-var Client = datapath.Client{Name: "sarama", Consume: consume, Produce: produce, Check: check}
+var Client = datapath.Client{
+	Name:    "sarama",
+	Consume: consume,
+	Produce: produce,
+	Check:   check,
+
+	ConsumesIntoNewMemory: true,
+}
 
 func consume(w datapath.Workload) func() (int, error) {
 	frame := w.FetchFrame(fetchVersion)
