@@ -8,8 +8,8 @@ import (
 )
 
 const (
-	// cyclesPerSample is the number of garbage collections in a sample of wholeCycles.
-	cyclesPerSample = 2
+	// minCycles is the least number of garbage collections in a sample of wholeCycles.
+	minCycles = 2
 	// pollInterval is the approximate time between two checks for the end of a collection.
 	// A check takes about a microsecond, and a cycle at least ten milliseconds.
 	pollInterval = 200 * time.Microsecond
@@ -33,7 +33,8 @@ func wholeCycles(b *testing.B, op func() error) {
 	untilCollection(b, op, callsPerPoll)
 
 	start, calls := cpuTime(b), 0
-	for range cyclesPerSample {
+	earliestEnd := time.Now().Add(b.Elapsed()) // the loop above has run for -benchtime
+	for cycles := 0; cycles < minCycles || time.Now().Before(earliestEnd); cycles++ {
 		calls += untilCollection(b, op, callsPerPoll)
 	}
 	elapsed := cpuTime(b) - start
