@@ -1,78 +1,59 @@
 package output
 
+// This file turns a notice, such as a license, into the comment at the top of a generated file.
+// The notice is plain text or Go comments, and the file is in Go or in another language:
+//
+//	notice       in a.go      in a.py
+//	Ours         // Ours      # Ours
+//	/* Ours */   /* Ours */   # Ours
+
 import (
 	"go/ast"
-	"go/build/constraint"
 	"go/format"
 	"go/parser"
 	"go/token"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 )
 
-// Below returns content below a notice, such as a license, as a comment in the language of
-// the named file. The notice is plain text or Go comments, which a Go file keeps as they are,
-// except that directives other than build constraints become text.
+// Below returns content below a notice, as a comment in the language of the named file.
+// In a Go file, a notice that consists of Go comments keeps its markers and is formatted as
+// by gofmt. Its directives become text, except for build constraints.
 func Below(notice, name string, content []byte) []byte {
 	notice = strings.TrimSpace(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(notice))
-	formatted, groups := parseComments(notice)
-	switch ext := filepath.Ext(name); {
-	case groups == nil && ext == ".go":
-		notice = disarm(comments[ext].wrap(notice))
-	case groups == nil:
-		notice = comments[ext].wrap(notice)
-	case ext == ".go":
-		notice = disarm(formatted)
-	default:
-		notice = comments[ext].wrap(plainText(groups))
+
+	if ext := filepath.Ext(name); ext == ".go" {
+		notice = goComment(notice)
+	} else {
+		notice = otherComment(notice, ext)
 	}
 	return append([]byte(notice+"\n"), content...)
 }
 
-// directive matches a comment that the go command, the compiler, vet or kgen would act on. Go generate
-// does so even inside a block comment. Directives for other tools, such as //nolint, are welcome.
-var directive = regexp.MustCompile(`(^|\*/)(\s*)(//(go:|line .*:|kgen:generate|\s*\+build\s))`)
-
-// blockLine matches the other form of a line directive, as in /*line a.go:1*/.
-var blockLine = regexp.MustCompile(`/\*(line [^*]*:)`)
-
-// disarm changes Go comments so that only their build constraints have an effect.
-func disarm(text string) (disarmed string) {
-	inBlock, afterBlock := false, false
-	for line := range strings.Lines(text) {
-		afterBlock = afterBlock || strings.HasPrefix(strings.TrimSpace(line), "/*")
-		if inBlock || !isConstraint(line) {
-			line = blockLine.ReplaceAllString(directive.ReplaceAllString(line, "$1$2// $3"), "/* $1")
-		}
-		if !afterBlock && !isConstraint(line) { // vet objects to any +build here, even in an email address
-			line = strings.ReplaceAll(line, "+build", "+ build")
-		}
-
-		inBlock, _ = comments[".go"].scanLine(line, inBlock)
-		disarmed += line
+// goComment returns notice as the comment of a Go file.
+func goComment(notice string) string {
+	formatted, groups := parseComments(notice)
+	if isPlainText := groups == nil; isPlainText {
+		return disarm(comments[".go"].wrap(notice))
 	}
-	return disarmed
+	return disarm(formatted)
 }
 
-func isConstraint(line string) bool {
-	return constraint.IsGoBuild(line) || constraint.IsPlusBuild(line)
-}
-
-// WithoutConstraints removes the build constraints from a Go file that [Below] has returned.
-func WithoutConstraints(source []byte) ([]byte, error) {
-	lines := slices.DeleteFunc(strings.SplitAfter(string(source), "\n"), isConstraint)
-	return format.Source([]byte(strings.Join(lines, "")))
+// otherComment returns notice as the comment of a file with the extension ext, which is not Go's.
+func otherComment(notice, ext string) string {
+	_, groups := parseComments(notice)
+	if isPlainText := groups == nil; !isPlainText {
+		notice = plainText(groups)
+	}
+	return comments[ext].wrap(notice)
 }
 
 // wrap turns each line of text into a comment.
 func (c comment) wrap(text string) string {
 	var out strings.Builder
 	for line := range strings.Lines(text + "\n") {
-		if constraint.IsPlusBuild(c.begin + line) { // C files have constraints too
-			line = strings.Replace(line, "+build", "+ build", 1)
-		}
+		line = c.disarmPlusBuildLine(line)
 		out.WriteString(strings.TrimSpace(c.begin+strings.TrimRight(line, " \t\r\n")+c.end) + "\n")
 	}
 	return out.String()
