@@ -46,7 +46,7 @@ func otherComment(notice, ext string) string {
 	if isPlainText := groups == nil; !isPlainText {
 		notice = plainText(groups)
 	}
-	return comments[ext].wrap(notice)
+	return comments[ext].wrap(escapeMarkup(notice, ext))
 }
 
 // wrap turns each line of text into a comment.
