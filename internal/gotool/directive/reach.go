@@ -41,7 +41,7 @@ func (m *makefile) reach(goals []string, file string, common []string) (text str
 	rules, understood := w.run(goals)
 	text = strings.Join(common, "\n") + "\n" + rules
 	text = strings.Join(m.withVariables(text), "\n")
-	return m.expand(text), understood && !computedName.MatchString(text)
+	return m.expand(text, nil), understood && !computedName.MatchString(text)
 }
 
 // defaultGoals returns the goals that make may choose if its command line has none: any value of
