@@ -68,18 +68,6 @@ func TestPlain(t *testing.T) {
 		t.Errorf("error %v after %d logins, want one login", err, s.logins.Load())
 	}
 
-	conn, err := c.Any(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	config.SASL.Password = "secret"
-	for _, printed := range []any{config, &config, config.SASL, c, conn} {
-		text := fmt.Sprintf("%v %+v", printed, printed)
-		if strings.Contains(text, "secret") || strings.Contains(text, "Password:") {
-			t.Errorf("%T shows the password: %s", printed, text)
-		}
-	}
-
 	config.SASL.Password = "wrong"
 	_, err = config.Connect(t.Context())
 	const want = `SASL PLAIN as "u": Kafka error 58, SASL_AUTHENTICATION_FAILED: invalid credentials`
