@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
@@ -140,7 +141,7 @@ func TestAskFollowsCursors(t *testing.T) {
 		{ResponsePartitionLimit: 5}: "a01...",
 		{ResponsePartitionLimit: 2000, Cursor: fromB}: "b01...",
 	} {
-		before := *req
+		before := kreflect.Clone(req)
 		resp := must(kapi.Ask(t.Context(), c, req))
 
 		got := ""
@@ -154,8 +155,11 @@ func TestAskFollowsCursors(t *testing.T) {
 			got += "..."
 		}
 
-		if got != want || !reflect.DeepEqual(*req, before) {
-			t.Errorf("%+v: got %s, want %s; the request is now %+v", before, got, want, *req)
+		if got != want {
+			t.Errorf("%+v: got %s, want %s", before, got, want)
+		}
+		if diff := cmp.Diff(before, req, cmp.AllowUnexported(kwire.Tags{})); diff != "" {
+			t.Errorf("Ask has changed the request (-before +after):\n%s", diff)
 		}
 	}
 }
