@@ -2,6 +2,7 @@ package capture
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"time"
 )
@@ -11,18 +12,21 @@ import (
 //
 //	|-- packet 1 --|-- packet 2 --|-- packet 3 --|
 //	|----- removed ------|--------- data --------|
-//	              -4     0        6                 starts has the offsets -4 and 6
+//	               10    14       20                position is 14; starts has 10 and 20
+//
+// An offset counts from the start of data, and a position from the first byte ever added.
 type buffer struct {
-	data    []byte
-	removed int           // bytes before data that its array may still keep alive
-	starts  []packetStart // of the packets with bytes in data, or empty if they are not tracked
-	last    time.Time     // when the last packet was captured
+	data     []byte
+	position int64         // of the first byte in data
+	removed  int           // bytes before data that its array may still keep alive
+	starts   []packetStart // of the packets with bytes in data, or empty if they are not tracked
+	last     time.Time     // when the last packet was captured
 }
 
-// A packetStart is the place at which a packet begins in buffer.data.
+// A packetStart is the place at which a packet begins in a buffer.
 type packetStart struct {
-	offset int       // negative if the packet's first bytes have been removed
-	at     time.Time // when the packet was captured
+	position int64     // below that of the buffer if the packet's first bytes have been removed
+	at       time.Time // when the packet was captured
 }
 
 // minCopy is the number of removed bytes above which it pays to copy the rest.
@@ -35,7 +39,7 @@ func (b *buffer) cost() int { return len(b.data) + len(b.starts)*startCost }
 // starts, and does so for all later packets until the buffer is empty.
 func (b *buffer) add(packet []byte, at time.Time, track bool) {
 	if track || len(b.starts) > 0 {
-		b.starts = append(b.starts, packetStart{offset: len(b.data), at: at})
+		b.starts = append(b.starts, packetStart{position: b.position + int64(len(b.data)), at: at})
 	}
 	b.data = append(b.data, packet...)
 	b.last = at
@@ -44,23 +48,19 @@ func (b *buffer) add(packet []byte, at time.Time, track bool) {
 // remove removes the first n bytes. Slices of them stay valid.
 func (b *buffer) remove(n int) {
 	b.data = b.data[n:]
+	b.position += int64(n)
 	b.removed += n
 	if b.removed > max(len(b.data), minCopy) {
 		b.data = bytes.Clone(b.data) // frees the removed bytes
 		b.removed = 0
 	}
 
-	first := 0 // index of the packet that has the new first byte
-	for i := range b.starts {
-		b.starts[i].offset -= n
-		if b.starts[i].offset <= 0 {
-			first = i
-		}
-	}
 	if len(b.data) == 0 {
-		first = len(b.starts)
+		b.starts = nil
 	}
-	b.starts = slices.Delete(b.starts, 0, first)
+	for len(b.starts) > 1 && b.starts[1].position <= b.position {
+		b.starts = b.starts[1:]
+	}
 }
 
 // capturedAt returns when the byte at the given offset was captured. If its packet is not
@@ -84,5 +84,7 @@ func (b *buffer) startsPacket(offset int) bool {
 // findStart returns the index of the packet that begins at the given offset, or of the
 // next packet if none does.
 func (b *buffer) findStart(offset int) (i int, found bool) {
-	return slices.BinarySearchFunc(b.starts, offset, func(p packetStart, offset int) int { return p.offset - offset })
+	return slices.BinarySearchFunc(b.starts, b.position+int64(offset), func(p packetStart, position int64) int {
+		return cmp.Compare(p.position, position)
+	})
 }

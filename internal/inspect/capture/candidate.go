@@ -7,13 +7,16 @@ import "github.com/kgen-go/kgen/internal/model/history"
 
 // callAnsweredBy returns the pending call whose response data may begin with, or nil.
 func (c *conversation) callAnsweredBy(data []byte) *Call {
-	if len(data) < responseIDEnd {
-		return nil
-	}
-	if size := sizeField(data); size < minResponse || size > maxFrame {
+	if len(data) < responseIDEnd || !hasResponseSize(data) {
 		return nil
 	}
 	return c.pending[correlationID(data)]
+}
+
+// hasResponseSize reports whether data begins with a size that a response can have.
+func hasResponseSize(data []byte) bool {
+	size := sizeField(data)
+	return minResponse <= size && size <= maxFrame
 }
 
 // looksLikeRequest reports whether data begins with a valid header of a known request.

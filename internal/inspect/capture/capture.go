@@ -60,7 +60,7 @@ const (
 	Answered                   // the capture contains the response
 	NotExpected                // brokers do not answer a Produce request with acks=0
 	Missing                    // the capture lacks the response or a part of it
-	GivenUp                    // too many requests were pending
+	GivenUp                    // too many requests were pending, or the memory limit was reached
 )
 
 // Handler receives the results of reading a capture. If a method returns an
@@ -140,6 +140,7 @@ type output struct {
 	missing  string                   // describes the bytes in a gap, for notes
 	messages map[int16]*model.Message // cached requests by API key
 	unknown  map[[2]int16]bool        // API keys and versions in notes
+	searched int                      // offsets judged as responses, by which tests measure the search
 }
 
 func (o *output) call(c *Call) {

@@ -65,6 +65,10 @@ type side struct {
 	requestsAtScan int  // value of conversation.requests for which scanned holds
 	ignore         int  // bytes still to arrive of a frame that was abandoned
 
+	// How the search for a response returns to rejected bytes; see reconsider.go.
+	restarts int             // times that the current search has started over
+	index    *candidateIndex // nil unless it has done so too often
+
 	// What could not be read.
 	gap       *gap      // the last gap, until it is reported
 	gapEnd    time.Time // when the bytes after the last gap were captured

@@ -1,5 +1,7 @@
 package capture
 
+import "math"
+
 // ReadWithLimit is [Read] with another memory limit, in bytes.
 var ReadWithLimit = read
 
@@ -8,3 +10,15 @@ func (l *Live) Held() int { return l.out.held }
 
 // Limit changes the memory limit, in bytes.
 func (l *Live) Limit(n int) { l.out.limit = n }
+
+// Searched returns the number of offsets that were judged as the start of a response.
+func (l *Live) Searched() int { return l.out.searched }
+
+// UseIndex sets whether the search for a response gets an index at the next request. Without
+// one, it starts over.
+func (c *Connection) UseIndex(use bool) {
+	c.server().restarts = math.MinInt
+	if use {
+		c.server().restarts = maxRestarts
+	}
+}

@@ -138,6 +138,7 @@ func (c *conversation) consume(s *side, n int) {
 	before := s.cost()
 	s.remove(n)
 	c.addHeld(s.cost() - before)
+	c.advanceIndex(s, n)
 }
 
 // discard is like consume for bytes that are not read as a frame. It counts them for a later note.

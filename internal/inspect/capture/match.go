@@ -122,6 +122,9 @@ func (c *conversation) addPending(call *Call) {
 	}
 	c.pending[call.CorrelationID] = call
 	c.addHeld(len(call.Request) + callCost)
+	if index := c.server().index; index != nil {
+		index.unsettled[call.CorrelationID] = true
+	}
 
 	// Reported calls pile up behind a request that is never answered.
 	if len(c.order) > 2*len(c.pending)+orderSlack {
@@ -145,7 +148,8 @@ func (c *conversation) report(call *Call, outcome Outcome) {
 
 	// Keep the oldest pending call at the start of c.order.
 	if i := slices.IndexFunc(c.order, c.isPending); i >= 0 {
-		c.order = slices.Delete(c.order, 0, i)
+		clear(c.order[:i]) // frees the calls without moving the others
+		c.order = c.order[i:]
 	} else {
 		c.order = nil
 	}

@@ -16,9 +16,8 @@ const maxUnidentified = 64 << 10
 // resync searches the buffer of s for the next frame, and discards what is before it. It
 // reports whether s is then synced. If not, the next call continues the search.
 func (c *conversation) resync(s *side) bool {
-	// A response is recognized by its request, so a new request may explain old bytes.
 	if c.isServer(s) && s.requestsAtScan != c.requests {
-		s.scanned = 0
+		c.reconsider(s)
 		s.requestsAtScan = c.requests
 	}
 
@@ -32,7 +31,8 @@ func (c *conversation) resync(s *side) bool {
 	}
 
 	c.discard(s, s.scanned)
-	s.synced = true
+	c.dropIndex(s)
+	s.synced, s.restarts = true, 0
 	if c.client == nil {
 		c.adoptClient(s)
 	}
@@ -45,7 +45,7 @@ func (c *conversation) scan(s *side) verdict {
 	// Until the client is known, both sides are searched for requests.
 	judge, need := c.judgeRequest, clientIDStart
 	if c.isServer(s) {
-		judge, need = c.judgeResponse, responseIDEnd
+		judge, need = c.searchResponse, responseIDEnd
 	}
 
 	for ; s.scanned+need <= len(s.data); s.scanned++ {

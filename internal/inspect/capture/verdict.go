@@ -113,7 +113,7 @@ func (c *conversation) judgeResponse(s *side, at int) verdict {
 func (c *conversation) hasResponseAfter(s *side, at int) bool {
 	next, _ := s.findStart(at + 1)
 	for _, start := range s.starts[next:] {
-		data := s.data[start.offset:]
+		data := s.data[start.position-s.position:]
 		if call := c.callAnsweredBy(data); call != nil && frameSize(data) <= len(data) {
 			return c.confirmByDecoding(data, model.Response, call) == yes
 		}
