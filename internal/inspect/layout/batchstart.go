@@ -2,7 +2,11 @@ package layout
 
 import (
 	"encoding/binary"
+	"fmt"
 	"hash/crc32"
+	"strconv"
+
+	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
 // BatchStart is the first bytes of a record batch, or of a single message in
@@ -52,10 +56,55 @@ func (b BatchStart) IsPlausible() bool {
 	return size >= minMessage && b[magicEnd-1] <= 1 && b[magicEnd]&0xf0 == 0
 }
 
+// IsIntact reports whether b begins with a whole, plausible batch that has the right checksum.
+func (b BatchStart) IsIntact() bool {
+	size, _ := b.Size()
+	return b.IsPlausible() && !b.IsTruncated() && b[:size].checksumMatches()
+}
+
+// IsTruncated reports whether b ends before its magic, or before its size says.
+func (b BatchStart) IsTruncated() bool {
+	size, _ := b.Size()
+	return len(b) < magicEnd || size > int64(len(b))
+}
+
+// DescribeTruncated returns a phrase such as "30 bytes of a batch of 70".
+func (b BatchStart) DescribeTruncated() string {
+	text := phrase.Count(len(b), "byte") + " of a batch"
+	if size, ok := b.Size(); ok {
+		text += fmt.Sprintf(" of %d", size)
+	}
+	return text
+}
+
+// startFault returns the fault in the magic or the length of a batch at the given offset.
+// It returns nil if they are valid, or if the magic is missing.
+func (b BatchStart) startFault(at int) *Fault {
+	size, _ := b.Size()
+	switch {
+	case len(b) < magicEnd:
+		return nil
+	case b.magic() < 0 || b.magic() > 2:
+		magic := strconv.Itoa(int(b.magic()))
+		return &Fault{Offset: at + magicEnd - 1, Want: "a magic of 0, 1 or 2", Have: magic, text: "unknown magic byte " + magic}
+	case size < magicEnd:
+		return invalidFault(at+lengthStart, "batch length", size-lengthEnd)
+	}
+	return nil
+}
+
 // checksumMatches verifies the CRC of b, which must be a whole batch.
 func (b BatchStart) checksumMatches() bool {
+	_, stored, computed := b.checksums()
+	return stored == computed
+}
+
+// checksums returns the offset of the CRC in b, which must be a whole batch, and the stored
+// and the right value.
+func (b BatchStart) checksums() (start int, stored, computed uint32) {
+	start, table := lengthEnd, crc32.IEEETable
 	if b.magic() == 2 {
-		return binary.BigEndian.Uint32(b[17:]) == crc32.Checksum(b[21:], crc32.MakeTable(crc32.Castagnoli))
+		start, table = magicEnd, crc32.MakeTable(crc32.Castagnoli)
 	}
-	return binary.BigEndian.Uint32(b[12:]) == crc32.ChecksumIEEE(b[16:])
+	return start, binary.BigEndian.Uint32(b[start:]), crc32.Checksum(b[start+crc32.Size:], table)
 }

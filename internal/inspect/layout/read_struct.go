@@ -194,7 +194,7 @@ func (r *reader) elements(count int, read func(i int)) {
 func (r *reader) skipElements(first, count int, read func(i int)) {
 	n := r.begin("...", "", "")
 	for i := first; i < count; i++ {
-		start := r.at
+		start, corrupt := r.at, r.corrupt
 		r.hidden++
 		read(i)
 		r.hidden--
@@ -202,7 +202,7 @@ func (r *reader) skipElements(first, count int, read func(i int)) {
 			continue
 		}
 
-		r.at, r.fault = start, nil
+		r.at, r.fault, r.corrupt = start, nil, corrupt
 		r.showSkipped(n, i-first)
 		read(i)
 		return

@@ -76,8 +76,16 @@ func (r *reader) newBytesPart(n *Node, f *model.Field, start int, content []byte
 	return bytesPart{node: n, start: start, content: content, length: length}
 }
 
+// maxForwarded limits the nesting of requests within Envelope requests. Deeper ones are shown
+// as bytes, because each level indents all lines below it.
+const maxForwarded = 8
+
 // openRequest adds nodes to n for a complete request in the bytes of field f.
 func (r *reader) openRequest(n *Node, f *model.Field, start int, content []byte) {
+	if r.forwarded == maxForwarded {
+		return
+	}
+
 	m, version, err := r.catalog.Identify(content, WithHeader)
 	if err != nil {
 		return
@@ -95,7 +103,7 @@ func (r *reader) openRequest(n *Node, f *model.Field, start int, content []byte)
 		r.end(body)
 	}
 
-	trial := &reader{src: content, catalog: r.catalog, hidden: 1}
+	trial := &reader{src: content, opts: Options{NoTree: true}, catalog: r.catalog, hidden: 1}
 	read(trial)
 	if trial.fault != nil || trial.left() > 0 {
 		return
@@ -104,6 +112,7 @@ func (r *reader) openRequest(n *Node, f *model.Field, start int, content []byte)
 	part := r.newBytesPart(n, f, start, content)
 	part.appendLength()
 	inside := r.child(n, start, start+len(content))
+	inside.forwarded++
 	read(inside)
 	r.join(inside)
 }
