@@ -15,7 +15,7 @@ import (
 // A LinkType identifies a link-layer header, as registered at tcpdump.org.
 type LinkType uint16
 
-// The link types that kgen writes.
+// The most common link types. kgen tap writes RawIP.
 const (
 	Ethernet LinkType = 1
 	RawIP    LinkType = 101
