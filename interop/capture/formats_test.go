@@ -54,9 +54,7 @@ func tsharkPackets(t *testing.T, path string) []string {
 // kgen must read the same packets as tshark from the test data of
 // internal/inspect/pcap.
 func TestFormats(t *testing.T) {
-	if _, err := exec.LookPath("tshark"); err != nil {
-		t.Skip("tshark is missing, so the formats were not compared")
-	}
+	needTshark(t)
 	files, err := filepath.Glob(filepath.Join("..", "..", "internal", "inspect", "pcap", "testdata", "*.hex"))
 	if err != nil || len(files) < 5 {
 		t.Fatalf("found the files %q, %v", files, err)

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"net"
 	"os"
-	"os/exec"
 	"slices"
 	"strings"
 	"testing"
@@ -99,9 +98,7 @@ func TestOutdatedClient(t *testing.T) {
 		t.Errorf("found %d Produce requests, want 3: %q", produced, found.requests)
 	}
 
-	if _, err := exec.LookPath("tshark"); err != nil {
-		t.Skip("tshark is missing, so the requests were not compared")
-	}
+	needTshark(t)
 	_, port, err := net.SplitHostPort(broker.Addr())
 	if err != nil {
 		t.Fatal(err)

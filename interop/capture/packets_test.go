@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"net/netip"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -43,9 +42,7 @@ func TestFragments(t *testing.T) { compareSegments(t, "fragments.txt", nil) }
 // is followed by more.
 func compareSegments(t *testing.T, file string, more []byte) {
 	t.Helper()
-	if _, err := exec.LookPath("tshark"); err != nil {
-		t.Skip("tshark is missing, so the packets were not compared")
-	}
+	needTshark(t)
 	text, err := os.ReadFile(filepath.Join("..", "..", "internal", "inspect", "packet", "testdata", file))
 	if err != nil {
 		t.Fatal(err)
