@@ -22,7 +22,8 @@ type leaf struct {
 	bytes string // hexadecimal
 }
 
-// layouts has the documented layouts of two APIs, a flexible and a classic one.
+// layouts has the documented layouts of two APIs, a flexible and a classic one, byte by byte.
+// Package internal/suites/layouts checks all documented layouts, from a more compact notation.
 var layouts = []frameLayout{
 	{
 		// Header v2: the length of the client ID still has two bytes, and tagged fields follow.
