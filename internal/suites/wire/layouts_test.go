@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"bytes"
 	"encoding/binary"
 	"fmt"
 	"os"
@@ -20,9 +21,13 @@ import (
 // documented bytes, and decode from them.
 func TestLayouts(t *testing.T) {
 	// The documents that the table is based on are not in this repository.
-	if dir := os.Getenv("KGEN_SEEDS"); dir != "" {
-		t.Run("documents", func(t *testing.T) { checkDocuments(t, dir) })
-	}
+	t.Run("documents", func(t *testing.T) {
+		dir := os.Getenv("KGEN_SEEDS")
+		if dir == "" {
+			t.Skip("KGEN_SEEDS is not set to a directory of documents to compare the table with")
+		}
+		checkDocuments(t, dir)
+	})
 
 	forEachLayout(t, func(t *testing.T, l frameLayout) {
 		smallest, _ := fill(t, l.name, l.smallest)
@@ -57,11 +62,17 @@ func TestLayoutPlaces(t *testing.T) {
 	pattern := []byte{0x81, 0x22, 0x43, 0x64, 0x85, 0x26, 0x47, 0x68}
 
 	forEachLayout(t, func(t *testing.T, l frameLayout) {
+		// Each subtest compares the whole frame, so one wrong byte would fail those of all fields.
+		smallest, _ := fill(t, l.name, l.smallest)
+		if !bytes.Equal(l.encode(t, smallest), l.documentedFrame(t)) {
+			t.Skip("the smallest frame is already wrong; see TestLayouts")
+		}
+
 		for _, leaf := range l.leaves {
 			if !leaf.isIntegerField() {
 				continue
 			}
-			t.Run(leaf.path, func(t *testing.T) {
+			t.Run(leaf.testName(), func(t *testing.T) {
 				want := l.documentedFrame(t)
 				copy(want[leaf.offset:], pattern[:leaf.length])
 
@@ -103,6 +114,9 @@ func (l frameLayout) documentedFrame(t *testing.T) []byte {
 // compareFrames reports the leaves in which two frames differ.
 func (l frameLayout) compareFrames(t *testing.T, want, got []byte) {
 	t.Helper()
+	if len(got) != len(want) {
+		t.Errorf("the frame has %d bytes, want %d; equal bytes can hide where they are missing or added", len(got), len(want))
+	}
 	if diff := cmp.Diff(l.annotate(want), l.annotate(got)); diff != "" {
 		t.Errorf("frame (-want +got):\n%s", diff)
 	}
@@ -172,6 +186,9 @@ func (l frameLayout) decodeResponse(t *testing.T, frame []byte) kwire.Message {
 	}
 	return body
 }
+
+// testName returns the path in the form Topics.0.Name, because go test -run reads [0] as a character class.
+func (l leaf) testName() string { return strings.NewReplacer("[", ".", "]", "").Replace(l.path) }
 
 // isIntegerField reports whether the leaf is an integer field of the message's body.
 func (l leaf) isIntegerField() bool {
