@@ -63,51 +63,62 @@ func sameBytesInAnyOrder(a, b []byte) bool {
 	return surplus == [256]int{}
 }
 
-// After decoding, the structs of kmsg must have the same numbers and strings as
-// the workload, in the same order. Identical bytes do not prove this: if a
-// codec exchanged two fields both when reading and when writing, the bytes
-// would still be the same.
+// kmsg must find the same numbers and strings as the encoded message has, in the
+// same order. Identical bytes do not prove this: if a codec exchanged two fields
+// both when reading and when writing, the bytes would still be the same.
 func TestIdenticalValues(t *testing.T) {
-	forEach(t, func(t *testing.T, p peer.Peer, c workload.Case, codec peer.Codec) {
-		if (p.Name != "kmsg" && p.Name != "kmsg-1.14") || c.Version != c.Versions[0] {
-			return // other codecs have different structs; older versions omit some fields
+	compared := 0
+	for _, p := range peers {
+		if p.Name != "kmsg" && p.Name != "kmsg-1.14" {
+			continue // other codecs have different structs
 		}
 
-		want, got := leaves(c.Message), leaves(codec.Message)
-		if diff := cmp.Diff(want, got, cmp.Comparer(bytes.Equal)); diff != "" {
-			t.Errorf("values (-workload +%s):\n%.2000s", p.Name, diff)
+		for c := range eachCase(t) {
+			c = withDistinctValues(t, c)
+			codec, ok := load(t, p, c)
+			if !ok {
+				continue
+			}
+
+			compared++
+			t.Run(p.Name+"/"+c.String(), func(t *testing.T) {
+				want, got := leaves(c.Message), leaves(codec.Message)
+				if diff := cmp.Diff(want, got, cmp.Comparer(bytes.Equal)); diff != "" {
+					t.Errorf("values (-kgen +%s):\n%.2000s", p.Name, diff)
+				}
+			})
 		}
-	})
+	}
+
+	if compared == 0 {
+		t.Error("no case was compared with kmsg")
+	}
 }
 
 // All decode operations of a codec must succeed. Those of kgen must return the
 // same value.
 func TestDecodeOperations(t *testing.T) {
 	forEach(t, func(t *testing.T, p peer.Peer, c workload.Case, codec peer.Codec) {
-		for name, decode := range map[string]func([]byte) error{
-			"Decode":      codec.Decode,
-			"DecodeAlias": codec.DecodeAlias,
-			"DecodeAgain": codec.DecodeAgain,
+		for _, op := range []struct {
+			name   string
+			decode func([]byte) error
+		}{
+			{"Decode", codec.Decode},
+			{"DecodeAlias", codec.DecodeAlias},
+			{"DecodeAgain into a new message", codec.DecodeAgain},
+			{"DecodeAgain into a used message", codec.DecodeAgain},
 		} {
-			if decode == nil {
+			if op.decode == nil {
 				continue
 			}
 
 			peer.Sink = nil
-			if err := decode(codec.Input); err != nil {
-				t.Errorf("%s: %v", name, err)
-				continue
-			}
-
-			if peer.Sink == nil {
-				// DecodeAgain overwrites its first result.
-				if err := decode(codec.Input); err != nil {
-					t.Errorf("second %s: %v", name, err)
-				}
+			if err := op.decode(codec.Input); err != nil {
+				t.Errorf("%s: %v", op.name, err)
 				continue
 			}
 			if p.Name == "kgen" && !reflect.DeepEqual(codec.Message, peer.Sink) {
-				t.Errorf("%s returns a different value than the first Decode", name)
+				t.Errorf("%s returns a different value than the first Decode", op.name)
 			}
 		}
 	})

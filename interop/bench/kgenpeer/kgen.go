@@ -100,6 +100,7 @@ func load[T any, M message[T]](c workload.Case) (peer.Codec, error) {
 			return m.DecodeWith(src, version, kwire.AliasStrings)
 		},
 		DecodeAgain: func(src []byte) error {
+			peer.Sink = again
 			return again.Decode(src, version)
 		},
 		Message: m,
