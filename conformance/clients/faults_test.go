@@ -240,6 +240,31 @@ func testRebalance(t *testing.T, addr string, java func(string) string) {
 	}
 }
 
+// sentByBoth lists the requests that the other subtests of TestCluster always send with
+// both clients.
+var sentByBoth = []kafka.Key{
+	kafka.KeyAddPartitionsToTxn,
+	kafka.KeyApiVersions,
+	kafka.KeyCreateTopics,
+	kafka.KeyDeleteRecords,
+	kafka.KeyDeleteTopics,
+	kafka.KeyDescribeConfigs,
+	kafka.KeyDescribeGroups,
+	kafka.KeyDescribeLogDirs,
+	kafka.KeyDescribeProducers,
+	kafka.KeyDescribeTopicPartitions,
+	kafka.KeyEndTxn,
+	kafka.KeyFetch,
+	kafka.KeyFindCoordinator,
+	kafka.KeyInitProducerId,
+	kafka.KeyJoinGroup,
+	kafka.KeyListGroups,
+	kafka.KeyListOffsets,
+	kafka.KeyMetadata,
+	kafka.KeyProduce,
+	kafka.KeySyncGroup,
+}
+
 // A request must have the version that Kafka's clients choose for it. This can be
 // lower than the highest common version: new versions of AddPartitionsToTxn are only
 // for brokers.
@@ -250,25 +275,33 @@ func testVersions(t *testing.T, c *kapi.Cluster, relays []*relay) {
 		r.highest("java", theirs)
 	}
 
-	// Kafka's consumer sends names, and so a lower version, while it does not know the id
-	// of a topic.
-	withNames := map[kafka.Key]int16{kafka.KeyOffsetCommit: 9, kafka.KeyOffsetFetch: 9}
-	compared := 0
-	for key, want := range theirs {
-		if got, sent := ours[key]; sent {
-			compared++
-			if got != want && want != withNames[key] {
-				t.Errorf("%s: kapi sends version %d, Kafka's client %d", key, got, want)
-			}
-		}
-	}
-	t.Logf("compared the versions of %d APIs", compared)
-
 	conn, err := c.Any(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	common := conn.Versions().Common(kapi.Ours())
+
+	for _, key := range sentByBoth {
+		_, byKapi := ours[key]
+		_, byJava := theirs[key]
+		if !byKapi || !byJava {
+			t.Errorf("%s: sent by kapi: %t, by Kafka's client: %t; want both", key, byKapi, byJava)
+		}
+	}
+
+	// Kafka's consumer sends names, and so a lower version, while it does not know the id
+	// of a topic. The tests give kapi the id.
+	withNames := map[kafka.Key]int16{kafka.KeyOffsetCommit: 9, kafka.KeyOffsetFetch: 9}
+	for key, java := range theirs {
+		want := java
+		if last, hasNames := withNames[key]; hasNames && java == last {
+			want = common[key].Highest
+		}
+		if got, sent := ours[key]; sent && got != want {
+			t.Errorf("%s: kapi sends version %d, want %d; Kafka's client sends %d", key, got, want, java)
+		}
+	}
+
 	if got, highest := ours[kafka.KeyAddPartitionsToTxn], common[kafka.KeyAddPartitionsToTxn].Highest; got != 3 || highest <= 3 {
 		t.Errorf("AddPartitionsToTxn: sent in version %d, highest common version %d; want 3 and more", got, highest)
 	}
