@@ -354,12 +354,14 @@ func TestSlowWatcher(t *testing.T) {
 	request := func(id int) []byte {
 		return framed(heartbeatRequest + number(id) + "\x00\x02me" + "\x00\x01g" + number(7) + "\x00\x01m")
 	}
-	for id := range 30 {
+	const whileBlocked = 30
+	for id := range whileBlocked {
 		ask(t, c, request(id))
 	}
 
+	// More calls are lost until the watcher has caught up.
 	close(w.wait)
-	for id := 30; len(found.snapshot()) < 35 && id < 10_000; id++ {
+	for id := whileBlocked; found.highestCall() < whileBlocked && id < 10_000; id++ {
 		ask(t, c, request(id))
 	}
 	tapped.Close()
@@ -368,6 +370,21 @@ func TestSlowWatcher(t *testing.T) {
 	if !strings.Contains(text, "not shown, because they arrived too fast") || !strings.Contains(text, "#0 key 12") {
 		t.Errorf("want a note about lost bytes and call #0, found\n%s", text)
 	}
+	if found.highestCall() < whileBlocked {
+		t.Errorf("want a call from #%d on, found\n%s", whileBlocked, text)
+	}
+}
+
+// highestCall returns the highest correlation ID of the calls, or -1 if there are none.
+func (l *log) highestCall() int {
+	highest := -1
+	for _, line := range l.snapshot() {
+		var id int
+		if _, err := fmt.Sscanf(line, "#%d", &id); err == nil {
+			highest = max(highest, id)
+		}
+	}
+	return highest
 }
 
 func (l *log) snapshot() []string {
