@@ -227,10 +227,11 @@ func TestChecksumCoverage(t *testing.T) {
 		if len(recs) != 0 {
 			t.Errorf("%s: got %d records, want none", c.name, len(recs))
 		}
-	}
 
-	if recs, err := collect(hextest.Bytes(t, good), &Options{SkipChecksum: true}); err != nil || len(recs) != 2 {
-		t.Errorf("SkipChecksum: got %d records, %v", len(recs), err)
+		batch, _, err := ReadBatch(hextest.Bytes(t, c.hex), &Options{SkipChecksum: true})
+		if err != nil || batch.Count != 2 {
+			t.Errorf("%s with SkipChecksum: got %d records, %v, want 2", c.name, batch.Count, err)
+		}
 	}
 }
 

@@ -3,6 +3,7 @@ package records
 import (
 	"encoding/binary"
 	"errors"
+	"iter"
 	"slices"
 	"testing"
 
@@ -234,27 +235,40 @@ func TestNextOffsetOfChangedBatches(t *testing.T) {
 func TestStop(t *testing.T) {
 	for _, v := range kafkaVectors(t) {
 		r := NewReader(v.Data, &Options{ControlRecords: true})
-		first := v.Batches[0]
-		for b, err := range r.Batches() {
-			if err != nil || b.Magic != first.Magic {
-				t.Errorf("%s: got magic %d, %v", v.Name, b.Magic, err)
+		var offsets []int64 // of the first record of each batch that has records
+		for _, b := range v.Batches {
+			if len(b.Records) > 0 {
+				offsets = append(offsets, b.Records[0].Offset)
 			}
-			for rec, err := range b.Records() {
-				if err != nil || rec.Offset != first.Records[0].Offset {
-					t.Errorf("%s: got offset %d from the batch, %v", v.Name, rec.Offset, err)
-				}
-				break
-			}
-			break
 		}
 
-		for rec, err := range r.Records() {
-			if err != nil || (len(first.Records) > 0 && rec.Offset != first.Records[0].Offset) {
-				t.Errorf("%s: got offset %d, %v", v.Name, rec.Offset, err)
-			}
-			break
+		b, found := firstOf(t, r.Batches())
+		if !found || b.Magic != v.Batches[0].Magic {
+			t.Fatalf("%s: found a batch: %t, with magic %d, want magic %d", v.Name, found, b.Magic, v.Batches[0].Magic)
+		}
+
+		rec, found := firstOf(t, b.Records())
+		if found != (len(v.Batches[0].Records) > 0) || (found && rec.Offset != offsets[0]) {
+			t.Errorf("%s: found a record in the first batch: %t, with offset %d", v.Name, found, rec.Offset)
+		}
+
+		rec, found = firstOf(t, r.Records())
+		if found != (len(offsets) > 0) || (found && rec.Offset != offsets[0]) {
+			t.Errorf("%s: found a record with the reader: %t, with offset %d", v.Name, found, rec.Offset)
 		}
 	}
+}
+
+// firstOf stops a sequence after its first element, and returns that element.
+func firstOf[T any](t *testing.T, seq iter.Seq2[T, error]) (first T, found bool) {
+	t.Helper()
+	for element, err := range seq {
+		if err != nil {
+			t.Fatal(err)
+		}
+		return element, true
+	}
+	return first, false
 }
 
 func TestControlRecords(t *testing.T) {
