@@ -122,7 +122,7 @@ func TestParseSingleTypo(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	typos, turn := 0, 0
+	typos, reported, turn := 0, 0, 0
 	// try replaces the bytes from at to end.
 	try := func(name, change string, text []byte, at, end int, by ...byte) {
 		turn++
@@ -131,7 +131,10 @@ func TestParseSingleTypo(t *testing.T) {
 		}
 		typos++
 		_, diagnostics := Parse(name, name, slices.Concat(text[:at], by, text[end:]))
-		if n := len(slices.DeleteFunc(diagnostics, func(d Diagnostic) bool { return d.Warning })); n > 1 {
+		switch n := len(slices.DeleteFunc(diagnostics, func(d Diagnostic) bool { return d.Warning })); {
+		case n == 1:
+			reported++
+		case n > 1:
 			t.Errorf("%s: %s at byte %d causes %d diagnostics, want 1: %v", name, change, at, n, diagnostics)
 		}
 	}
@@ -154,7 +157,11 @@ func TestParseSingleTypo(t *testing.T) {
 	if typos < 1000 {
 		t.Errorf("tested only %d typos", typos)
 	}
-	t.Logf("%d typos", typos)
+	// Some typos are harmless, such as those in comments and most of those in strings.
+	if reported < typos*2/3 {
+		t.Errorf("only %d of %d typos cause a diagnostic, want two thirds", reported, typos)
+	}
+	t.Logf("%d of %d typos cause a diagnostic", reported, typos)
 }
 
 // Parse must stop after maxErrors syntax errors.
