@@ -47,10 +47,11 @@ type Expectations struct {
 	// warnings if the user accepts them.
 	UnknownKeys []string `json:"unknown_keys,omitempty"`
 	// BadHeaderVersions are invalid values for the key headerVersions of the
-	// first message in Versions.
+	// first message in Versions. An error must contain all of Mentions.
 	BadHeaderVersions []struct {
-		Value json.RawMessage `json:"value"`
-		Why   string          `json:"why"`
+		Value    json.RawMessage `json:"value"`
+		Mentions []string        `json:"mentions"`
+		Why      string          `json:"why"`
 	} `json:"bad_header_versions,omitempty"`
 
 	// DistinctTypes has messages and structs in the form "MESSAGE STRUCT". Each
