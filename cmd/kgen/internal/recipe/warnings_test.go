@@ -1,6 +1,7 @@
 package recipe
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/kgen-go/kgen/internal/schema"
@@ -21,7 +22,7 @@ func TestOnlyKafkasJarsHideWarnings(t *testing.T) {
 		"kafka-clients-4.4.0-acme.jar":           false,
 		"kafka-clients-4.4.0/acme.jar":           false,
 	} {
-		t.Run(jar, func(t *testing.T) {
+		t.Run(strings.ReplaceAll(jar, `\`, "/"), func(t *testing.T) {
 			d := schema.Diagnostic{Path: jar + "!common/message/Note.json", Rule: "field-never-valid", Warning: true}
 			if got := (Log{Writes: true}).hides(d); got != want {
 				t.Errorf("hides(%v) = %t, want %t", d, got, want)
