@@ -1,6 +1,12 @@
 package vet
 
-import "go/types"
+import (
+	"cmp"
+	"go/types"
+	"strings"
+
+	"github.com/kgen-go/kgen/internal/kafkadata/defaults"
+)
 
 // A harmfulDefault is a default in Kafka's schemas that programs almost never want.
 type harmfulDefault struct {
@@ -11,36 +17,62 @@ type harmfulDefault struct {
 
 const emptyString = `kwire.StringOf("")`
 
-var aclFilter = harmfulDefault{emptyString, `the default "" matches no ACL; null matches all`, nil}
-
-var nullRecords = harmfulDefault{
-	"",
-	"Kafka never sends null records, and clients such as sarama fail on them; set an empty slice",
-	(*checker).sendsNull,
+// harmfulOnlyIf has the conditions of the defaults that are not always harmful, by schema path.
+var harmfulOnlyIf = map[string]func(*checker, *allocSite, *field) bool{
+	"ApiVersionsRequest.ClientSoftwareName":           (*checker).sendsField,
+	"ApiVersionsRequest.ClientSoftwareVersion":        (*checker).sendsField,
+	"FetchResponse.Responses.Partitions.Records":      (*checker).sendsNull,
+	"ShareFetchResponse.Responses.Partitions.Records": (*checker).sendsNull,
 }
 
-var softwareName = harmfulDefault{"", `Kafka rejects "" from version 3 on`, (*checker).sendsField}
+// nestedTypes has the Go names of the nested structs that the rule needs, by schema path.
+// Vet reads no schemas, so it cannot derive them.
+var nestedTypes = map[string]string{
+	"CreatePartitionsRequest.Topics":             "CreatePartitionsRequestTopic",
+	"CreatePartitionsRequest.Topics.Assignments": "CreatePartitionsRequestAssignment",
+	"DeleteAclsRequest.Filters":                  "DeleteAclsRequestFilter",
+	"FetchResponse.Responses.Partitions":         "FetchResponsePartitionData",
+	"ShareFetchResponse.Responses.Partitions":    "ShareFetchResponsePartitionData",
+}
 
-var harmfulDefaults = map[string]harmfulDefault{
-	"ListOffsetsRequest.ReplicaId": {
-		"", "0 identifies a broker, for which Kafka ignores the isolation level; clients send -1", nil,
-	},
-	"InitProducerIdRequest.TransactionalId": {
-		emptyString, `Kafka rejects the default ""; set an ID or null`, nil,
-	},
-	"CreatePartitionsRequestTopic.Assignments": {
-		"[]CreatePartitionsRequestAssignment{}", "Kafka rejects the default empty list; nil lets it choose the replicas", nil,
-	},
-	"DescribeAclsRequest.ResourceNameFilter":     aclFilter,
-	"DescribeAclsRequest.PrincipalFilter":        aclFilter,
-	"DescribeAclsRequest.HostFilter":             aclFilter,
-	"DeleteAclsRequestFilter.ResourceNameFilter": aclFilter,
-	"DeleteAclsRequestFilter.PrincipalFilter":    aclFilter,
-	"DeleteAclsRequestFilter.HostFilter":         aclFilter,
-	"ApiVersionsRequest.ClientSoftwareName":      softwareName,
-	"ApiVersionsRequest.ClientSoftwareVersion":   softwareName,
-	"FetchResponsePartitionData.Records":         nullRecords,
-	"ShareFetchResponsePartitionData.Records":    nullRecords,
+// harmfulDefaults has the fields that the rule checks, by the result of [field.String].
+var harmfulDefaults = vettedDefaults()
+
+func vettedDefaults() map[string]harmfulDefault {
+	vetted := map[string]harmfulDefault{}
+	for _, row := range defaults.Table {
+		if row.Vet == "" {
+			continue
+		}
+		for _, f := range row.Fields {
+			vetted[goFieldName(f.Path)] = harmfulDefault{
+				defaultExpr: goDefaultExpr(f),
+				advice:      row.Vet,
+				applies:     harmfulOnlyIf[f.Path],
+			}
+		}
+	}
+	return vetted
+}
+
+// goFieldName converts a schema path to the form "Type.Field".
+func goFieldName(path string) string {
+	dot := strings.LastIndex(path, ".")
+	owner := path[:dot]
+	return cmp.Or(nestedTypes[owner], owner) + path[dot:]
+}
+
+// goDefaultExpr returns the expression that SetDefaults assigns to f. It returns "" for the
+// zero value, which is the default of every checked field that is not nullable.
+func goDefaultExpr(f defaults.Field) string {
+	switch {
+	case f.Shape.Nullable && f.Shape.Default == defaults.EmptyString:
+		return emptyString
+	case f.Shape.Nullable && f.Shape.Default == defaults.EmptyArray:
+		return "[]" + nestedTypes[f.Path] + "{}"
+	default:
+		return ""
+	}
 }
 
 func hasHarmfulDefault(f *field) bool {
